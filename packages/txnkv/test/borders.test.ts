@@ -10,7 +10,7 @@ import { PercolatorModel } from './percolator-model.js';
 import type { Answer, Seen } from './scripted-stores.js';
 import { ScriptedStores, text, utf8 } from './scripted-stores.js';
 
-/** At each border: one below, at it, one above. */
+/** Each boundary is tested one below, at, and one above its value. */
 let made: ScriptedStores | undefined;
 afterEach(async () => {
   await made?.background.close();
@@ -49,13 +49,13 @@ describe('ranges of keys', () => {
     expect(isEmptyBounds({ start: utf8(start), end: utf8(end) })).toBe(isEmpty);
   });
 
-  test('an end below the start is refused, one at the start is not', () => {
+  test('an end below the start is rejected, and one at the start is not', () => {
     expect(() => toRange({ start: 'b', end: 'a\xff' })).toThrow('range.end');
     expect(isEmptyBounds(toRange({ start: 'b', end: 'b' }))).toBe(true);
   });
 
   test.each([
-    // end of the range, end of the region: where it goes on
+    // end of the range, end of the region: the next cursor
     ['m', 'l', 'l'],
     ['m', 'm', undefined],
     ['m', 'n', undefined],
@@ -68,7 +68,7 @@ describe('ranges of keys', () => {
   });
 
   test.each([
-    // start of the range, start of the region: where it goes on downwards
+    // start of the range, start of the region: the next cursor of a reverse scan
     ['m', 'n', 'n'],
     ['m', 'm', undefined],
     ['m', 'l', undefined],
@@ -81,9 +81,9 @@ describe('ranges of keys', () => {
 });
 
 describe('timestamps of snapshots', () => {
-  test('what the placement driver has given out can be read at, what it has not cannot', async () => {
+  test('only timestamps that PD has issued are readable', async () => {
     const { on } = client();
-    // Asked for when the snapshot is opened, a millisecond from now.
+    // The timestamp that is fetched when the snapshot is opened, a millisecond from now.
     const next = (): bigint => composeTimestamp(Math.floor(on.clock.now()) + 1, 1);
     const open = async (timestamp: bigint): Promise<unknown> =>
       codeOf(on.run(openSnapshot(on.components, { timestamp })));
@@ -111,7 +111,7 @@ describe('timestamps of commits', () => {
       const { on, client: txns } = client();
       const txn = await on.run(txns.begin());
       txn.put('a', '1');
-      // After the prewrite, which takes a millisecond, and the way to the placement driver, which takes another.
+      // The prewrite takes one millisecond, and the request to PD another.
       const waitUntilTs = composeTimestamp(Math.floor(on.clock.now()) + 2, 1) + more;
       on.timestamps = 0;
       const { commitTs } = await on.run(txn.commit({ waitUntilTs }));
@@ -120,7 +120,7 @@ describe('timestamps of commits', () => {
     }
   });
 
-  test('a primary that demands one an hour ahead may have been read there, more than an hour is a mistake', async () => {
+  test('a min_commit_ts up to an hour ahead may come from a reader, and a later one is an error', async () => {
     const hour = composeTimestamp(3_600_000, 0);
     const commit = async (ahead: bigint): Promise<unknown> => {
       const { on, client: txns } = client(({ command, request }) => {
@@ -133,7 +133,7 @@ describe('timestamps of commits', () => {
       txn.put('a', '1');
       return codeOf(on.run(txn.commit()));
     };
-    // Nobody waits for an hour either; that is told as it is.
+    // The commit does not wait for an hour either, and reports the lag.
     expect(await commit(hour)).toBe('COMMIT_TS_LAG');
     expect(await commit(hour + 1n)).toBe('INVALID_ARGUMENT');
   });

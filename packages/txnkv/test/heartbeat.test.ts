@@ -11,7 +11,7 @@ afterEach(async () => {
   made = undefined;
 });
 
-/** A heart that beats every second. */
+/** A heartbeat with an interval of one second. */
 function heart(answer: () => Answer, maxTxnAgeMs = 3_600_000) {
   const on = (made = new ScriptedStores([], answer, { managedLockTtlMs: 4000, maxTxnAgeMs }));
   const { clock, settings } = on.components;
@@ -37,14 +37,14 @@ describe('a heartbeat', () => {
     expect(on.background.heartbeats.size).toBe(1);
   });
 
-  test('ends when it is stopped, between beats and during one, and can begin anew', async () => {
+  test('stops between beats and during one, and can be restarted', async () => {
     const { on, heartbeat, beatsAfter } = heart(() => ({}));
     heartbeat.start(utf8('a'));
     expect(await beatsAfter(500)).toBe(0);
     heartbeat.stop();
     expect(await beatsAfter(5000)).toBe(0);
     heartbeat.start(utf8('a'));
-    // The beat is on its way.
+    // The heartbeat is in flight.
     expect(await beatsAfter(1000)).toBe(0);
     heartbeat.stop();
     expect(await beatsAfter(5000)).toBe(0);
@@ -64,20 +64,20 @@ describe('a heartbeat', () => {
     expect(on.background.heartbeats.size).toBe(0);
   });
 
-  test('ends when the lock is gone', async () => {
+  test('stops when the lock is gone', async () => {
     const { on, heartbeat, beatsAfter } = heart(() => ({ error: { txnNotFound: { startTs: 1n } } }));
     heartbeat.start(utf8('a'));
     expect(await beatsAfter(10_000)).toBe(1);
     expect(on.background.heartbeats.size).toBe(0);
   });
 
-  test('goes on up to the age at which a transaction is too old', async () => {
+  test('continues until the transaction reaches its maximum age', async () => {
     const { heartbeat, beatsAfter } = heart(() => ({}), 1000);
     heartbeat.start(utf8('a'));
     expect(await beatsAfter(10_000)).toBe(1);
   });
 
-  test('ends with the client, and does not begin after its end', async () => {
+  test('stops when the client closes, and does not start afterwards', async () => {
     const { on, heartbeat, beatsAfter } = heart(() => ({}));
     heartbeat.start(utf8('a'));
     await on.background.close();

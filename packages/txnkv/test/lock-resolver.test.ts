@@ -37,7 +37,7 @@ const keysOf = (request: Seen['request'] | undefined): (string | undefined)[] =>
   (request?.keys as Uint8Array[] | undefined)?.map((key) => text(key)) ?? [];
 
 describe('writers', () => {
-  test('a live lock: its remaining life, the shortest of several, and nothing is cleaned up', async () => {
+  test('live locks: returns the shortest remaining TTL, and cleans up nothing', async () => {
     const on = stores(({ lockTs }) => ({ lockTtl: lockTs % 2n === 0n ? 5000n : 2000n }));
     const start = on.ago(1000) & ~1n;
     const result = await write(on, [
@@ -49,7 +49,7 @@ describe('writers', () => {
     expect(on.commands()).toEqual(['KvCheckTxnStatus', 'KvCheckTxnStatus']);
   });
 
-  test('client-go: integration_tests/lock_test.go TestBatchLiteResolveLocksByRegion: an expired transaction is asked for once, its keys resolved together per region', async () => {
+  test('client-go: integration_tests/lock_test.go TestBatchLiteResolveLocksByRegion: an expired transaction is checked once, and its keys are resolved together per region', async () => {
     const on = stores(() => ({ action: Action.TTLExpireRollback }));
     const startTs = on.ago(10_000);
     const at = ['a', 'b', 'x', 'p'].map((key) => lockInfo({ at: key, of: 'p', lockVersion: startTs }));
@@ -64,7 +64,7 @@ describe('writers', () => {
     expect(on.components.resolver.resolving()).toEqual([]);
   });
 
-  test('a primary that was the only lock needs no clean-up of its own', async () => {
+  test('a primary that was the only lock needs no separate clean-up', async () => {
     const on = stores(() => ({ action: Action.TTLExpireRollback }));
     await write(on, [lockInfo({ at: 'p', lockVersion: on.ago(10_000) })]);
     expect(on.commands()).toEqual(['KvCheckTxnStatus']);
@@ -99,7 +99,7 @@ describe('writers', () => {
     ]);
   });
 
-  test('when a shared pass fails, one of those who wait makes the next; nobody waits beyond its own deadline', async () => {
+  test('when a shared pass fails, a waiter runs the next, and none waits beyond its deadline', async () => {
     let passes = 0;
     const on = stores(
       () => ({ commitVersion: 77n }),
@@ -120,7 +120,7 @@ describe('writers', () => {
     expect(passes).toBe(3);
   });
 
-  test('client-go: integration_tests/lock_test.go TestNewLockZeroTTL: time to live 0 demands unconditional resolution (trap 6)', async () => {
+  test('client-go: integration_tests/lock_test.go TestNewLockZeroTTL: a TTL of 0 forces unconditional resolution (trap 6)', async () => {
     const on = stores((_, times) =>
       times === 1 ? { error: { txnNotFound: {} } } : { action: Action.LockNotExistRollback },
     );
@@ -159,7 +159,7 @@ describe('writers', () => {
     expect(requests(on, 'KvCheckTxnStatus')).toMatchObject([{ resolvingPessimisticLock: true }]);
   });
 
-  test('pessimistic locks are rolled back by key, or in the whole region; a primary is rolled back by asking', async () => {
+  test('pessimistic locks are rolled back by key or in the whole region, and a primary by the status check', async () => {
     const on = stores(() => ({ action: Action.TTLExpirePessimisticRollback }));
     const startTs = on.ago(10_000);
     const lockType = Op.PessimisticLock;
@@ -185,7 +185,7 @@ describe('writers', () => {
   test.each([
     ['names a key that is not the primary', { error: { primaryMismatch: { lockInfo: {} } } }],
     ['names a key without lock and record', { action: Action.LockNotExistDoNothing }],
-  ])('a pessimistic lock that %s goes alone: its transaction may live with another primary', async (_name, answer) => {
+  ])('a pessimistic lock that %s is removed alone, as its transaction may have another primary', async (_name, answer) => {
     const on = stores(() => answer);
     const startTs = on.ago(10_000);
     const left = lockInfo({
@@ -209,7 +209,7 @@ describe('writers', () => {
     });
   });
 
-  test('client-go: integration_tests/shared_lock_test.go TestResolveSharedLock: a shared lock is the list of those who share it', async () => {
+  test('client-go: integration_tests/shared_lock_test.go TestResolveSharedLock: a shared lock is resolved as the list of its holders', async () => {
     const on = stores(({ lockTs }) => (lockTs === 1n ? { commitVersion: 5n } : { lockTtl: 3000n }));
     const inner = [1n, on.now()].map((lockVersion) => ({
       lockVersion,
@@ -223,14 +223,14 @@ describe('writers', () => {
     expect(requests(on, 'KvResolveLock')).toMatchObject([{ startVersion: 1n, keys: [utf8('a')] }]);
   });
 
-  test('the shell of shared locks by itself is nobody’s lock and is refused', async () => {
+  test('a shared lock without holders is rejected', async () => {
     const on = stores(() => ({ commitVersion: 5n }));
     const shell = lockInfo({ at: 'a', lockType: Op.SharedLock });
     await expect(write(on, [shell])).rejects.toMatchObject({ code: 'SERVER' });
     expect(on.seen).toEqual([]);
   });
 
-  test('asks the regions of primary and locks, even when the caller works on another', async () => {
+  test('sends to the regions of the primary and the locks, not to the region of the caller', async () => {
     const on = stores(() => ({ action: Action.TTLExpireRollback }));
     const startTs = on.ago(10_000);
     await write(on, [lockInfo({ at: 'a', of: 'b', lockVersion: startTs })], { region: on.regions[1] });
@@ -293,7 +293,7 @@ describe('async commit', () => {
     expect(on.components.resolver.knownStatus(startTs)).toEqual({ kind: 'committed', commitTs: 20n });
   });
 
-  test('client-go: txnkv/txnlock/lock_resolver_test.go TestLockResolverCache: what the secondaries have decided is remembered, and they are not asked again', async () => {
+  test('client-go: txnkv/txnlock/lock_resolver_test.go TestLockResolverCache: the outcome from the secondaries is cached, and they are not checked again', async () => {
     let startTs = 0n;
     const on = stores(
       () => primary(startTs),
@@ -318,7 +318,7 @@ describe('async commit', () => {
     expect(on.commands()).toEqual(['KvCheckTxnStatus']);
   });
 
-  test('client-go: integration_tests/lock_test.go TestCheckLocksFallenBackFromAsyncCommit: the primary is asked again, to go back to two phases', async () => {
+  test('client-go: integration_tests/lock_test.go TestCheckLocksFallenBackFromAsyncCommit: the primary is checked again, as a 2PC lock', async () => {
     const on = stores(
       ({ forceSyncCommit, lockTs }) => (forceSyncCommit ? { action: Action.TTLExpireRollback } : primary(lockTs)),
       ({ command, request }) =>
@@ -335,7 +335,7 @@ describe('async commit', () => {
     expect(requests(on, 'KvResolveLock')).toMatchObject([{ commitVersion: 0n, keys: [utf8('a')] }]);
   });
 
-  test('the truth about a transaction: rolled back when a secondary is missing', async () => {
+  test('the status of a transaction is rolled back if a secondary is missing', async () => {
     const on = stores(
       ({ lockTs }) => primary(lockTs),
       ({ command }) => (command === 'KvResolveLock' ? {} : { commitTs: 0n }),
@@ -370,7 +370,7 @@ describe('readers', () => {
     expect(requests(on, 'KvCheckTxnStatus').every(({ callerStartTs }) => callerStartTs === 50n)).toBe(true);
   });
 
-  test('client-go: integration_tests/lock_test.go TestBatchLiteResolveLocksForReadIgnoresInlineCleanupError: a failed clean-up is not theirs, whether in the background or not', async () => {
+  test('client-go: integration_tests/lock_test.go TestBatchLiteResolveLocksForReadIgnoresInlineCleanupError: a failed clean-up does not fail the read, in the background or inline', async () => {
     const on = stores(
       () => ({ commitVersion: 50n }),
       () => ({ error: { abort: 'no' } }),
@@ -388,7 +388,7 @@ describe('readers', () => {
     expect(requests(on, 'KvResolveLock')).toHaveLength(2);
   });
 
-  test('closing ends clean-up that is under way', async () => {
+  test('close cancels a clean-up in progress', async () => {
     const on = stores(
       () => ({ commitVersion: 50n }),
       () => 'regroup',

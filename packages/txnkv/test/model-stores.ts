@@ -2,21 +2,21 @@ import type { kvrpcpb } from '@tikv-client/kvproto';
 import type { Answer, Seen } from './scripted-stores.js';
 import { text, utf8 } from './scripted-stores.js';
 
-/** What became of the transaction that holds a lock, and what the key reads as before and after it. */
+/** A lock: the status of its transaction, and the key's value before and after it. */
 export interface ModelLock {
   readonly info: kvrpcpb.LockInfo;
-  /** What the transaction writes; undefined: it deletes. */
+  /** The value that the transaction writes, or `undefined` for a delete. */
   readonly writes: string | undefined;
 }
 
 /** A store of committed values and locks, enough to serve reads and their lock resolution. */
 export class ModelStores {
-  /** Values as old as time. */
+  /** Values that are visible at every timestamp. */
   readonly values = new Map<string, string>();
-  /** What was committed since; undefined: a deletion. */
+  /** Later commits. An `undefined` value is a delete. */
   readonly #versions = new Map<string, { readonly commitTs: bigint; readonly value: string | undefined }>();
   readonly locks = new Map<string, ModelLock>();
-  /** Answers to CheckTxnStatus by start timestamp. */
+  /** Responses to CheckTxnStatus, by start timestamp. */
   readonly statuses = new Map<bigint, Partial<kvrpcpb.CheckTxnStatusResponse>>();
 
   readonly serve = (seen: Seen): Answer => {
@@ -86,7 +86,7 @@ export class ModelStores {
   }
 }
 
-/** Upper bounds of reverse scans are full of 0xff, which is no UTF-8. */
+/** Upper bounds of reverse scans consist of 0xff, which is not valid UTF-8. */
 function latin(bytes: Uint8Array): string {
   return Buffer.from(bytes).toString('latin1');
 }

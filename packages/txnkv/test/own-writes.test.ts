@@ -23,7 +23,7 @@ function transaction(stored: readonly string[], splits: readonly string[]) {
   const scan = async (start: string, end: string, limit: number, reverse = false): Promise<string[]> => {
     const pairs = await on.run(view.scan({ start, end }, { limit }, reverse));
     const found = pairs.map(({ key, value }) => `${text(key)}=${text(value)}`);
-    // What a scan returns is its caller's, to change too.
+    // The caller owns the results of a scan, and may change them.
     for (const { key, value } of pairs) for (const bytes of [key, value]) bytes.fill(0xff);
     return found;
   };
@@ -32,7 +32,7 @@ function transaction(stored: readonly string[], splits: readonly string[]) {
 
 describe('scans over own writes', () => {
   test.each([false, true])(
-    'taking entries off a queue, one or some at a time, costs requests by their number (from its end: %s)',
+    'popping entries off a queue needs a linear number of requests (from its end: %s)',
     async (reverse) => {
       const keys = Array.from({ length: 200 }, (_, i) => `q${String(i).padStart(3, '0')}`);
       const expected = reverse ? keys.toReversed() : keys;
@@ -52,7 +52,7 @@ describe('scans over own writes', () => {
     },
   );
 
-  test('deletes that no scan has met before are passed in growing pages, once', async () => {
+  test('deletes that no scan has seen are skipped once, with growing pages', async () => {
     const keys = Array.from({ length: 200 }, (_, i) => `q${String(i).padStart(3, '0')}`);
     const { on, buffer, scan } = transaction([...keys, 'z'], []);
     for (const key of keys) buffer.delete(utf8(key));
@@ -63,13 +63,13 @@ describe('scans over own writes', () => {
     expect(on.seen).toHaveLength(1);
   });
 
-  test('a region that ends makes no page larger', async () => {
+  test('reaching the end of a region does not grow the page', async () => {
     const { on, scan } = transaction(['a', 'm', 'n', 'o', 'p', 'q'], ['b', 'c', 'd']);
     expect(await scan('', '', 2)).toEqual(['a=stored', 'm=stored']);
     expect(on.seen.map(({ request }) => request.limit)).toEqual([2, 1, 1, 1]);
   });
 
-  test('like a map over a map, whatever was written, taken back and scanned before', async () => {
+  test('matches a model of two overlaid maps, after any writes, reverts and scans', async () => {
     const names = ['a', 'a\0', 'a\0\0', 'b', 'c', 'c\0', 'd', 'e', 'f'];
     const key = fc.constantFrom(...names);
     const step = fc.oneof(

@@ -13,9 +13,9 @@ interface Lock {
   ttlMs: bigint;
   /** When it was written. */
   readonly changedTs: bigint;
-  /** What a commit writes; undefined: nothing changes, '': it deletes. */
+  /** The value that a commit writes. `undefined` changes nothing, and '' deletes. */
   readonly value: string | undefined;
-  /** Of an async commit. */
+  /** Set for an async commit. */
   readonly async?: { readonly minCommitTs: bigint; readonly secondaries: readonly Uint8Array[] } | undefined;
 }
 
@@ -28,14 +28,14 @@ interface Version {
 const latest = 2n ** 64n - 1n;
 
 /**
- * What stores do with the requests of transactions, as maps: without waiting, and with one owner for each shared lock. A request does
- * all it asks for, or nothing.
+ * A model of how stores handle transactional requests, without lock waits and with one holder per shared lock. Each
+ * request is atomic.
  */
 export class PercolatorModel {
   readonly locks = new Map<string, Lock>();
   /** By key, the oldest first. */
   readonly versions = new Map<string, Version[]>();
-  /** `key startTs` of transactions that can write the key no more. */
+  /** `key startTs` for each transaction that can no longer write the key. */
   readonly rolledBack = new Set<string>();
   readonly #now: () => bigint;
 
@@ -124,7 +124,7 @@ export class PercolatorModel {
       const primary = name(primaryLock);
       const changedTs = this.#now();
       const lock = { startTs, ttlMs, changedTs, primary, isPessimistic: true, forUpdateTs, value: undefined };
-      // One that was prewritten stays so.
+      // A prewritten lock stays prewritten.
       if (this.locks.get(name(key))?.isPessimistic !== false) this.locks.set(name(key), lock);
     }
     if (isFair) {
@@ -174,7 +174,7 @@ export class PercolatorModel {
     const prewritten = mutations
       .map(({ key }) => this.locks.get(name(key)))
       .find((lock) => lock?.isPessimistic === false);
-    // Locks of an earlier attempt say how the transaction commits.
+    // The locks of an earlier attempt determine the commit protocol.
     const isShort = (tryOnePc || useAsyncCommit) && minCommitTs <= maxCommitTs;
     if (prewritten !== undefined) return told(prewritten.async?.minCommitTs ?? 0n);
     const { secondaries } = request;
@@ -245,7 +245,7 @@ export class PercolatorModel {
     const key = name(primaryKey);
     const lock = this.locks.get(key);
     if (lock?.startTs === lockTs) {
-      // Its locks decide, all of them.
+      // The outcome of an async commit depends on all its locks.
       if (lock.async !== undefined && !forceSyncCommit) return { lockTtl: lock.ttlMs, lockInfo: lockInfoOf(key, lock) };
       const now = currentTs === latest ? latest : currentTs > this.#now() ? currentTs : this.#now();
       if (now !== latest && !isExpired(lock, now)) return { lockTtl: lock.ttlMs };
@@ -298,7 +298,7 @@ function lockInfoOf(key: string, lock: Lock): object {
   };
 }
 
-/** Whether the lock is there, and is the one that the transaction knows of. */
+/** Whether the lock exists, and has the `for_update_ts` that the transaction expects. */
 function hasTime(own: Lock | undefined, { forUpdateTsConstraints }: kvrpcpb.PrewriteRequest, index: number): boolean {
   const wanted = forUpdateTsConstraints.find((one) => one.index === index)?.expectedForUpdateTs;
   return own !== undefined && (!own.isPessimistic || wanted === undefined || wanted === own.forUpdateTs);

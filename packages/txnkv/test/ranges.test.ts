@@ -17,7 +17,7 @@ afterEach(async () => {
   made = undefined;
 });
 
-/** Stores that hold these locks and let them go when they are told. */
+/** Stores that hold these locks, and remove them on request. */
 function locked(
   locks: readonly kvrpcpb.LockInfo[],
   splits: readonly string[],
@@ -62,7 +62,7 @@ function locked(
 }
 
 describe('resolving the locks of a range', () => {
-  test('client-go: integration_tests/lock_test.go TestBatchResolveLocks: every transaction is ended, however young, and each region told once', async () => {
+  test('client-go: integration_tests/lock_test.go TestBatchResolveLocks: every transaction is finished whatever its age, with one request per region', async () => {
     const locks = [
       lockInfo({ at: 'a', of: 'p', lockVersion: 1n }),
       lockInfo({ at: 'b', of: 'q', lockVersion: 2n }),
@@ -90,7 +90,7 @@ describe('resolving the locks of a range', () => {
     ]);
   });
 
-  test('full pages are read on, and a region that changed is looked at again', async () => {
+  test('continues after a full page, and rescans a region that has changed', async () => {
     const locks = Array.from({ length: 1500 }, (_, i) =>
       lockInfo({ at: `k${String(i).padStart(5, '0')}`, of: 'p', lockVersion: 1n }),
     );
@@ -106,7 +106,7 @@ describe('resolving the locks of a range', () => {
     expect(left.size).toBe(0);
   });
 
-  test('of a key that more transactions share than fit a page, those are found that were left out', async () => {
+  test('finds the holders of a shared lock that do not fit in one page', async () => {
     const sharing = Array.from({ length: 1500 }, (_, index) => BigInt(index + 2));
     const left = new Set(sharing);
     made = new ScriptedStores([], ({ command, request }) => {
@@ -130,7 +130,7 @@ describe('resolving the locks of a range', () => {
     expect(left.size).toBe(0);
   });
 
-  test('client-go: integration_tests/lock_test.go TestBatchResolveTxnFallenBackFromAsyncCommit: secondaries without async commit send back to the primary', async () => {
+  test('client-go: integration_tests/lock_test.go TestBatchResolveTxnFallenBackFromAsyncCommit: secondaries without async commit leave the decision to the primary', async () => {
     const primaryLock = {
       key: utf8('p'),
       primaryLock: utf8('p'),
@@ -153,7 +153,7 @@ describe('resolving the locks of a range', () => {
     expect(on.components.resolver.knownStatus(5n)).toEqual({ kind: 'rolledBack' });
   });
 
-  test('a transaction that does not end is an error', async () => {
+  test('a transaction that stays live is an error', async () => {
     const { on } = locked([lockInfo({ at: 'a', lockVersion: 5n })], [], ({ command }) =>
       command === 'KvCheckTxnStatus' ? { lockTtl: 1n } : undefined,
     );
@@ -164,7 +164,7 @@ describe('resolving the locks of a range', () => {
 });
 
 describe('garbage collection', () => {
-  test('nobody may read below, then locks go, then stores are told', async () => {
+  test('forbids older reads, then resolves locks, then advances the GC safe point', async () => {
     const { on } = locked([lockInfo({ at: 'a', of: 'p', lockVersion: 2n })], []);
     const { control, steps } = scriptedControl(on, false);
     const done = await on.run(collectGarbage(on.components, control, 50n, on.limits()));
@@ -172,7 +172,7 @@ describe('garbage collection', () => {
     expect(steps).toEqual(['advance 50 0', 'tell 40 3']);
   });
 
-  test('who began before the safe point is ended, who began at it or after it goes on', async () => {
+  test('finishes transactions that began before the safe point, and leaves later ones running', async () => {
     const locks = [39n, 40n, 41n].map((lockVersion) => lockInfo({ at: `k${lockVersion}`, lockVersion }));
     const { on, left } = locked(locks, []);
     await on.run(collectGarbage(on.components, scriptedControl(on, false).control, 50n, on.limits()));
@@ -182,7 +182,7 @@ describe('garbage collection', () => {
 
   const keyspace = { id: 7, name: 'shop' };
 
-  test('a keyspace with a GC of its own moves its own safe points', async () => {
+  test('a keyspace with keyspace-level GC moves its own safe points', async () => {
     const { on } = locked([lockInfo({ at: 'a', of: 'p', lockVersion: 2n })], []);
     const { control, steps } = scriptedControl(on, true);
     const done = await on.run(collectGarbage(on.components, control, 50n, on.limits(), keyspace));
@@ -193,7 +193,7 @@ describe('garbage collection', () => {
   test.each([
     ['that shares the cluster’s GC', false],
     ['of a placement driver without GC states', new PdError({ message: 'unknown method', kind: 'unimplemented' })],
-  ])('a keyspace %s is refused before anything has happened', async (_name, own) => {
+  ])('a keyspace %s is rejected before any change', async (_name, own) => {
     const { on } = locked([lockInfo({ at: 'a', of: 'p', lockVersion: 2n })], []);
     const { control, steps } = scriptedControl(on, own);
     const call = on.run(collectGarbage(on.components, control, 50n, on.limits(), keyspace));
@@ -204,7 +204,7 @@ describe('garbage collection', () => {
   });
 });
 
-/** A placement driver that writes down what it is told, and how many requests stores had seen by then. */
+/** A PD that records its calls, and how many requests the stores had received by then. */
 function scriptedControl(on: ScriptedStores, ownGc: boolean | PdError): { control: GcControl; steps: string[] } {
   const steps: string[] = [];
   const note = (text: string, keyspaceId: number | undefined): void => {
@@ -245,7 +245,7 @@ describe('deleting a range', () => {
     expect(await made.run(deleteRange(made.components, { start: utf8('b'), end: utf8('b') }, made.limits()))).toBe(0);
   });
 
-  test('a store that refuses ends it', async () => {
+  test('an error from a store fails the call', async () => {
     made = new ScriptedStores([], () => ({ error: 'no' }));
     await expect(made.run(deleteRange(made.components, everything, made.limits(), true))).rejects.toMatchObject({
       code: 'SERVER',

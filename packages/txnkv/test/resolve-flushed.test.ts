@@ -13,7 +13,7 @@ async function resolve(on: ScriptedStores): Promise<number> {
   return on.clock.monotonic() - begun;
 }
 
-test('the locks of a large transaction go in eight regions at a time, in each once', async () => {
+test('the locks of a large transaction are resolved in eight regions at a time, once in each', async () => {
   const on = new ScriptedStores(splits, () => ({}));
   // A request takes a millisecond.
   expect(await resolve(on)).toBe(3);
@@ -25,7 +25,7 @@ test('the locks of a large transaction go in eight regions at a time, in each on
   });
 });
 
-test('a region that has split meanwhile is left in all its parts', async () => {
+test('a region that has split meanwhile is resolved in all its parts', async () => {
   const on = new ScriptedStores(['m'], () => ({}));
   const { tryLocate } = on.components.requester.cache;
   const before = tryLocate(utf8('a'));
@@ -36,20 +36,20 @@ test('a region that has split meanwhile is left in all its parts', async () => {
   expect(on.seen).toHaveLength(4);
 });
 
-test('where the regions are not known it learns them on the way', async () => {
+test('regions that are not cached are looked up as it proceeds', async () => {
   const on = new ScriptedStores(splits, () => ({}));
   on.components.requester.cache.tryLocate = () => undefined;
   expect(await resolve(on)).toBe(20);
   expect(on.seen).toHaveLength(20);
 });
 
-test('one that fails is told once the others under way have ended, and no more are begun', async () => {
+test('a failure is thrown once the requests in flight have finished, and no more are started', async () => {
   const on = new ScriptedStores(splits, ({ region }) => (region === 3n ? new Error('no') : {}));
   await expect(resolve(on)).rejects.toThrow('no');
   expect(on.seen.length).toBeLessThan(12);
 });
 
-test('one that fails where the region is not known is told after the others too', async () => {
+test('a failure in an uncached region is also thrown after the others have finished', async () => {
   const on = new ScriptedStores(['b', 'c', 'd'], ({ region }) => (region === 3n ? new Error('no') : {}));
   const { cache, send } = on.components.requester;
   const { tryLocate } = cache;

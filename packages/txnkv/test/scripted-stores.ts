@@ -28,7 +28,7 @@ export interface Seen {
   readonly context: ContextFields | undefined;
 }
 
-/** `Error`: the request fails, after all that a requester does about it. */
+/** An `Error` means that the request fails after all the requester's retries. */
 export type Answer = object | Error | 'regroup';
 
 interface SendLike {
@@ -49,8 +49,8 @@ export const text = (bytes: Uint8Array | undefined): string | undefined =>
   bytes === undefined ? undefined : Buffer.from(bytes).toString('utf8');
 
 /**
- * Regions cut at `splits`, whose stores answer as `serve` says after a millisecond of simulated time. Stands where a
- * `RegionRequester` does; only what that heals itself is left out.
+ * Regions split at `splits`, whose stores respond through `serve` after a millisecond of simulated time. It replaces a
+ * `RegionRequester`, and omits only the failures that a requester retries by itself.
  */
 export class ScriptedStores {
   readonly clock = new SimulatedClock();
@@ -160,7 +160,7 @@ export class ScriptedStores {
     };
     const call = { command, request } as unknown as RpcCall;
     const response = await (options.interceptors?.intercept(call, attempt) ?? attempt()).catch((error: unknown) => {
-      // Whatever ended it, the store may have heard of it.
+      // Whatever the failure, the store may have received the request.
       options.onOutcomeUnknown?.();
       throw options.decisive === true ? new UndeterminedError('commit', { cause: error }) : error;
     });
@@ -188,7 +188,7 @@ export class ScriptedStores {
     },
     sendToRegion: async (command, request, options, read) =>
       this.#send(command as Command<unknown, unknown>, request, options, read as never) as never,
-    // All batches at once; the first failure ends the others, and is told after the last.
+    // Sends all batches in parallel. The first failure cancels the others, and is thrown once all have finished.
     sendShards: async (job) => {
       const limits = { deadline: job.deadline, signal: job.signal };
       const backoffer = lazyBackoffer(this.components, backoffBudgets.snapshotGet, limits);
@@ -237,7 +237,7 @@ export class ScriptedStores {
   };
 }
 
-/** As many items as go together; a larger one travels alone. */
+/** Groups items into batches. An oversized item is sent alone. */
 function batchesOf(indexes: readonly number[], job: Pick<ShardJob, 'bytes' | 'maxBytes' | 'maxItems'>): number[][] {
   const batches: number[][] = [];
   let bytes = Infinity;

@@ -30,7 +30,7 @@ function model(words: string, splits: readonly string[] = ['d', 'h'], settings: 
     data.values.set(key, value);
   }
   const on = scripted(splits, data.serve, settings);
-  /** A lock of a transaction with the fate that CheckTxnStatus tells. */
+  /** Adds a lock, and the CheckTxnStatus response for its transaction. */
   const lock = (key: string, startTs: bigint, writes: string | undefined, fate: object): void => {
     data.locks.set(key, { info: lockInfo({ at: key, of: 'primary', lockVersion: startTs }), writes });
     data.statuses.set(startTs, fate);
@@ -59,7 +59,7 @@ async function collect(iterator: AsyncIterable<TxnPair>): Promise<TxnPair[]> {
 }
 
 describe('get', () => {
-  test('a value, an absent key, and an empty value, which is none', async () => {
+  test('a value, an absent key, and an empty value, which counts as absent', async () => {
     const { on } = model('a=1 e=');
     const snapshot = new Snapshot(on.components, 100n);
     expect(text(await on.run(snapshot.get('a')))).toBe('1');
@@ -104,7 +104,7 @@ describe('get', () => {
     expect(on.clock.monotonic() - began).toBeGreaterThanOrEqual(500);
   });
 
-  test('a lock that stays ends the call with its time, and the error tells of the lock', async () => {
+  test('a lock that stays makes the call time out, and the error names the lock', async () => {
     const { on, lock } = model('a=old');
     lock('a', on.now(), 'new', { lockTtl: 1_000_000n });
     const work = on.run(new Snapshot(on.components, on.now() + 10n).get('a', { timeoutMs: 1000 }));
@@ -146,7 +146,7 @@ describe('cache', () => {
     expect(on.commands()).toEqual(['KvBatchGet', 'KvGet']);
   });
 
-  test('client-go: integration_tests/snapshot_test.go TestSnapshotCacheBypassMaxUint64: the newest value is never kept', async () => {
+  test('client-go: integration_tests/snapshot_test.go TestSnapshotCacheBypassMaxUint64: the latest value is never cached', async () => {
     const { on } = model('a=1');
     const snapshot = new Snapshot(on.components, maxTs);
     await on.run(snapshot.get('a'));
@@ -154,7 +154,7 @@ describe('cache', () => {
     expect([on.commands(), snapshot.debugSnapshot().cachedKeys]).toEqual([['KvGet', 'KvGet'], 0]);
   });
 
-  test('the oldest values go when it is full', async () => {
+  test('the oldest values are evicted when it is full', async () => {
     const { on } = model('a=1 b=2 c=3', [], { snapshotCacheBytes: 250 });
     const snapshot = new Snapshot(on.components, 100n);
     for (const key of ['a', 'b', 'c', 'c', 'b', 'a']) await on.run(snapshot.get(key));
@@ -171,7 +171,7 @@ describe('batchGet', () => {
     expect(on.seen.flatMap(({ request }) => request.keys as Uint8Array[])).toHaveLength(4);
   });
 
-  test('client-go: integration_tests/lock_test.go TestScanLockResolveWithBatchGet: only locked keys are asked for again', async () => {
+  test('client-go: integration_tests/lock_test.go TestScanLockResolveWithBatchGet: only locked keys are requested again', async () => {
     const { on, lock } = model('a=1 b=old c=3');
     lock('b', 7n, 'new', { commitVersion: 50n });
     const values = await on.run(new Snapshot(on.components, 100n).batchGet(['a', 'b', 'c']));
@@ -180,7 +180,7 @@ describe('batchGet', () => {
     expect(gets.map(({ request }) => (request.keys as Uint8Array[]).map(text))).toEqual([['a', 'b', 'c'], ['b']]);
   });
 
-  test('a lock on the whole request: all of it again', async () => {
+  test('a lock error for the whole request retries all its keys', async () => {
     let first = true;
     const on = scripted([], ({ command }) => {
       if (command !== 'KvBatchGet') return { commitVersion: 50n };
@@ -191,7 +191,7 @@ describe('batchGet', () => {
     expect((await on.run(new Snapshot(on.components, 100n).batchGet(['a', 'b']))).map(text)).toEqual(['1', undefined]);
   });
 
-  test('regions that split under way: what is settled is not asked for again', async () => {
+  test('after a split during the call, finished keys are not requested again', async () => {
     const { on, data, lock } = model('a=1 b=old c=3 e=5', ['z']);
     lock('b', 7n, 'new', { commitVersion: 50n });
     const serve = data.serve;
@@ -235,7 +235,7 @@ describe('scans', () => {
     expect(shown(await on.run(new Snapshot(on.components, 100n).reverseScan(range, options)))).toBe(wanted);
   });
 
-  test('client-go: integration_tests/scan_test.go TestScan: iterators read on page by page, a page ahead', async () => {
+  test('client-go: integration_tests/scan_test.go TestScan: iterators read page by page, one page ahead', async () => {
     const { on } = model(words, ['d', 'h'], { scanPagePairs: 2 });
     const snapshot = new Snapshot(on.components, 100n);
     expect(shown(await on.run(collect(snapshot.scanIterator({}))))).toBe(words);
@@ -247,7 +247,7 @@ describe('scans', () => {
   test.each([
     ['client-go: integration_tests/lock_test.go TestScanLockResolveWithSeek', false],
     ['client-go: integration_tests/lock_test.go TestScanLockResolveWithSeekKeyOnly', true],
-  ])('%s: locked pairs are read again by themselves, and left out when they were deleted', async (_, keyOnly) => {
+  ])('%s: locked pairs are read again separately, and omitted if they were deleted', async (_, keyOnly) => {
     const { on, lock } = model('a=1 b=old c=gone', []);
     lock('b', 7n, 'new', { commitVersion: 50n });
     lock('c', 8n, undefined, { commitVersion: 60n });
@@ -258,7 +258,7 @@ describe('scans', () => {
     expect(on.commands().filter((command) => command === 'KvBatchGet')).toHaveLength(1);
   });
 
-  test('a lock on the whole request: the same range again, past the lock', async () => {
+  test('a lock error for the whole request retries the range, bypassing the lock', async () => {
     const on = scripted([], ({ command, context }) => {
       if (command !== 'KvScan') return { action: Action.TTLExpireRollback };
       if (context?.resolvedLocks?.includes(7n) !== true) {
@@ -279,7 +279,7 @@ describe('scans', () => {
     expect(on.seen).toHaveLength(1);
   });
 
-  test('like a map over a map, with locks of every fate, in small pages over moving regions', async () => {
+  test('matches a model, with locks of every status, in small pages over changing regions', async () => {
     const key = fc.constantFrom(...everyKey);
     const fate = fc.constantFrom('before', 'after', 'rolledBack', 'pushed');
     await fc.assert(
@@ -360,7 +360,7 @@ describe('client-go: txnkv/transaction/batch_getter_test.go', () => {
 });
 
 describe('options', () => {
-  test('client-go: integration_tests/store_test.go TestRequestPriority, snapshot_test.go TestRCRead: they travel in the context', async () => {
+  test('client-go: integration_tests/store_test.go TestRequestPriority, snapshot_test.go TestRCRead: they are sent in the context', async () => {
     const { on } = model('a=1');
     const snapshot = new Snapshot(on.components, 100n, {
       isolation: 'RC',
@@ -401,15 +401,15 @@ describe('options', () => {
     ['a limit of 0', async (snapshot) => snapshot.scan({}, { limit: 0 }), 'INVALID_ARGUMENT'],
     ['a range upside down', async (snapshot) => snapshot.scan({ start: 'b', end: 'a' }), 'INVALID_ARGUMENT'],
     ['an unknown option', async (snapshot) => snapshot.get('a', { timeout: 1 } as never), 'INVALID_ARGUMENT'],
-  ])('%s is refused', async (_, call, code) => {
+  ])('%s is rejected', async (_, call, code) => {
     const { on } = model('');
     await expect(call(new Snapshot(on.components, 100n))).rejects.toMatchObject({ code });
     expect(on.seen).toEqual([]);
   });
 });
 
-describe('times that cannot be read at', () => {
-  test('client-go: oracle/oracles/pd_test.go TestValidateReadTS: the future is refused, with the newest time that is not', async () => {
+describe('unusable timestamps', () => {
+  test('client-go: oracle/oracles/pd_test.go TestValidateReadTS: a future timestamp is rejected, and the error has the latest valid one', async () => {
     const { on } = model('a=1');
     const future = on.now() + (10_000n << 18n);
     const refused = on.run(openSnapshot(on.components, { timestamp: future }));
@@ -422,7 +422,7 @@ describe('times that cannot be read at', () => {
     expect(on.timestamps).toBe(asked);
   });
 
-  test('client-go: oracle/oracles/pd_test.go TestValidateReadTSForStaleReadReusingGetTSResult: stale reads at times not known to have come wait for one; a cancelled one leaves the others alone', async () => {
+  test('client-go: oracle/oracles/pd_test.go TestValidateReadTSForStaleReadReusingGetTSResult: stale reads at unverified timestamps wait for a new one, and cancelling one does not affect the others', async () => {
     const { on } = model('a=1');
     let waiting: ((now: bigint) => void)[] = [];
     const oracle = { getTimestamp: async () => new Promise<bigint>((resolve) => void waiting.push(resolve)) };
@@ -433,7 +433,7 @@ describe('times that cannot be read at', () => {
       const opened = [now - 2n, now + 2n, now - 1n, now + 1n, now].map(async (timestamp, at) => {
         const signal = at === cancelled ? cancel.signal : undefined;
         const opening = openSnapshot(components, { timestamp, staleRead: true, signal });
-        // The oracle ends a call with its signal.
+        // The oracle cancels a call when its signal is aborted.
         const ended = new Promise<never>((_resolve, reject) => {
           signal?.addEventListener('abort', () => reject(new Error('cancelled')));
         });
@@ -454,7 +454,7 @@ describe('times that cannot be read at', () => {
     }
   });
 
-  test('older than the safe point: refused when opened, and when it has passed the snapshot since', async () => {
+  test('a timestamp below the safe point is rejected on opening, and once the safe point has passed it', async () => {
     const { on } = model('a=1');
     on.safePoint = on.ago(1000);
     const old = on.ago(2000);

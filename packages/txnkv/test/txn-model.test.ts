@@ -17,13 +17,13 @@ const step = fc.record({
   do: fc.constantFrom(...steps, 'put' as const, 'put' as const),
   key: fc.nat(keys.length - 1),
 });
-/** What happens to requests, one after the other; later ones are served. */
+/** The faults of successive requests. Later requests are served. */
 const fates = fc.array(fc.constantFrom('serve', 'serve', 'serve', 'serve', 'fail', 'lose', 'regroup'), {
   maxLength: 40,
   size: 'max',
 });
 
-/** One transaction as its user knows it. */
+/** One transaction as its caller sees it. */
 interface Told {
   readonly txn: Transaction;
   /** '' for what was deleted. */
@@ -38,15 +38,15 @@ function judge(model: PercolatorModel, now: bigint, { command, request }: Seen):
   if (command !== 'KvPessimisticLock' && command !== 'KvPrewrite') return;
   const { startVersion, lockTtl, primaryLock, mutations } = request as unknown as kvrpcpb.PrewriteRequest;
   const ageMs = extractPhysical(now) - extractPhysical(startVersion);
-  // Lives are counted from the start of the transaction, not from now.
+  // A TTL counts from the start of the transaction, not from now.
   if (Number(lockTtl) < ageMs + 2000) throw new Error(`a lock that lives for ${lockTtl} of ${ageMs} ms`);
   const isLocked = model.locks.get(text(primaryLock) ?? '')?.startTs === startVersion;
   const isHere = mutations.some(({ key }) => Buffer.compare(key, primaryLock) === 0);
-  // Whoever met such a lock would take its transaction for dead.
+  // A client that encountered such a lock would treat its transaction as dead.
   if (command === 'KvPessimisticLock' && !isLocked && !isHere) throw new Error('a primary that is not locked');
 }
 
-test('whatever fails on the way, a transaction is carried out as a whole or not at all, as it was told, and holds nothing afterwards', async () => {
+test('under any faults, a transaction is atomic, matches its reported outcome, and holds no locks afterwards', async () => {
   const seen = { committed: 0, rolledBack: 0, undetermined: 0 };
   await fc.assert(
     fc.asyncProperty(
@@ -116,7 +116,7 @@ test('whatever fails on the way, a transaction is carried out as a whole or not 
         }
         await on.run(client.backgroundIdle());
         expect([wrong, client.debugSnapshot().heartbeats]).toEqual([[], 0]);
-        // What clean-up has not reached is found by the next one who comes by, and stops him no longer than a lock lives.
+        // The next transaction resolves any locks that the clean-up missed, and waits at most for their TTL.
         const sweep = await on.run(client.begin({ mode: 'pessimistic' }));
         await on.run(sweep.lockKeys(keys));
         await on.run(sweep.rollback());

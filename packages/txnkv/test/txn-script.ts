@@ -10,12 +10,15 @@ import { ScriptedStores, text } from './scripted-stores.js';
 
 const { Op, PrewriteRequest_PessimisticAction: PessimisticAction } = kvrpcpb;
 
-/** What becomes of the next request of a kind: `fail` does not reach its store, `lose` is carried out and its answer lost. */
+/**
+ * The fault of the next request of a kind. With `fail` it never reaches its store. With `lose` it is applied, and its
+ * response is lost.
+ */
 type Fault = 'fail' | 'lose' | 'regroup';
 
 /**
- * A client and stores that a script works with, one command a line. A command prints the requests that stores have seen until it
- * ended, and then how it ended. Timestamps are shown as `@` and the milliseconds since the script began.
+ * A client and stores that a script drives, one command per line. A command prints the requests that the stores
+ * received while it ran, and then its result. Timestamps are shown as `@` and the milliseconds since the script began.
  */
 export class TxnScript {
   readonly #on: ScriptedStores;
@@ -25,7 +28,7 @@ export class TxnScript {
   readonly #statements = new Map<Transaction, LockStatement>();
   readonly #faults: { readonly command: string; readonly region: bigint | undefined; readonly fault: Fault }[] = [];
   #client: TxnClient;
-  /** What lifecycle hooks have told since the last command. */
+  /** The events of the lifecycle hooks since the last command. */
   readonly #background: string[] = [];
   /** Requests that were printed. */
   #told = 0;
@@ -296,7 +299,7 @@ export class TxnScript {
   }
 }
 
-/** Names and values in turn. */
+/** Parses alternating names and values. */
 function optionsIn(words: readonly string[]): TxnClientOptions {
   const options: Record<string, boolean | number> = {};
   for (let index = 0; index < words.length; index += 2) {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { resolveTxnClientOptions } from './txn-client-options.js';
 
 describe('options', () => {
-  test('the defaults of client-go where it has them', () => {
+  test('defaults match client-go where it has them', () => {
     expect(resolveTxnClientOptions()).toMatchObject({
       maxEntryBytes: 6 * 1024 * 1024,
       maxTxnBytes: 100 * 1024 * 1024,
@@ -34,11 +34,11 @@ describe('options', () => {
     [{ localLatches: 1 }, 'txn.localLatches'],
     [{ maxRetries: -1 }, 'txn.maxRetries'],
     [{ redactKeys: 'maybe' }, 'txn.redactKeys'],
-  ])('%o is refused', (options, field) => {
+  ])('%o is rejected', (options, field) => {
     expect(() => resolveTxnClientOptions(options)).toThrow(expect.objectContaining({ field }) as ConfigError);
   });
 
-  test('what may be off may be zero', () => {
+  test('options that can be disabled accept zero', () => {
     expect(resolveTxnClientOptions({ maxRetries: 0, snapshotCacheBytes: 0, closeGraceMs: 0 })).toMatchObject({
       maxRetries: 0,
       snapshotCacheBytes: 0,

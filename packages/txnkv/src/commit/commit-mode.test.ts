@@ -29,7 +29,7 @@ describe('commit protocols', () => {
     expect(allowedProtocols({ mutations, primary: 0 }, all, nothingAsked)).toEqual(protocols);
   });
 
-  test('the caller allows none, or one, or wants to see the timestamp first', () => {
+  test('the caller can disable either protocol, and acceptCommitTs disables both', () => {
     const plan = { mutations: keys(1, 1), primary: 0 };
     const neither = { async: false, onePhase: false };
     expect(allowedProtocols(plan, { asyncCommit: false, onePhaseCommit: false }, nothingAsked)).toEqual(neither);

@@ -8,7 +8,7 @@ describe('time to live of prewrite locks', () => {
   test.each([
     [0, 0, 3000n],
     [16 * kib - 1, 0, 3000n],
-    // By the root of its size, but not below what small transactions get.
+    // It grows with the square root of the size, from a minimum.
     [16 * kib, 0, 3000n],
     [256 * kib, 0, 3000n],
     [mib, 0, 6000n],
@@ -24,7 +24,7 @@ describe('time to live of prewrite locks', () => {
 });
 
 describe('client-go: integration_tests/2pc_test.go', () => {
-  test('TestElapsedTTL: the time since the start counts on top', () => {
+  test('TestElapsedTTL: the elapsed time is added to the TTL', () => {
     expect(lockTtlMs(10, 100) - lockTtlMs(10, 0)).toBe(100n);
   });
 });

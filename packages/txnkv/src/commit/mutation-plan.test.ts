@@ -34,7 +34,7 @@ describe('the operation for an entry', () => {
 });
 
 describe('a plan', () => {
-  test('client-go: integration_tests/2pc_test.go TestFlagsInMemBufferMutations: keys in order with what is known of them', () => {
+  test('client-go: integration_tests/2pc_test.go TestFlagsInMemBufferMutations: mutations are in key order and carry their flags', () => {
     const buffer = new MemBuffer(limits);
     buffer.set(bytes('c'), bytes('3'), 'setAssertExist');
     buffer.setFlags(bytes('b'), 'setLocked');
@@ -54,14 +54,14 @@ describe('a plan', () => {
     expect(planMutations(buffer.entries(), { pessimistic: false }).locked).toEqual([false, false, false, false]);
   });
 
-  test('client-go: integration_tests/2pc_test.go TestNewlyInsertedMemDBFlag: what was inserted and deleted is left out', () => {
+  test('client-go: integration_tests/2pc_test.go TestNewlyInsertedMemDBFlag: a key that was inserted and deleted is omitted', () => {
     const buffer = new MemBuffer(limits);
     buffer.set(bytes('a'), bytes('1'), 'setNewlyInserted');
     buffer.delete(bytes('a'));
     expect(planMutations(buffer.entries(), { pessimistic: true }).mutations).toEqual([]);
   });
 
-  test('client-go: integration_tests/2pc_test.go TestDeleteYourWriteCauseGhostPrimary: a key that is only checked is no primary', () => {
+  test('client-go: integration_tests/2pc_test.go TestDeleteYourWriteCauseGhostPrimary: a key that is only checked is not the primary', () => {
     const buffer = new MemBuffer(limits);
     buffer.set(bytes('a'), bytes('1'), 'setPresumeNotExists');
     buffer.delete(bytes('a'));
@@ -72,14 +72,14 @@ describe('a plan', () => {
     expect(plan.mutations.map(leavesLock)).toEqual([false, true]);
   });
 
-  test('the primary that locks name stays the primary', () => {
+  test('the primary key that existing locks name is kept', () => {
     const buffer = new MemBuffer(limits);
     for (const key of ['a', 'b', 'c']) buffer.set(bytes(key), bytes('v'));
     expect(planMutations(buffer.entries(), { pessimistic: true, primary: bytes('c') }).primary).toBe(2);
     expect(planMutations(buffer.entries(), { pessimistic: true }).primary).toBe(0);
   });
 
-  test('client-go: integration_tests/2pc_test.go TestDeleteAllYourWrites: nothing is left but checks, and no primary', () => {
+  test('client-go: integration_tests/2pc_test.go TestDeleteAllYourWrites: only checks remain, and there is no primary', () => {
     const buffer = new MemBuffer(limits);
     for (const key of ['a', 'b']) {
       buffer.set(bytes(key), bytes('v'), 'setPresumeNotExists');
@@ -96,7 +96,7 @@ describe('a plan', () => {
       return buffer;
     };
 
-    test('RejectSharedLockPrimaryKey: a key that is shared is not the primary, chosen before or not', () => {
+    test('RejectSharedLockPrimaryKey: a key with a shared lock is never the primary, even if chosen before', () => {
       for (const primary of [undefined, bytes('a')]) {
         const plan = planMutations(shared('a', 'b').entries(), { pessimistic: true, primary });
         expect(plan.primary).toBe(-1);
@@ -106,7 +106,7 @@ describe('a plan', () => {
       }
     });
 
-    test('RejectSharedLockPrimaryKey: with a key of its own it goes, as it does where nothing is shared', () => {
+    test('RejectSharedLockPrimaryKey: a transaction with an exclusive lock, or without shared locks, is accepted', () => {
       const mixed = shared('a');
       mixed.setFlags(bytes('b'), 'setLocked');
       const plan = planMutations(mixed.entries(), { pessimistic: true, primary: bytes('b') });
@@ -118,7 +118,7 @@ describe('a plan', () => {
       assertOwnPrimary(planMutations(checks.entries(), { pessimistic: false }));
     });
 
-    test('DisableAsyncCommitAndOnePC: what shares a key takes neither', () => {
+    test('DisableAsyncCommitAndOnePC: a shared lock disables both', () => {
       const plain = new MemBuffer(limits);
       plain.setFlags(bytes('primary-key'), 'setLocked');
       const policy = { asyncCommit: true, onePhaseCommit: true };
@@ -130,7 +130,7 @@ describe('a plan', () => {
     });
   });
 
-  test('every value and deletion of a plain buffer is in it, in order', () => {
+  test('contains every put and delete of the buffer, in order', () => {
     const writes = fc.array(fc.tuple(fc.string({ minLength: 1, maxLength: 3 }), fc.string({ maxLength: 3 })));
     fc.assert(
       fc.property(writes, (list) => {

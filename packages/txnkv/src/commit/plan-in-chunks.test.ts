@@ -8,7 +8,7 @@ import { entriesPerChunk, planInChunks } from './plan-in-chunks.js';
 
 const keyOf = (at: number): Uint8Array => Buffer.from(String(at).padStart(6, '0'));
 
-/** Those of the first turn, and some more, can be no primary. */
+/** No entry of the first chunk, nor the next few, can be the primary. */
 const entries = Array.from({ length: 2 * entriesPerChunk + 10 }, (_, at): MemEntry => {
   const key = keyOf(at);
   if (at % 3 === 0) return { key, value: undefined, flags: applyFlagOps(0, ['setAssertExist']) };
@@ -19,7 +19,7 @@ const entries = Array.from({ length: 2 * entriesPerChunk + 10 }, (_, at): MemEnt
 test.each<[string, PlanOptions]>([
   ['optimistic', { pessimistic: false }],
   ['pessimistic', { pessimistic: true, primary: keyOf(2 * entriesPerChunk + 4) }],
-])('the plan of a large %s transaction is the same when it is made in turns', async (_name, options) => {
+])('the plan of a large %s transaction is the same when built in chunks', async (_name, options) => {
   let turns = 0;
   const nextTurn = (go: () => void): void => {
     turns += 1;

@@ -39,9 +39,9 @@ async function splitKeys(
   return { asked, warnings, deadlines };
 }
 
-describe('regions that get very much are split', () => {
+describe('splitting regions before a large commit', () => {
   test.each([
-    // Two bytes each: a part has two of them, and begins with the one that fills it.
+    // Two bytes each. A part holds two keys, and starts at the key that fills it.
     ['abcdef', 4, ['b', 'd', 'f']],
     ['abcdefg', 6, ['b', 'd', 'f']],
     ['abcdef', 7, []],
@@ -56,17 +56,17 @@ describe('regions that get very much are split', () => {
     expect([asked, warnings]).toEqual([expected, []]);
   });
 
-  test('not where all of it makes one part', async () => {
+  test('does not split if all writes fit in one part', async () => {
     expect((await splitKeys('abcdef', { splitFromKeys: 1, splitBytes: 13 })).deadlines).toEqual([]);
   });
 
-  test('within ten seconds, and a quarter of what the call has', async () => {
+  test('waits at most ten seconds, and a quarter of the remaining time', async () => {
     const wanted = { splitFromKeys: 1 };
     expect((await splitKeys('ab', wanted)).deadlines).toEqual([10_000]);
     expect((await splitKeys('ab', wanted, undefined, { deadline: 500, signal: undefined })).deadlines).toEqual([125]);
   });
 
-  test('or not: a failure stops no commit, unless the caller has given up', async () => {
+  test('a failed split does not fail the commit, unless the caller aborted', async () => {
     const wanted = { splitFromKeys: 1 };
     const fail = async (): Promise<void> => Promise.reject(new Error('no'));
     expect((await splitKeys('ab', wanted, fail)).warnings).toHaveLength(1);

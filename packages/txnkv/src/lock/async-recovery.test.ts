@@ -5,8 +5,8 @@ import { AsyncRecovery } from './async-recovery.js';
 const lock = (minCommitTs: bigint, more: Partial<kvrpcpb.LockInfo> = {}): kvrpcpb.LockInfo =>
   kvrpcpb.LockInfo.fromPartial({ key: new Uint8Array(1), lockVersion: 5n, useAsyncCommit: true, minCommitTs, ...more });
 
-describe('what secondaries say about an async-commit transaction', () => {
-  test('all locked: committed at the largest demand, and all keys are known', () => {
+describe('recovering an async commit from its secondary locks', () => {
+  test('all locked: committed at the highest min_commit_ts, and all keys are known', () => {
     const recovery = new AsyncRecovery(5n, 10n);
     recovery.add({ locks: [lock(12n), lock(11n)], commitTs: 0n }, 2);
     recovery.add({ locks: [lock(9n)], commitTs: 0n }, 1);
@@ -18,7 +18,7 @@ describe('what secondaries say about an async-commit transaction', () => {
     expect(new AsyncRecovery(5n, 10n).status).toEqual({ kind: 'committed', commitTs: 10n });
   });
 
-  test('a missing lock: committed when the store says when, rolled back otherwise', () => {
+  test('a missing lock: committed if the store reports a commit timestamp, otherwise rolled back', () => {
     const committed = new AsyncRecovery(5n, 10n);
     committed.add({ locks: [], commitTs: 13n }, 1);
     committed.add({ locks: [lock(12n)], commitTs: 0n }, 1);
@@ -29,7 +29,7 @@ describe('what secondaries say about an async-commit transaction', () => {
     expect(rolledBack.status).toEqual({ kind: 'rolledBack' });
   });
 
-  test('answers that contradict each other are errors', () => {
+  test('contradictory responses are errors', () => {
     const two = new AsyncRecovery(5n, 10n);
     two.add({ locks: [], commitTs: 13n }, 1);
     expect(() => two.add({ locks: [], commitTs: 14n }, 1)).toThrow('commit timestamps 13 and 14');
@@ -40,7 +40,7 @@ describe('what secondaries say about an async-commit transaction', () => {
     expect(() => strange.add({ locks: [lock(11n, { lockVersion: 6n })], commitTs: 0n }, 1)).toThrow('transaction 6');
   });
 
-  test('a lock that is no async-commit lock: the transaction went back to two phases', () => {
+  test('a lock without async commit: the transaction fell back to 2PC', () => {
     const recovery = new AsyncRecovery(5n, 10n);
     recovery.add({ locks: [lock(11n), lock(0n, { useAsyncCommit: false })], commitTs: 0n }, 2);
     expect(recovery.fellBack).toBe(true);

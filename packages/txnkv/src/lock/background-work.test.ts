@@ -3,7 +3,7 @@ import type { Logger } from '@tikv-client/runtime';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { BackgroundWork } from './background-work.js';
 
-/** Tasks that end when they are told to. */
+/** Tasks that finish when the test releases them. */
 class Held {
   readonly warnings: unknown[] = [];
   readonly fields: unknown[] = [];
@@ -34,13 +34,13 @@ class Held {
 
   async end(index: number): Promise<void> {
     this.#ends[index]?.();
-    // Lets the task come to its end.
+    // Lets the task finish.
     await this.clock.advance(1);
   }
 }
 
 describe('background work', () => {
-  test('client-go: txnkv/txnlock/lock_resolver_test.go TestTryAsyncResolve: as many as allowed at the same time, and none once it is closed', async () => {
+  test('client-go: txnkv/txnlock/lock_resolver_test.go TestTryAsyncResolve: limits concurrent tasks, and starts none after close', async () => {
     const held = new Held(5);
     const { work } = held;
     const starts = (count: number): boolean[] => Array.from({ length: count }, () => held.start());
@@ -53,18 +53,18 @@ describe('background work', () => {
     expect([starts(1), work.size]).toEqual([[true], 5]);
     await work.close();
     expect([work.size, held.start(), work.size]).toEqual([0, false, 0]);
-    // What was ended by closing has not failed.
+    // A task cancelled by `close` does not count as failed.
     expect(held.warnings).toEqual([]);
   });
 
-  test('a failure is logged, and nobody else hears of it', async () => {
+  test('a failure is logged and not propagated', async () => {
     const held = new Held(1);
     held.work.tryStart('task', async () => Promise.reject(new Error('no')));
     await held.work.idle();
     expect([held.work.size, held.warnings]).toEqual([0, ['background task failed']]);
   });
 
-  test('closing abandons what does not listen, and says so', async () => {
+  test('close abandons and logs tasks that ignore the signal', async () => {
     const held = new Held(9);
     held.start();
     for (const name of ['deaf', 'deaf', 'dumb']) held.work.tryStart(name, async () => new Promise(() => undefined));
@@ -77,7 +77,7 @@ describe('background work', () => {
     expect(held.fields).toEqual([{ abandoned: 3, tasks: 'deaf, dumb' }]);
   });
 
-  test('any number of tasks listens to the signal, and Node does not warn of it', async () => {
+  test('many tasks can listen to the signal without a warning from Node', async () => {
     const warnings: string[] = [];
     const note = (warning: Error): void => void warnings.push(warning.name);
     process.on('warning', note);

@@ -70,7 +70,7 @@ describe('verdict per lock', () => {
   });
 });
 
-describe('status in an answer', () => {
+describe('the status in a response', () => {
   const { Action } = kvrpcpb;
   const async = kvrpcpb.LockInfo.fromPartial({ useAsyncCommit: true, minCommitTs: 9n });
   test.each<[string, Partial<kvrpcpb.CheckTxnStatusResponse>, boolean, boolean, TxnStatus['kind']]>([
@@ -96,14 +96,14 @@ describe('status in an answer', () => {
     expect(txnStatusOf(answer, { forceSyncCommit, expired: () => expired }).kind).toBe(kind);
   });
 
-  test('a pushed lock says so', () => {
+  test('a pushed lock is reported as pushed', () => {
     const answer = kvrpcpb.CheckTxnStatusResponse.fromPartial({ lockTtl: 5n, action: Action.MinCommitTSPushed });
     expect(txnStatusOf(answer, { forceSyncCommit: false, expired: () => true })).toMatchObject({ pushed: true });
   });
 });
 
 describe('client-go: txnkv/txnlock/lock_resolver_test.go', () => {
-  test('TestLockResolverCache: fates are kept, the oldest goes first, and none may change', () => {
+  test('TestLockResolverCache: outcomes are cached, the oldest is evicted first, and none may change', () => {
     const cache = new StatusCache(3);
     for (const startTs of [1n, 2n, 3n]) cache.save(startTs, { kind: 'committed', commitTs: startTs + 100n });
     expect(cache.get(1n)).toEqual({ kind: 'committed', commitTs: 101n });

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import type { LockKeysOptions } from './lock-options.js';
 import { resolveLockSettings, storeWaitMs } from './lock-options.js';
 
-describe('what a lock call wishes', () => {
-  test('nothing: waits as long as the call may take', () => {
+describe('options of a lock call', () => {
+  test('by default it waits until the deadline of the call', () => {
     const lockSettings = resolveLockSettings(undefined, 50);
     expect(lockSettings).toEqual({
       returnValues: false,
@@ -15,7 +15,7 @@ describe('what a lock call wishes', () => {
     });
   });
 
-  test('locking only what exists reads the values', () => {
+  test('lockOnlyIfExists also reads the values', () => {
     expect(resolveLockSettings({ lockOnlyIfExists: true }, 0).returnValues).toBe(true);
   });
 
@@ -25,12 +25,12 @@ describe('what a lock call wishes', () => {
     [{ noWait: 1 as unknown as boolean }, 'options.noWait'],
     [{ returnValues: 'x' as unknown as boolean }, 'options.returnValues'],
     [{ shared: true, lockOnlyIfExists: true }, 'options.shared'],
-  ])('%o is refused', (options, field) => {
+  ])('%o is rejected', (options, field) => {
     expect(() => resolveLockSettings(options, 0)).toThrow(expect.objectContaining({ field }) as InvalidArgumentError);
   });
 });
 
-describe('how long a store is told to wait', () => {
+describe('the wait timeout sent to a store', () => {
   test.each<[string, LockKeysOptions, number, bigint, restMs?: number]>([
     ['not at all', { noWait: true }, 0, -1n],
     ['zero is not the default of the store', { waitTimeoutMs: 0 }, 0, -1n],

@@ -50,7 +50,7 @@ describe('client-go: error/error_test.go', () => {
     ],
   });
 
-  test('TestExtractDebugInfoStrFromKeyErr: what the store knows of the key, with keys and values as told', () => {
+  test('TestExtractDebugInfoStrFromKeyErr: includes the debug information of the store, with keys and values redacted as configured', () => {
     expect(debugTextOf(plain, 'off')).toBeUndefined();
     expect(JSON.parse(debugTextOf(detailed, 'off') ?? '')).toMatchObject(
       shown('62797465', '6B31', '6B32', '7631', '0102', '1112'),

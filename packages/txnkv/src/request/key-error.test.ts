@@ -7,7 +7,7 @@ const locked = { key, primaryLock: Buffer.from('p'), lockVersion: 5n, lockTtl: 3
 const errorOf = (error: Parameters<typeof kvrpcpb.KeyError.fromPartial>[0]): Error =>
   keyErrorOf(kvrpcpb.KeyError.fromPartial(error), 'off');
 
-describe('what a store says about a key', () => {
+describe('converting the key error of a store', () => {
   test.each([
     [{ conflict: { startTs: 1n, conflictTs: 2n, key, reason: 4 } }, 'WriteConflictError', { reason: 'rcCheckTs' }],
     [{ conflict: { startTs: 1n, conflictTs: 2n, key, reason: 99 } }, 'WriteConflictError', { reason: 'unknown' }],
@@ -46,7 +46,7 @@ describe('what a store says about a key', () => {
     expect(thrown).toMatchObject(fields);
   });
 
-  test('what is none of these is named by its members, not by what they hold', () => {
+  test('an unknown error lists its field names, but not their contents', () => {
     expect(errorOf({ primaryMismatch: { lockInfo: locked } }).message).toMatch(
       /unexpected key error: primaryMismatch$/,
     );

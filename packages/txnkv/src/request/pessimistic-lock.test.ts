@@ -22,22 +22,22 @@ function read(response: Parameters<typeof kvrpcpb.PessimisticLockResponse.fromPa
   return readPessimisticLocks(kvrpcpb.PessimisticLockResponse.fromPartial(response), targets, lockSettings, 'off');
 }
 
-describe('answers to a request for locks', () => {
-  test('values of a store that does not say which keys are absent: those are empty', () => {
+describe('responses to a lock request', () => {
+  test('without not_founds, an empty value means an absent key', () => {
     expect(read({ values: [bytes(''), bytes('v')] }, { returnValues: true })).toEqual([
       { exists: false, value: undefined },
       { exists: true, value: bytes('v') },
     ]);
   });
 
-  test('an empty value of a key that is there', () => {
+  test('an empty value of an existing key', () => {
     expect(read({ values: [bytes(''), bytes('')], notFounds: [false, true] }, { returnValues: true })).toEqual([
       { exists: true, value: bytes('') },
       { exists: false, value: undefined },
     ]);
   });
 
-  test('what was not asked is not known, even of a fair lock without a conflict', () => {
+  test('unrequested fields stay unknown, also for a fair lock without a conflict', () => {
     const result = { type: Type.LockResultNormal, value: bytes('v'), existence: true };
     expect(read({})).toEqual(targets.map(() => ({ exists: undefined, value: undefined })));
     expect(read({ results: [result] })).toEqual([{ exists: undefined, value: undefined, conflictTs: undefined }]);
@@ -59,7 +59,7 @@ describe('answers to a request for locks', () => {
       false,
     ],
     ['a key that is not in the chain', { deadlockKeyHash: 7n, waitChain: [{ keyHash: 1n, key: bytes('a') }] }, false],
-  ])('a deadlock over %s: the call alone can be tried again: %s', (_, deadlock, retryable) => {
+  ])('a deadlock over %s is retryable by statement: %s', (_, deadlock, retryable) => {
     const failed = (): unknown => read({ errors: [{ deadlock }] });
     expect(failed).toThrow(DeadlockError);
     expect(failed).toThrow(expect.objectContaining({ retryable }) as Error);

@@ -5,7 +5,7 @@ import { checkRequestSettings, withRequestSettings } from './request-settings.js
 import type { RequestSettings } from './request-settings.js';
 import type { TxnRequester } from './txn-requester.js';
 
-/** What reaches the requester below when a transaction with these settings sends something. */
+/** The options that reach the inner requester when a transaction with these settings sends a request. */
 async function sent(settings: RequestSettings, own: object = {}) {
   const seen: { context?: object; interceptors?: RpcInterceptor }[] = [];
   const inner = { send: async (_command: unknown, _request: unknown, options: object) => void seen.push(options) };
@@ -17,12 +17,12 @@ async function sent(settings: RequestSettings, own: object = {}) {
 }
 
 describe('settings of all requests of a transaction', () => {
-  test('none, or only defaults: requests stay as they are', async () => {
+  test('no settings, or only defaults, leave requests unchanged', async () => {
     expect(await sent({})).toMatchObject({ isSame: true });
     expect(await sent({ priority: 'normal', interceptors: [] })).toMatchObject({ isSame: true });
   });
 
-  test('fields of the context, under those of the request itself', async () => {
+  test('context fields are added, and those of the request take precedence', async () => {
     const tag = new Uint8Array([1]);
     const settings = { priority: 'high', resourceGroup: 'g', resourceGroupTag: tag, context: { taskId: 1n } } as const;
     const { context } = await sent(settings, { context: { taskId: 2n } });
@@ -58,7 +58,7 @@ describe('settings of all requests of a transaction', () => {
     ['interceptors', [{}, null]],
     ['context', null],
     ['context', 'x'],
-  ])('%s: %o is refused by name', (name, value) => {
+  ])('%s: %o is rejected by name', (name, value) => {
     expect(() => checkRequestSettings({ [name]: value })).toThrow(expect.objectContaining({ field: name }) as Error);
   });
 });

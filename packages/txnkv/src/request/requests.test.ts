@@ -25,8 +25,8 @@ const fields = {
 };
 const core = fields as TransactionCore;
 
-// What is not named here has its default: a field set by mistake is a command that stores carry out differently.
-test('requests carry what they have to and nothing else', () => {
+// Every other field must have its default, because a field set by mistake changes how stores execute the command.
+test('requests set only the required fields', () => {
   expect(batchRollbackRequest(10n, [key])).toEqual(
     kvrpcpb.BatchRollbackRequest.fromPartial({ startVersion: 10n, keys: [key] }),
   );
@@ -97,7 +97,7 @@ test('a request for pessimistic locks', () => {
   );
 });
 
-test('a prewrite: at the newest of its timestamps, and no constraint is left out', () => {
+test('a prewrite uses the latest of its timestamps, and includes every constraint', () => {
   const mutations = [
     kvrpcpb.Mutation.fromPartial({ op: Op.Put, key }),
     kvrpcpb.Mutation.fromPartial({ op: Op.Del, key: primary }),

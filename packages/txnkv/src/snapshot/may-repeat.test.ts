@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { mayRepeat } from './may-repeat.js';
 
-test('property: keys of which two are equal are never taken for distinct ones', () => {
+test('property: a duplicate key is never missed', () => {
   const keys = fc.array(fc.uint8Array({ maxLength: 40 }), { minLength: 1, maxLength: 300 });
   fc.assert(
     fc.property(keys, fc.nat(), (list, choice) => {
@@ -13,7 +13,7 @@ test('property: keys of which two are equal are never taken for distinct ones', 
   );
 });
 
-test('distinct keys that differ in a few bytes at any place are told apart', () => {
+test('keys that differ in a few bytes at any position count as distinct', () => {
   for (const key of [
     (index: number) => `t/${String(index).padStart(8, '0')}`,
     (index: number) => `user/${index}/profile/of/somebody`,
@@ -26,7 +26,7 @@ test('distinct keys that differ in a few bytes at any place are told apart', () 
   }
 });
 
-test('so are so many that some of their hashes are equal, and one that comes twice among them is found', () => {
+test('hash collisions among many keys are not duplicates, and a real duplicate is found', () => {
   const keys = Array.from({ length: 300_000 }, (_, index) => Buffer.from(`user/${index}/profile`));
   expect(mayRepeat(keys)).toBe(false);
   expect(mayRepeat([...keys, Buffer.from('user/77/profile')])).toBe(true);

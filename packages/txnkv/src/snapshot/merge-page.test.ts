@@ -68,7 +68,7 @@ describe('client-go: internal/unionstore/union_store_test.go', () => {
 });
 
 describe('pages', () => {
-  test('only what lies in the part that a page covers is shown with it', () => {
+  test('merges only the writes in the range that a page covers', () => {
     expect(both('a=x c=x e=x', 'b=1 d=1', { start: bytes('b'), end: bytes('e') }).up).toBe('b=1 c=x d=1');
   });
 
@@ -80,7 +80,7 @@ describe('pages', () => {
     expect(shown(merged)).toBe('a= b=');
   });
 
-  test.each([false, true])('like a map over a map (reverse: %s)', (reverse) => {
+  test.each([false, true])('matches a model of two overlaid maps (reverse: %s)', (reverse) => {
     const key = fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j');
     const written = fc.array(fc.tuple(key, fc.constantFrom('', 'x', 'y')));
     const stored = fc.uniqueArray(key);
@@ -105,7 +105,7 @@ describe('pages', () => {
     );
   });
 
-  test('writes made while it runs show from where it stands on', () => {
+  test('writes made during the iteration are visible ahead of its position', () => {
     const base = buffer('b=1');
     const seen: string[] = [];
     for (const { key, value } of mergePage(base, all, pairs('a=1 c=1 d=1'), { reverse: false, keyOnly: false })) {

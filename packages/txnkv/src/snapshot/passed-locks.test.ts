@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { PassedLocks } from './passed-locks.js';
 
-describe('locks that a snapshot reads past', () => {
-  test('requests tell of them, over what they tell anyway', () => {
+describe('locks that a snapshot bypasses', () => {
+  test('are added to the context fields of requests', () => {
     const base = { notFillCache: true };
     const locks = new PassedLocks(10, base);
     expect(locks.fields).toBe(base);
@@ -11,7 +11,7 @@ describe('locks that a snapshot reads past', () => {
     expect(locks.size).toBe(3);
   });
 
-  test('the fields are another object only if something was learnt', () => {
+  test('the fields object changes only when a transaction is added', () => {
     const locks = new PassedLocks(10, undefined);
     expect(locks.fields).toBeUndefined();
     locks.learn([1n]);
@@ -22,7 +22,7 @@ describe('locks that a snapshot reads past', () => {
     expect(locks.fields).not.toBe(fields);
   });
 
-  test('the oldest are forgotten beyond the bound, and can be learnt again', () => {
+  test('the oldest are evicted at the limit, and can be added again', () => {
     const locks = new PassedLocks(2, undefined);
     locks.learn([1n, 2n, 3n], [7n]);
     expect(locks.fields).toMatchObject({ resolvedLocks: [2n, 3n], committedLocks: [7n] });

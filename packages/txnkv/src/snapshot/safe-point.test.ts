@@ -11,7 +11,7 @@ function safePoint(answer: () => Promise<bigint | undefined>) {
 }
 
 describe('the safe point', () => {
-  test('refuses what lies below it, and neither the safe point itself nor what lies above', async () => {
+  test('rejects timestamps below it, but not at or above it', async () => {
     const { clock, known, limits } = safePoint(async () => Promise.resolve(50n));
     await clock.runUntil(known.checkFresh(50n, limits()));
     expect(() => known.check(49n, limits())).toThrow(
@@ -20,14 +20,14 @@ describe('the safe point', () => {
     for (const timestamp of [50n, 51n]) expect(known.check(timestamp, limits())).toBeUndefined();
   });
 
-  test('never goes back', async () => {
+  test('never decreases', async () => {
     const answers = [50n, 40n, undefined];
     const { clock, known, limits } = safePoint(async () => Promise.resolve(answers.shift()));
     for (let i = 0; i < 3; i += 1) await clock.runUntil(known.checkFresh(60n, limits()));
     expect(known.known).toBe(50n);
   });
 
-  test('is trusted for 90 s, and asked for beside the reads after 10 s', async () => {
+  test('is cached for 90 s, and refreshed in the background after 10 s', async () => {
     let asked = 0;
     const { clock, known, limits } = safePoint(async () => {
       asked += 1;
@@ -41,17 +41,17 @@ describe('the safe point', () => {
     expect([known.check(60n, limits()), asked]).toEqual([undefined, 2]);
     await passes(89_999);
     expect(known.check(60n, limits())).toBeUndefined();
-    // That look-up counts from when it was asked for.
+    // The age of that lookup counts from when it was sent.
     await passes(90_000);
     expect(known.check(60n, limits())).toBeInstanceOf(Promise);
   });
 
-  test('who asks while others wait for an answer shares the next one', async () => {
+  test('callers that arrive during a lookup share the next one', async () => {
     const answers: ((safePoint: bigint) => void)[] = [];
     const { clock, known, limits } = safePoint(async () => new Promise((resolve) => answers.push(resolve)));
     const first = known.checkFresh(60n, limits());
     await clock.advance(1);
-    // The answer to the first question may be older than they are.
+    // The result of the first lookup may predate these calls.
     const others = Array.from({ length: 100 }, async () => known.checkFresh(60n, limits()));
     await clock.advance(1);
     answers[0]?.(50n);
@@ -63,7 +63,7 @@ describe('the safe point', () => {
     expect(answers.length).toBe(2);
   });
 
-  test('reads that wait for an answer say what they have waited for', async () => {
+  test('a read that times out names the lookup that it waited for', async () => {
     const { clock, known, limits } = safePoint(async () => new Promise(() => undefined));
     void known.check(60n, limits(60_000));
     const second = known.check(60n, limits());

@@ -5,7 +5,7 @@ import { SafeTimestamps } from './safe-timestamps.js';
 const maxTs = 2n ** 64n - 1n;
 const limits = { deadline: Infinity, signal: undefined };
 
-/** A cluster whose placement driver and stores say what the test sets; undefined: they cannot be asked. */
+/** A cluster whose PD and stores report what the test sets. `undefined` makes them unreachable. */
 class Told {
   readonly clock = new SimulatedClock();
   pd: bigint | undefined = 0n;
@@ -51,7 +51,7 @@ class Told {
 }
 
 describe('safe timestamps', () => {
-  test("client-go: integration_tests/pd_api_test.go TestGetStoresMinResolvedTS: the placement driver's word on the stores of a zone is enough", async () => {
+  test('client-go: integration_tests/pd_api_test.go TestGetStoresMinResolvedTS: the values from PD suffice for a zone', async () => {
     const told = new Told();
     told.stores.set(1n, { zone: 'testDC', ts: 150n });
     told.pdStores.set(1n, 100n);
@@ -59,7 +59,7 @@ describe('safe timestamps', () => {
     expect(told.storesAsked).toBe(0);
   });
 
-  test('client-go: integration_tests/pd_api_test.go TestDCLabelClusterMinResolvedTS: the cluster as the placement driver has it, a zone from its stores where it does not know', async () => {
+  test('client-go: integration_tests/pd_api_test.go TestDCLabelClusterMinResolvedTS: the value of the cluster comes from PD, and that of a zone from its stores if PD has none', async () => {
     const told = new Told();
     told.stores.set(1n, { zone: 'testDC', ts: 150n });
     told.pd = 100n;
@@ -70,7 +70,7 @@ describe('safe timestamps', () => {
     expect(told.storesAsked).toBe(1);
   });
 
-  test('client-go: integration_tests/pd_api_test.go TestInitClusterMinResolvedTSZero: nothing is known first, then what the placement driver says, then what stores say', async () => {
+  test('client-go: integration_tests/pd_api_test.go TestInitClusterMinResolvedTSZero: starts unknown, then uses the value from PD, then those of the stores', async () => {
     const told = new Told();
     told.stores.set(1n, { ts: 0n });
     expect(await told.min()).toBe(0n);
@@ -81,7 +81,7 @@ describe('safe timestamps', () => {
     expect(await told.next()).toBe(150n);
   });
 
-  test('nobody is asked before the first question, and every two seconds from then on until the end', async () => {
+  test('polling starts at first use, and repeats every two seconds until close', async () => {
     const told = new Told();
     told.pd = 7n;
     await told.clock.advance(10_000);
@@ -96,7 +96,7 @@ describe('safe timestamps', () => {
     expect([told.asked, told.clock.pendingTimers]).toEqual([6, 0]);
   });
 
-  test('0 and 2^64 - 1 are no values, nothing goes back, and one store that has not told is enough for not knowing', async () => {
+  test('0 and 2^64 - 1 mean unknown, values never decrease, and one unknown store makes the result unknown', async () => {
     const told = new Told();
     told.pd = maxTs;
     told.stores.set(1n, { zone: 'east', ts: 200n });
@@ -113,19 +113,19 @@ describe('safe timestamps', () => {
     told.stores.set(1n, { zone: 'east', ts: 190n });
     told.stores.set(3n, { zone: 'west', ts: maxTs });
     expect([await told.next(), await told.min('east'), await told.min('west')]).toEqual([200n, 200n, 300n]);
-    // A store that stops answering leaves what it has said.
+    // A store that stops responding keeps its last value.
     told.stores.set(1n, { zone: 'east', ts: undefined });
     expect(await told.next('east')).toBe(200n);
   });
 
-  test('a placement driver that cannot be asked is done without', async () => {
+  test('falls back to the stores if PD is unreachable', async () => {
     const told = new Told();
     told.pd = undefined;
     told.stores.set(1n, { ts: 9n });
     expect(await told.min()).toBe(9n);
   });
 
-  test('the signal of the call ends it', async () => {
+  test('the signal cancels the call', async () => {
     const told = new Told();
     const signal = AbortSignal.abort(new Error('enough'));
     await expect(told.safe.min(undefined, { ...limits, signal })).rejects.toThrow('enough');

@@ -11,8 +11,8 @@ const key = fc.constantFrom('', 'a', 'b', 'key', 'a longer key than the others')
 /** What the database holds: the same at every read of one snapshot. */
 const stored = (name: string): string | undefined => (name === 'b' ? undefined : name.repeat(3));
 
-describe('what a snapshot has read', () => {
-  test('property: is found again, as copies, whether it came alone or with others, and nothing else is', () => {
+describe('the read cache of a snapshot', () => {
+  test('property: returns copies of exactly the values saved, singly or in batches', () => {
     const step = fc.oneof(
       fc.record({ kind: fc.constant('one' as const), name: key }),
       fc.record({ kind: fc.constant('many' as const), names: fc.array(key, { maxLength: 6 }) }),
@@ -60,7 +60,7 @@ describe('what a snapshot has read', () => {
     );
   });
 
-  test('is kept within its limit, the newest last', () => {
+  test('stays within its limit, and evicts the oldest first', () => {
     const cache = new ValueCache(1000);
     for (let batch = 0; batch < 10; batch += 1) {
       for (const name of 'abc') cache.saveOneOfMany(bytes(`${name}${batch}`), new Uint8Array(50), 3);

@@ -10,7 +10,7 @@ describe('the keys of a batch get', () => {
     ['without those that are absent', 'abcd', 'bd'],
     ['in any order', 'abcd', 'dbca'],
     ['with a key that was not asked for', 'abcd', 'axd'],
-  ])('are found in an answer %s', (_, asked, answered) => {
+  ])('are found in a response %s', (_, asked, answered) => {
     const keys = asked.split('');
     const wanted = new WantedValues(keys.map(bytes));
     const find = wanted.finder(keys.map((__, index) => index));
@@ -18,7 +18,7 @@ describe('the keys of a batch get', () => {
     expect(found).toEqual(answered.split('').map((key) => [key, keys.includes(key) ? keys.indexOf(key) : undefined]));
   });
 
-  test('that were asked for several times have as many values, none in the memory of another', () => {
+  test('get a separate copy of the value for each duplicate', () => {
     const wanted = new WantedValues(['a', 'b', 'a', 'c', 'a'].map(bytes));
     expect(wanted.keys.map(textOf)).toEqual(['a', 'b', 'c']);
     wanted.values[0] = bytes('1');

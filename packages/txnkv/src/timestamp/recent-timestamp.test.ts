@@ -3,7 +3,7 @@ import { SimulatedClock } from '@tikv-client/runtime';
 import { describe, expect, test } from 'vitest';
 import { RecentTimestamp } from './recent-timestamp.js';
 
-/** An oracle whose answers come out of order, and the newest timestamp that was seen of it. */
+/** An oracle whose responses arrive out of order, and a cache of its latest timestamp. */
 function setUp(): {
   clock: SimulatedClock;
   recent: RecentTimestamp;
@@ -16,7 +16,7 @@ function setUp(): {
     getTimestamp: async (): Promise<bigint> => {
       asked += 1;
       const turn = asked;
-      // A question is on its way for a while before it gets its timestamp, and so is the answer.
+      // Delays a request before it gets its timestamp, and again before the response arrives.
       if (turn % 3 !== 0) await clock.sleep(4);
       const timestamp = composeTimestamp(Math.floor(clock.now()), turn);
       await clock.sleep(1);
@@ -26,7 +26,7 @@ function setUp(): {
   return { clock, recent: new RecentTimestamp(oracle, clock), asked: () => asked, limits: { deadline: Infinity } };
 }
 
-test('an oracle is told the limits of a call, and nothing else that the call shares', async () => {
+test('passes only the deadline and the signal to the oracle', async () => {
   const given: unknown[] = [];
   const oracle = {
     getTimestamp: async (options: unknown): Promise<bigint> => Promise.resolve(BigInt(given.push(options))),
@@ -37,36 +37,36 @@ test('an oracle is told the limits of a call, and nothing else that the call sha
 });
 
 describe('client-go: oracle/oracles/pd_test.go', () => {
-  test('TestPdOracle_SetLowResolutionTimestampUpdateInterval, TestAdaptiveUpdateTSInterval: renewed meanwhile, as often as callers want it', async () => {
+  test('TestPdOracle_SetLowResolutionTimestampUpdateInterval, TestAdaptiveUpdateTSInterval: refreshes in the background, at the rate that callers need', async () => {
     const { clock, recent, asked, limits } = setUp();
     const first = (await clock.runUntil(recent.within(2000, limits))) ?? 0n;
     await clock.advance(900);
     expect([await recent.within(2000, limits), asked()]).toEqual([first, 1]);
     await clock.advance(200);
-    // At once, and the next one is on its way.
+    // Served from the cache, while the next one is prefetched.
     expect(await Promise.all([recent.within(2000, limits), recent.within(2000, limits)])).toEqual([first, first]);
     expect(asked()).toBe(2);
     await clock.advance(10);
     const second = await recent.within(2000, limits);
     expect(extractPhysical(second) - extractPhysical(first)).toBeGreaterThan(1000);
-    // Whoever wants newer ones makes them come sooner.
+    // A smaller maximum age triggers the refresh sooner.
     await clock.advance(300);
     expect([await recent.within(500, limits), asked()]).toEqual([second, 3]);
     await clock.advance(3000);
     expect(await clock.runUntil(recent.within(2000, limits))).toBeGreaterThan(second);
   });
 
-  test('TestPDOracle_UntilExpired: what is left of a lock, by the newest timestamp', async () => {
+  test('TestPDOracle_UntilExpired: computes the remaining TTL of a lock from the latest timestamp', async () => {
     const { clock, recent, limits } = setUp();
     const now = (await clock.runUntil(recent.fresh(limits))) ?? 0n;
     const started = now + composeTimestamp(10, 1);
-    // Stores let a lock live through the last millisecond of its time.
+    // Stores treat a lock as live through the last millisecond of its TTL.
     expect(recent.untilExpiredMs(started, 15n)).toBe(10 + 15 + 1);
     expect(recent.untilExpiredMs(now - composeTimestamp(15, 0), 15n)).toBe(1);
     expect(recent.untilExpiredMs(now - composeTimestamp(20, 0), 15n)).toBe(-4);
   });
 
-  test('TestSetLastTSAlwaysPushTS: the newest is never below one that was given out, whatever the order of the answers', async () => {
+  test('TestSetLastTSAlwaysPushTS: the latest is never below one already returned, whatever the order of the responses', async () => {
     const { clock, recent, limits } = setUp();
     let newest = 0n;
     const ask = async (): Promise<void> => {
@@ -82,7 +82,7 @@ describe('client-go: oracle/oracles/pd_test.go', () => {
 });
 
 describe('client-go: oracle/oracles/pd_test.go', () => {
-  test('TestPdOracle_GetStaleTimestamp: so many milliseconds before now, and none before time began', async () => {
+  test('TestPdOracle_GetStaleTimestamp: goes back by the given milliseconds, but not before the epoch', async () => {
     const { clock, recent, asked, limits } = setUp();
     const stale = async (agoMs: number): Promise<number> =>
       extractPhysical((await clock.runUntil(recent.stale(agoMs, limits))) ?? 0n);
@@ -100,7 +100,7 @@ describe('client-go: oracle/oracles/pd_test.go', () => {
     }
   });
 
-  test('TestNonFutureStaleTSO: "now" by an older timestamp is never later than now, whenever the next one comes', async () => {
+  test('TestNonFutureStaleTSO: an estimate of now never exceeds the real time, whenever the next timestamp arrives', async () => {
     const { clock, recent, limits } = setUp();
     await clock.runUntil(recent.fresh(limits));
     for (let i = 0; i < 100; i += 1) {
@@ -126,7 +126,7 @@ test.each([0, 1, 30, 2000])('%d ms ago is never ahead of a PD whose physical tim
 });
 
 describe('whether a lock has expired', () => {
-  test('is told without asking, unless the timestamp at hand is too old to tell', async () => {
+  test('is decided without a request, unless the cached timestamp is too old', async () => {
     const { clock, recent, asked, limits } = setUp();
     const ask = async (ttlMs: bigint): Promise<number> => {
       await clock.runUntil(recent.forExpiry(start, ttlMs, limits));
@@ -135,10 +135,10 @@ describe('whether a lock has expired', () => {
     const start = (await clock.runUntil(recent.fresh(limits))) ?? 0n;
     expect(await ask(100n)).toBe(1);
     await clock.advance(150);
-    // It may have expired by now, which only a newer one tells; this one has not.
+    // The first may have expired by now, which takes a new timestamp to decide. The other has not.
     expect(await ask(100_000n)).toBe(1);
     expect(await ask(100n)).toBe(2);
-    // It has, and that stays so.
+    // It has expired, which is final.
     expect(await ask(100n)).toBe(2);
     await clock.advance(2000);
     expect(await ask(100n)).toBe(3);

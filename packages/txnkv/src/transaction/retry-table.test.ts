@@ -15,7 +15,7 @@ const locked = { key, primary: key, lockTs: 1n, ttlMs: 1n };
 const deadlock = { lockTs: 1n, lockKey: key, deadlockKeyHash: 1n, deadlockKey: key, waitChain: [], retryable: false };
 const assertion = { startTs: 1n, key, assertion: 'exist', existingStartTs: 0n, existingCommitTs: 0n } as const;
 
-describe('what follows a failure', () => {
+describe('the retry verdict for a failure', () => {
   test.each<[string, unknown, 'retry' | 'fail']>([
     ['a write conflict', new errors.WriteConflictError(conflict), 'retry'],
     ['a conflict in a latch', new errors.LatchConflictError(1n), 'retry'],

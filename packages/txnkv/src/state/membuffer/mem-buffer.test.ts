@@ -25,7 +25,7 @@ function value(from: MemBuffer, key: string): string | undefined {
   return text(from.get(bytes(key))?.value);
 }
 
-/** What client-go tests on the stages of statements is tested here on checkpoints: a statement that fails goes back to one. */
+/** client-go's tests of statement staging, applied to checkpoints: a failed statement reverts to one. */
 describe('client-go: internal/unionstore/memdb_test.go', () => {
   const count = 1500;
 
@@ -35,13 +35,13 @@ describe('client-go: internal/unionstore/memdb_test.go', () => {
     return made;
   }
 
-  test('TestGetSet: every value comes back', () => {
+  test('TestGetSet: every value can be read back', () => {
     const made = filled();
     expect(made.count).toBe(count);
     for (let i = 0; i < count; i += 1) expect(made.get(key4(i))?.value).toEqual(key4(i));
   });
 
-  test('TestKeyValueOversize: keys and entries beyond the limits are refused and change nothing', () => {
+  test('TestKeyValueOversize: oversized keys and entries are rejected and change nothing', () => {
     const made = new MemBuffer({ maxKeyBytes: 10, maxEntryBytes: 20, maxTxnBytes: 1000 });
     expect(() => made.set(new Uint8Array(11), bytes('v'))).toThrow(
       expect.objectContaining({ code: 'TOO_LARGE', what: 'key', size: 11, limit: 10 }) as Error,
@@ -57,7 +57,7 @@ describe('client-go: internal/unionstore/memdb_test.go', () => {
     expect([made.count, made.size]).toEqual([2, 30]);
   });
 
-  test('TestIterator: all entries in order, up and down', () => {
+  test('TestIterator: iterates all entries in order, in both directions', () => {
     const made = filled();
     let i = 0;
     for (const entry of made.iterate(all)) {
@@ -72,7 +72,7 @@ describe('client-go: internal/unionstore/memdb_test.go', () => {
     expect(i).toBe(0);
   });
 
-  test('TestDiscard: what was written since a checkpoint leaves nothing behind', () => {
+  test('TestDiscard: a revert removes all writes since the checkpoint', () => {
     const base = filled();
     const { size } = base;
     const before = base.checkpoint();
@@ -84,7 +84,7 @@ describe('client-go: internal/unionstore/memdb_test.go', () => {
     expect([...base.iterate(all)]).toHaveLength(count);
   });
 
-  test('TestFlushOverwrite, TestComplexUpdate: without a way back, what was written last stays', () => {
+  test('TestFlushOverwrite, TestComplexUpdate: without a revert, the last write wins', () => {
     const base = buffer(['a', '1'], ['b', '2'], ['c', '3']);
     base.checkpoint();
     base.set(bytes('b'), bytes('two'));
@@ -93,7 +93,7 @@ describe('client-go: internal/unionstore/memdb_test.go', () => {
     expect(shown(base.iterate(all))).toBe('a=1 b=two c=three d=four');
   });
 
-  test('TestNestedSandbox, TestMemDBStaging: from one checkpoint back to the one before', () => {
+  test('TestNestedSandbox, TestMemDBStaging: reverts through nested checkpoints', () => {
     const base = buffer(['0', 'zero']);
     const outer = base.checkpoint();
     base.set(bytes('1'), bytes('one'));
@@ -113,7 +113,7 @@ describe('client-go: internal/unionstore/memdb_test.go', () => {
     expect(base.size).toBe(2);
   });
 
-  test('TestFlags, TestDirty: flags alone make entries that iteration passes over', () => {
+  test('TestFlags, TestDirty: iteration skips entries that have only flags', () => {
     const base = new MemBuffer(limits);
     base.setFlags(bytes('a'), 'setPresumeNotExists');
     base.setFlags(bytes('b'), 'setLocked');
@@ -154,7 +154,7 @@ describe('client-go: internal/unionstore/memdb_test.go', () => {
     }
   });
 
-  test('TestNewIteratorMin: the least keys come first', () => {
+  test('TestNewIteratorMin: the lowest keys come first', () => {
     const base = buffer(['DATA_test_main_db_tbl_tbl_test_record__00000000000000000001', 'lock-version'], ['D', 'v']);
     expect(text([...base.iterate(all)][0]?.key)).toBe('D');
     expect([
@@ -162,7 +162,7 @@ describe('client-go: internal/unionstore/memdb_test.go', () => {
     ]).toHaveLength(1);
   });
 
-  test('TestMemDBMultiLevelStaging: through a hundred checkpoints, one by one', () => {
+  test('TestMemDBMultiLevelStaging: reverts through a hundred checkpoints, one by one', () => {
     const base = new MemBuffer(limits);
     const key = new Uint8Array(100);
     const checkpoints = Array.from({ length: 100 }, (_, i) => {
@@ -176,7 +176,7 @@ describe('client-go: internal/unionstore/memdb_test.go', () => {
     }
   });
 
-  test('TestMemDBCheckpoint: back to points between writes, to each as often as one likes', () => {
+  test('TestMemDBCheckpoint: reverts to any checkpoint, repeatedly', () => {
     const base = buffer(['x', '0']);
     const first = base.checkpoint();
     base.set(bytes('x'), bytes('1'));
@@ -193,13 +193,13 @@ describe('client-go: internal/unionstore/memdb_test.go', () => {
     expect([base.count, base.size]).toEqual([1, 2]);
   });
 
-  test('TestInvalidStagingHandle: no way to a checkpoint that was taken back, nor to one of another buffer', () => {
+  test('TestInvalidStagingHandle: rejects an invalidated checkpoint, and one of another buffer', () => {
     const base = buffer(['k', '1']);
     const first = base.checkpoint();
     base.set(bytes('k'), bytes('2'));
     const second = base.checkpoint();
     base.revertToCheckpoint(first);
-    // As much can be undone again as then, and it is something else.
+    // The undo log is as long as it was then, but has different entries.
     base.set(bytes('l'), bytes('3'));
     const others = buffer(['k', '1']).checkpoint();
     for (const wrong of [second, others, { position: 0 }, undefined, null, 1]) {
@@ -210,7 +210,7 @@ describe('client-go: internal/unionstore/memdb_test.go', () => {
     expect(shown(base.iterate(all))).toBe('k=1');
   });
 
-  test('TestBufferLimit: a full transaction takes no more, but can be made smaller', () => {
+  test('TestBufferLimit: a full transaction rejects further writes, but can shrink', () => {
     const base = new MemBuffer({ maxKeyBytes: 100, maxEntryBytes: 500, maxTxnBytes: 1000 });
     base.set(bytes('x'), new Uint8Array(499));
     expect(() => base.set(bytes('y'), new Uint8Array(500))).toThrow(
@@ -227,7 +227,7 @@ describe('client-go: internal/unionstore/memdb_test.go', () => {
     expect(base.size).toBe(1 + 500 + 2);
   });
 
-  test('TestCleanupKeepPersistentFlag: values go, locks stay, and what else was known before is known again', () => {
+  test('TestCleanupKeepPersistentFlag: a revert drops values, keeps locks, and restores other flags', () => {
     const base = new MemBuffer(limits);
     const kept: readonly FlagOp[] = ['setLocked', 'setLockedValueExists', 'setLockedShared'];
     const undone: readonly FlagOp[] = ['setPresumeNotExists', 'setNewlyInserted', 'setAssertExist'];
@@ -256,7 +256,7 @@ describe('client-go: internal/unionstore/memdb_test.go', () => {
     expect(shown(new MemBuffer(limits).iterate(all, true))).toBe('');
   });
 
-  test('TestMemDBLeafFragmentation: what is written and taken back, time and again, takes no room', () => {
+  test('TestMemDBLeafFragmentation: repeated writes and reverts use no extra memory', () => {
     const base = new MemBuffer({ ...limits, maxKeyBytes: 300 });
     const empty = base.checkpoint();
     for (let i = 0; i < 10; i += 1) {
@@ -269,7 +269,7 @@ describe('client-go: internal/unionstore/memdb_test.go', () => {
 });
 
 describe('client-go: internal/unionstore/art/art_test.go', () => {
-  test('TestDiscardValues: keys and flags stay, values are let go', () => {
+  test('TestDiscardValues: keys and flags stay, and values are freed', () => {
     const base = buffer(['a', '1']);
     const before = base.checkpoint();
     base.setFlags(bytes('a'), 'setLocked');
@@ -283,7 +283,7 @@ describe('client-go: internal/unionstore/art/art_test.go', () => {
     expect(() => base.revertToCheckpoint(before)).toThrow(InvalidArgumentError);
   });
 
-  test('TestFlagOnlyKey: a key of flags alone has no value, and its lock outlives what was written to it', () => {
+  test('TestFlagOnlyKey: a key with only flags has no value, and its lock survives a revert', () => {
     const base = new MemBuffer(limits);
     const before = base.checkpoint();
     base.setFlags(bytes('k'), 'setLocked');
@@ -302,7 +302,7 @@ describe('client-go: internal/unionstore/art/art_test.go', () => {
 });
 
 describe('client-go: internal/unionstore/arena/arena_test.go', () => {
-  test('TestBigValue, TestValueLargeThanBlock: small and large values side by side, taken back, and refused beyond the limit', () => {
+  test('TestBigValue, TestValueLargeThanBlock: small and large values can be mixed and reverted, and oversized ones are rejected', () => {
     const base = new MemBuffer({ maxKeyBytes: 300, maxEntryBytes: 10_000_000, maxTxnBytes: 100_000_000 });
     const sizes = [1, 4096, 3000, 8_000_000];
     for (const size of sizes) base.set(key4(size), new Uint8Array(size).fill(size & 127));
@@ -337,7 +337,7 @@ describe('flags', () => {
     expect(applyFlagOps(before, [op])).toBe(after);
   });
 
-  test('one thing is asserted about a key, or nothing', () => {
+  test('a key has at most one assertion', () => {
     const { assertExist, assertNotExist, locked } = keyFlags;
     expect([locked, assertExist, assertNotExist].map(assertionOf)).toEqual(['none', 'exist', 'notExist']);
   });
@@ -350,7 +350,7 @@ interface ModelEntry {
 
 const nothing: ModelEntry = { value: undefined, flags: 0 };
 
-/** The buffer as a map; what a checkpoint remembers is a copy of it. */
+/** A model of the buffer as a map. A checkpoint is a copy of it. */
 class Model {
   readonly entries = new Map<string, ModelEntry>();
 
@@ -394,12 +394,12 @@ const step = fc.oneof(
   { weight: 2, arbitrary: fc.record({ do: fc.constant('delete' as const), key: anyKey, ops: anyOps }) },
   { weight: 3, arbitrary: fc.record({ do: fc.constant('flag' as const), key: anyKey, ops: anyOps }) },
   { weight: 3, arbitrary: fc.record({ do: fc.constant('checkpoint' as const) }) },
-  // Of all the checkpoints ever taken: those that were taken back themselves are refused.
+  // Picks from all checkpoints ever taken. Invalidated ones must be rejected.
   { weight: 3, arbitrary: fc.record({ do: fc.constant('revert' as const), to: fc.nat(1000) }) },
 );
 
 describe('models', () => {
-  test('client-go: internal/unionstore/memdb_norace_test.go TestRandom, TestRandomDerive, TestRandomAB: like maps and copies of maps', () => {
+  test('client-go: internal/unionstore/memdb_norace_test.go TestRandom, TestRandomDerive, TestRandomAB: matches a model of maps and their copies', () => {
     let reverts = 0;
     let refusals = 0;
     fc.assert(
@@ -437,7 +437,7 @@ describe('models', () => {
               real.revertToCheckpoint(to.at);
               reverts += 1;
               model.restore(to.entries);
-              // Checkpoints between which nothing changed are one and the same.
+              // Checkpoints without a change between them are identical.
               for (const later of taken.slice(index + 1)) later.alive &&= later.at === to.at;
             }
           }
@@ -459,7 +459,7 @@ describe('models', () => {
     expect(refusals).toBeGreaterThan(100);
   });
 
-  test('many keys in any order: like a sorted array', () => {
+  test('many keys in any order match a sorted array', () => {
     fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 0, max: 3000 }), { minLength: 500, maxLength: 3000 }),
@@ -480,7 +480,7 @@ describe('models', () => {
   });
 
   test.each([false, true])(
-    'iteration goes on where it stands through writes and writes taken back (reverse: %s)',
+    'iteration keeps its position across writes and reverts (reverse: %s)',
     (reverse) => {
       const base = buffer(['b', '1'], ['d', '1'], ['f', '1'], ['h', '1']);
       const seen: (string | undefined)[] = [];

@@ -8,7 +8,7 @@ type Key = readonly number[];
 const none: Key = [];
 const zeros = (count: number, ...end: number[]): Key => [...Array.from({ length: count }, () => 0), ...end];
 
-/** Keys, put in from both sides in turn. */
+/** Inserts the keys alternately from both ends. */
 function tree(...keys: readonly Key[]): SortedNodes<Keyed> {
   const nodes = new SortedNodes<Keyed>();
   for (let i = 0; i < keys.length; i += 1) {
@@ -23,14 +23,14 @@ function keysBetween(nodes: SortedNodes<Keyed>, start: Key, end: Key, reverse = 
   return Array.from(found, ({ key }) => [...key]);
 }
 
-/** Both directions show the same. */
+/** Checks the range in both directions. */
 function expectBetween(nodes: SortedNodes<Keyed>, start: Key, end: Key, wanted: readonly Key[]): void {
   expect(keysBetween(nodes, start, end)).toEqual(wanted);
   expect(keysBetween(nodes, start, end, true)).toEqual(wanted.toReversed());
 }
 
 const singles = (count: number, factor = 1): Key[] => Array.from({ length: count }, (_, i) => [i * factor]);
-/** As many keys as the nodes of client-go's tree hold, each kind full. */
+/** The capacities of the node types in client-go's tree. */
 const capacities = [4, 16, 48, 256];
 
 describe('client-go: internal/unionstore/art/art_test.go', () => {
@@ -73,7 +73,7 @@ describe('client-go: internal/unionstore/art/art_test.go', () => {
   test('TestBenchKey: many keys', () => {
     const nodes = new SortedNodes<Keyed>();
     const key = (n: number): Uint8Array => Buffer.from(String(n).padStart(10, '0'));
-    // Neither upwards nor downwards.
+    // In neither ascending nor descending order.
     for (let i = 0; i < 10_007; i += 1) {
       const at = key((i * 7919) % 10_007);
       nodes.findOrInsert(at, () => ({ key: at }));
@@ -89,7 +89,7 @@ describe('client-go: internal/unionstore/art/art_test.go', () => {
 });
 
 describe('client-go: internal/unionstore/art/art_iterator_test.go', () => {
-  test.each(capacities)('TestIterateNodeCapacity, TestIterSeekLeaf: of %i keys, from each on', (count) => {
+  test.each(capacities)('TestIterateNodeCapacity, TestIterSeekLeaf: seeks to each of %i keys', (count) => {
     const keys = singles(count);
     const nodes = tree(...keys);
     expectBetween(nodes, none, none, keys);
@@ -115,7 +115,7 @@ describe('client-go: internal/unionstore/art/art_iterator_test.go', () => {
     expectBetween(tree(...keys), start, end, wanted);
   });
 
-  test('TestIterPositionCompare: a range that ends before it begins, or there, has nothing', () => {
+  test('TestIterPositionCompare: an empty or inverted range yields nothing', () => {
     const nodes = tree(...singles(9));
     for (const [start, end] of [
       [[5], [5]],
@@ -132,7 +132,7 @@ describe('client-go: internal/unionstore/art/art_iterator_test.go', () => {
     for (let i = 0; i < count - 1; i += 1) expectBetween(nodes, [2 * i + 1], none, keys.slice(i + 1));
   });
 
-  test('TestSeekPrefixMismatch: bounds that share less with the keys than these with each other', () => {
+  test('TestSeekPrefixMismatch: bounds that diverge inside the common prefix of the keys', () => {
     const long = (byte: number, count: number, end: number): Key => [...Array.from({ length: count }, () => byte), end];
     const keys = [long(1, 10, 1), long(1, 10, 2), long(2, 30, 3), long(2, 30, 4)];
     const nodes = tree(...keys);
@@ -151,7 +151,7 @@ describe('client-go: internal/unionstore/art/art_node_test.go', () => {
   const found = (nodes: SortedNodes<Keyed>, key: Key): Keyed | undefined => nodes.find(Uint8Array.from(key));
 
   test.each(capacities)(
-    'TestOrderedChild, TestNextPrevPresentIdx, TestMinimumNode: %i keys with one beginning, their neighbours, and the least',
+    'TestOrderedChild, TestNextPrevPresentIdx, TestMinimumNode: %i keys with a common prefix, their neighbours, and the minimum',
     (count) => {
       const keys = behind([7, 7], count);
       const nodes = tree(...keys);
@@ -163,7 +163,7 @@ describe('client-go: internal/unionstore/art/art_node_test.go', () => {
     },
   );
 
-  test('TestNodeAddChild, TestNodeGrow: keys that come one by one and in no order lose none before them', () => {
+  test('TestNodeAddChild, TestNodeGrow: inserting keys in random order loses none', () => {
     const nodes = new SortedNodes<Keyed>();
     const kept = new Map<string, Keyed>();
     for (let at = 0; at < 256; at += 1) {
@@ -190,7 +190,7 @@ describe('client-go: internal/unionstore/art/art_node_test.go', () => {
     expectBetween(nodes, none, none, keys);
   });
 
-  test.each([0, 1, 19, 20, 21, 300])('TestNodePrefix, TestLCP: keys that share %i bytes are told apart', (shared) => {
+  test.each([0, 1, 19, 20, 21, 300])('TestNodePrefix, TestLCP: keys that share %i bytes stay distinct', (shared) => {
     const keys = [zeros(shared, 1), zeros(shared, 1, 5), zeros(shared, 2)];
     const nodes = tree(...keys);
     expectBetween(nodes, none, none, keys);
@@ -199,14 +199,14 @@ describe('client-go: internal/unionstore/art/art_node_test.go', () => {
     }
   });
 
-  test('TestKey2Chunk: a key that ends where others go on comes before them', () => {
+  test('TestKey2Chunk: a key sorts before the keys that it is a prefix of', () => {
     expectBetween(tree([5], [5, 0], [5, 0, 0], [5, 1]), none, none, [[5], [5, 0], [5, 0, 0], [5, 1]]);
   });
 });
 
 describe('client-go: internal/unionstore/art/art_snapshot_test.go', () => {
   test.each([4, 16, 48, 256, 512])(
-    'TestSnapshotIteratorPreventFreeNode: an iteration over %i keys goes on while the place that it stands in changes',
+    'TestSnapshotIteratorPreventFreeNode: an iteration over %i keys continues while nodes change at its position',
     (count) => {
       const keys = Array.from({ length: count }, (_, i) => [0, i >> 8, i & 255]);
       for (const reverse of [false, true]) {
@@ -214,7 +214,7 @@ describe('client-go: internal/unionstore/art/art_snapshot_test.go', () => {
         const seen: Key[] = [];
         for (const { key } of nodes.range(Uint8Array.of(), Uint8Array.of(), reverse)) {
           seen.push([...key]);
-          // One more right after it, seen from where the iteration goes; and it goes itself.
+          // Inserts a key next to this one, and removes this one.
           const beside = reverse ? Uint8Array.of(...key, 1) : Uint8Array.of(0, key[1] ?? 0);
           nodes.findOrInsert(beside, () => ({ key: beside }));
           nodes.remove(key);
