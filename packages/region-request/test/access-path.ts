@@ -38,7 +38,7 @@ const regionErrors: Readonly<Record<string, object>> = {
   buckets: { bucketVersionNotMatch: {} },
 };
 
-/** `busy`, `leads3` (a hint), or `silent`: no answer in time, and a store that cannot be reached from then on. */
+/** Parses `busy`, `leads3` (a leader hint), or `silent`: a timeout, after which the store is unreachable. */
 function replyOf(word: string): Reply | 'dead' {
   if (word === 'silent') return 'dead';
   const hint = /^leads(\d)$/.exec(word)?.[1];
@@ -55,9 +55,9 @@ const get: Command<RegionRequest, RegionResponse> = commands.KvGet as never;
 const prewrite: Command<RegionRequest, RegionResponse> = commands.KvPrewrite as never;
 
 /**
- * One region on the stores 1 to 3 and requests for it, as words: `leader`, `follower`, `mixed`, `learner`, `preferLeader`, `stale` and
- * `write` say what for; `at=2` prefers the store with the label id=2, `hurried` takes a second for an attempt, `busy=10` sets a
- * threshold in ms. Of replicas that suit alike the first one is taken.
+ * One region on stores 1 to 3, and requests described by words. `leader`, `follower`, `mixed`, `learner`,
+ * `preferLeader`, `stale` and `write` give the kind of request. `at=2` prefers the store with the label id=2, `hurried`
+ * sets an attempt timeout of one second, and `busy=10` sets a busy threshold in ms. Ties go to the first replica.
  */
 export class Journey {
   readonly cluster = new ScriptedCluster();
@@ -91,7 +91,7 @@ export class Journey {
     this.#requester = requester;
   }
 
-  /** The region as the cache has it, or gets it. */
+  /** The cached region, which is loaded if needed. */
   async region(): Promise<Region> {
     const region = await this.cluster.clock.runUntil(this.cache.locateKey(key, { deadline: Infinity }));
     if (region === undefined) throw new Error('no region');
@@ -99,9 +99,9 @@ export class Journey {
   }
 
   /**
-   * Sends one request with these replies, and success after them. Returns where the attempts went and how (`1` a leader's request,
-   * `2r` a replica read, `2s` a stale one, `2>1` passed on by 2), the backoffs, and the end: `served`, `regroup` or the error's
-   * kind, with `!` if the region has to be looked up again.
+   * Sends one request that gets these replies, and then succeeds. Returns the attempts (`1` is a leader request, `2r` a
+   * replica read, `2s` a stale read, and `2>1` is forwarded by 2), the backoffs, and the result: `served`, `regroup` or
+   * the error's kind, with `!` if the region must be looked up again.
    */
   async send(request: string, replies = ''): Promise<string> {
     const { clock, seen } = this.cluster;

@@ -60,7 +60,7 @@ describe('a decisive call that fails', () => {
     expect(error instanceof UndeterminedError).toBe(open);
   });
 
-  test('an interceptor that keeps the answer to itself leaves it open, one that never sends does not', async () => {
+  test('is undetermined if an interceptor withholds the response, but not if it never sends', async () => {
     const greedy: RpcInterceptor = {
       name: 'greedy',
       intercept: async (call, next) => {

@@ -21,7 +21,7 @@ function setUp() {
   return { cluster, cache, requester, get, outcome };
 }
 
-/** Region 1 has lost its left half, says so, and does not say to whom; the placement driver has not heard of it. */
+/** Region 1 has split, and reports only its remaining right half. PD does not know of the split yet. */
 function halfTheNews(cluster: ScriptedCluster): (seen: Seen) => Reply | undefined {
   cluster.freezePd();
   cluster.split(1n, 'm', 2n);
@@ -30,8 +30,8 @@ function halfTheNews(cluster: ScriptedCluster): (seen: Seen) => Reply | undefine
     context.regionEpoch?.version === 1n ? { regionError: { epochNotMatch: { currentRegions: right } } } : undefined;
 }
 
-describe('while the placement driver lags behind the stores', () => {
-  test('a gap that the news of a store leave is asked for with growing pauses', async () => {
+describe('while PD lags behind the stores', () => {
+  test('a gap in the regions that a store reports is looked up with growing backoff', async () => {
     const { cluster, get, outcome } = setUp();
     cluster.respond = halfTheNews(cluster);
     expect(await outcome(get('b'))).toBeInstanceOf(DeadlineExceededError);
@@ -39,7 +39,7 @@ describe('while the placement driver lags behind the stores', () => {
     expect(cluster.lookups.length).toBeLessThan(40);
   });
 
-  test('so it is for the batches of a job', async () => {
+  test('the same applies to the batches of a job', async () => {
     const { cluster, requester, outcome } = setUp();
     cluster.respond = halfTheNews(cluster);
     const job = requester.sendShards({
@@ -61,7 +61,7 @@ describe('while the placement driver lags behind the stores', () => {
     expect(cluster.lookups.length).toBeLessThan(40);
   });
 
-  test('the news of a whole split cost no pause', async () => {
+  test('a completely reported split needs no backoff', async () => {
     const { cluster, get, outcome } = setUp();
     await outcome(get('b'));
     const start = cluster.clock.monotonic();
@@ -71,8 +71,8 @@ describe('while the placement driver lags behind the stores', () => {
   });
 });
 
-describe('a store that has let an attempt run out', () => {
-  test('is waited for no longer than usual by a read that another replica can serve', async () => {
+describe('a store that has timed out an attempt', () => {
+  test('gets no longer timeout from a read that another replica can serve', async () => {
     const { cluster, cache, get, outcome } = setUp();
     await outcome(get('a'));
     cache.stores.get(2n).patience.gaveUp(15_000);
@@ -82,7 +82,7 @@ describe('a store that has let an attempt run out', () => {
     expect(cluster.clock.monotonic()).toBeLessThan(5200);
   });
 
-  test('costs one question to the placement driver for all who wait in a region, and leaves no timer', async () => {
+  test('causes one PD query for all waiters of a region, and leaves no timer', async () => {
     const { cluster, cache, get, outcome } = setUp();
     await outcome(get('a'));
     cache.stores.get(1n).patience.gaveUp(5000);
@@ -97,7 +97,7 @@ describe('a store that has let an attempt run out', () => {
 });
 
 describe('closing', () => {
-  test('ends calls in their pauses at once', async () => {
+  test('cancels calls immediately during their backoff', async () => {
     const { cluster, cache, get, outcome } = setUp();
     cluster.respond = () => ({ regionError: { serverIsBusy: { reason: 'full' } } });
     const own = new AbortController();
@@ -112,7 +112,7 @@ describe('closing', () => {
   });
 });
 
-describe('a store that moves while requests are on their way to it', () => {
+describe('a store that changes its address while requests are in flight', () => {
   test('a late StoreNotMatch closes the connections it came over, not those to the new address', async () => {
     const { cluster, cache, requester, outcome, get } = setUp();
     await outcome(get('a'));

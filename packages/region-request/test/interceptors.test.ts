@@ -27,7 +27,7 @@ function setUp(intercept: (call: RpcCall, next: Next) => Promise<unknown>) {
   return { cluster, cache, call, outcome };
 }
 
-/** How an interceptor may keep an attempt for ever, and whether the store has seen it then. */
+/** Ways in which an interceptor can hang, and whether the store has received the request by then. */
 const hangs: readonly (readonly [string, boolean, (call: RpcCall, next: Next) => Promise<unknown>])[] = [
   ['before it sends', false, never],
   [
@@ -41,7 +41,7 @@ const hangs: readonly (readonly [string, boolean, (call: RpcCall, next: Next) =>
 ];
 
 describe('interceptors that never settle', () => {
-  test.each(hangs)('%s: the call ends at its deadline and says what it waited for', async (_name, sent, intercept) => {
+  test.each(hangs)('%s: the call fails at its deadline, and names what it waited for', async (_name, sent, intercept) => {
     const { cluster, call, outcome } = setUp(intercept);
     const error = await outcome(call());
     expect(error).toBeInstanceOf(DeadlineExceededError);
@@ -51,7 +51,7 @@ describe('interceptors that never settle', () => {
     expect(cluster.seen).toHaveLength(sent ? 1 : 0);
   });
 
-  test.each(hangs)('%s: the signal of the call ends it', async (_name, _sent, intercept) => {
+  test.each(hangs)('%s: the signal cancels the call', async (_name, _sent, intercept) => {
     const { cluster, call } = setUp(intercept);
     const abort = new AbortController();
     const result = call({ signal: abort.signal, deadline: Infinity }).catch((error: unknown) => error);
@@ -62,7 +62,7 @@ describe('interceptors that never settle', () => {
     expect(cluster.clock.monotonic()).toBe(100);
   });
 
-  test.each(hangs)('%s: closing ends it and leaves no timer', async (_name, _sent, intercept) => {
+  test.each(hangs)('%s: close cancels the call and leaves no timer', async (_name, _sent, intercept) => {
     const { cluster, cache, call } = setUp(intercept);
     const result = call().catch((error: unknown) => error);
     await cluster.clock.advance(100);
@@ -72,13 +72,13 @@ describe('interceptors that never settle', () => {
     expect(cluster.clock.pendingTimers).toBe(0);
   });
 
-  test.each(hangs)('%s: whether what must not be repeated was sent is not hidden', async (_name, sent, intercept) => {
+  test.each(hangs)('%s: a non-repeatable call reports whether it was sent', async (_name, sent, intercept) => {
     const { call, outcome } = setUp(intercept);
     const error = await outcome(call({ repeatable: false }));
     expect(error).toBeInstanceOf(sent ? UndeterminedError : DeadlineExceededError);
   });
 
-  test('nothing is sent for a call whose end has been told', async () => {
+  test('nothing is sent once the call has failed', async () => {
     let release = (): void => undefined;
     let late: Promise<unknown> | undefined;
     const { cluster, call, outcome } = setUp(async (attempt, next) => {
@@ -93,7 +93,7 @@ describe('interceptors that never settle', () => {
     expect(cluster.seen).toEqual([]);
   });
 
-  test('a store that is silent is told of as without interceptors', async () => {
+  test('a silent store is reported as it is without interceptors', async () => {
     const { cluster, call, outcome } = setUp(async (attempt, next) => next(attempt));
     cluster.respond = () => 'silent';
     const error = await outcome(call());

@@ -5,7 +5,7 @@ import { ScriptedCluster } from './scripted-cluster.js';
 const value = new Uint8Array(1024 * 1024);
 const count = 300;
 
-test('values far larger than those before: one refusal after the other makes the parts smaller, without a pause', async () => {
+test('values far larger than estimated: each oversized response shrinks the batches, without a backoff', async () => {
   const cluster = new ScriptedCluster();
   const { requester, cache } = cluster.create();
   const asked: number[] = [];
@@ -40,7 +40,7 @@ test('values far larger than those before: one refusal after the other makes the
   cache.close();
 });
 
-test('a single value that no connection takes is told, and not asked for a third time', async () => {
+test('a single value too large for both connections fails without a third attempt', async () => {
   const cluster = new ScriptedCluster();
   const { requester, cache } = cluster.create();
   cluster.respond = () => ({ status: 8, sent: true, message: 'Received message larger than max' });

@@ -89,7 +89,7 @@ describe('a tracer', () => {
     expect(spans.map(({ attributes }) => attributes['tikv.attempt'])).toEqual([1, 2, 3]);
   });
 
-  test('sees what the store did, as parts of the attempt', async () => {
+  test('sees the phases of the store as child spans of the attempt', async () => {
     const spans: Span[] = [];
     const timeDetailV2 = { totalRpcWallTimeNs: 900_000n, waitWallTimeNs: 100_000n };
     const cluster = new ScriptedCluster();
@@ -107,7 +107,7 @@ describe('a tracer', () => {
 });
 
 describe('client-go: trace/flags_test.go', () => {
-  test('TestTraceControlFlags_BitValues, TestTraceControlFlags_Has, TestTraceControlFlags_With, TestTraceControlFlags_CombinedOperations: requests carry their trace and what stores are to write into it', async () => {
+  test('TestTraceControlFlags_BitValues, TestTraceControlFlags_Has, TestTraceControlFlags_With, TestTraceControlFlags_CombinedOperations: requests carry their trace id and trace flags', async () => {
     const cluster = new ScriptedCluster();
     const { requester } = cluster.create();
     const key = Buffer.from('k');
@@ -183,7 +183,7 @@ test('client-go: internal/locate/region_request3_test.go > TestStaleReadMetrics:
   expect(records).toEqual([]);
 });
 
-describe('bytes of requests and answers', () => {
+describe('sizes of requests and responses', () => {
   const key = Buffer.from('k');
   const value = new Uint8Array(100);
 
@@ -207,7 +207,7 @@ describe('bytes of requests and answers', () => {
     return { sent: sent as [number, number, number], received, records, stats: stats.snapshot() };
   }
 
-  test('client-go: internal/locate/metrics_collector_test.go TestNetworkCollectorOnReq, TestNetworkCollectorOnResp: are counted, and by zone where the client names its own', async () => {
+  test('client-go: internal/locate/metrics_collector_test.go TestNetworkCollectorOnReq, TestNetworkCollectorOnResp: are counted, and by zone if the client has one', async () => {
     const { sent, received, records, stats } = await readBoth('east');
     expect(stats.traffic).toEqual({ sent: sent[0] + sent[1] + sent[2], received: 3 * received });
     expect(stats.crossZoneTraffic).toEqual({ sent: sent[1] + sent[2], received: 2 * received });
@@ -221,7 +221,7 @@ describe('bytes of requests and answers', () => {
     ]);
   });
 
-  test('belong to no zone where the client names none', async () => {
+  test('belong to no zone if the client has none', async () => {
     const { received, records, stats } = await readBoth(undefined);
     expect([stats.traffic.received, stats.crossZoneTraffic]).toEqual([3 * received, { sent: 0, received: 0 }]);
     expect(records.filter((line) => line.includes('_bytes '))).toEqual([]);
@@ -229,7 +229,7 @@ describe('bytes of requests and answers', () => {
 });
 
 describe('client-go: internal/locate/region_request_test.go > TestRegionRequestStats', () => {
-  test('attempts, errors and what stores did, added up; the slowest by itself', async () => {
+  test('sums attempts, errors and the work of the stores, and keeps the slowest attempt', async () => {
     const cluster = new ScriptedCluster();
     const stats = new RequestStats(cluster.clock);
     const { requester } = cluster.create();
@@ -276,7 +276,7 @@ describe('client-go: internal/locate/region_request_test.go > TestRegionRequestS
   });
 });
 
-describe('keys in the words of stores', () => {
+describe('keys in the error messages of stores', () => {
   const refused: Reply = { response: { error: 'key 6B is bad' } };
   test.each([
     ['off', 'RawGet: key 6B is bad', 'key 6B is not in region 1'],

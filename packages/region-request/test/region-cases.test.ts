@@ -20,7 +20,7 @@ function setUp(splits: readonly string[] = [], options: RegionCacheOptions = {})
     retry: async () => clock.sleep(10),
   });
   const locate = async (key: string): Promise<Region> => run(cache.locateKey(bytes(key), bounds()));
-  /** The stores that a read of the key asks, one after the other. */
+  /** The stores that a read of the key is sent to, in order. */
   const read = async (key: string): Promise<string> => {
     cluster.seen.length = 0;
     const request = { context: undefined, key: bytes(key), cf: '' };
@@ -44,7 +44,7 @@ describe('client-go: internal/locate/region_cache_test.go, what a region is made
     expect(cluster.lookups).toHaveLength(2);
   });
 
-  test('TestFilterDownPeersOrPeersOnTombstoneOrDroppedStores: they are no replicas', async () => {
+  test('TestFilterDownPeersOrPeersOnTombstoneOrDroppedStores: they are not replicas', async () => {
     const { cluster, locate, cache } = setUp();
     cluster.addresses.delete(3n);
     cluster.decorate = (info) => ({ ...info, downPeers: info.meta.peers.slice(1, 2) });
@@ -58,7 +58,7 @@ describe('client-go: internal/locate/region_cache_test.go, what a region is made
     expect(cache.stores.get(3n).state).toBe('tombstone');
   });
 
-  test('TestContains, TestContainsByEnd: start included, end excluded, and the other way round from behind', async () => {
+  test('TestContains, TestContainsByEnd: the start is inclusive and the end exclusive, and the reverse for lookups by end', async () => {
     const { cache, locate, run, bounds } = setUp(['b', 'd']);
     const region = await locate('b');
     expect(['a', 'b', 'c', 'd'].map((key) => region.contains(key))).toEqual([false, true, true, false]);
@@ -66,7 +66,7 @@ describe('client-go: internal/locate/region_cache_test.go, what a region is made
     expect((await run(cache.locateEndKey(bytes('b'), bounds()))).id).toBe(1n);
   });
 
-  test('TestReturnRegionWithNoLeader, TestSwitchPeerWhenNoLeader: some peer is presumed to lead, and another one next', async () => {
+  test('TestReturnRegionWithNoLeader, TestSwitchPeerWhenNoLeader: one peer is presumed to lead, and the next one after a reload', async () => {
     const { cluster, cache, locate } = setUp();
     cluster.decorate = (info) => ({ ...info, leader: undefined });
     const leaders: number[] = [];
@@ -78,7 +78,7 @@ describe('client-go: internal/locate/region_cache_test.go, what a region is made
     expect(leaders).toEqual([0, 1, 2, 0]);
   });
 
-  test('TestBuckets, TestLocateBucket, TestBucketClampingToRegion: buckets are cut to their region', async () => {
+  test('TestBuckets, TestLocateBucket, TestBucketClampingToRegion: buckets are clamped to their region', async () => {
     const { cluster, cache, locate } = setUp(['b', 'm']);
     const buckets = (version: bigint, ...keys: string[]): metapb.Buckets =>
       metapb.Buckets.fromPartial({ regionId: 2n, version, keys: keys.map(bytes) });
@@ -93,7 +93,7 @@ describe('client-go: internal/locate/region_cache_test.go, what a region is made
     expect(region.buckets?.version).toBe(3n);
   });
 
-  test('TestUpdateBucketsConcurrently: news of newer buckets make one lookup', async () => {
+  test('TestUpdateBucketsConcurrently: concurrent reports of newer buckets cause one lookup', async () => {
     const { cluster, cache, locate } = setUp();
     const region = await locate('a');
     cluster.decorate = (info) => ({
@@ -112,7 +112,7 @@ describe('client-go: internal/locate/region_cache_test.go, what a region is made
 });
 
 describe('client-go: internal/locate/region_cache_test.go, regions that change', () => {
-  test('TestSplit, TestMerge: stores tell, and the cache follows', async () => {
+  test('TestSplit, TestMerge: the cache follows the regions that stores report', async () => {
     const { cluster, cache, read, locate } = setUp();
     await read('x');
     cluster.split(1n, 'm', 2n);
@@ -120,7 +120,7 @@ describe('client-go: internal/locate/region_cache_test.go, regions that change',
     await read('x');
     await read('a');
     expect([(await locate('a')).id, (await locate('x')).id]).toEqual([2n, 1n]);
-    // The store has told all: nobody was asked.
+    // The store reported all regions, so PD was not queried.
     expect(cluster.lookups).toEqual([]);
     cluster.merge(2n, 1n);
     await read('a');
@@ -144,7 +144,7 @@ describe('client-go: internal/locate/region_cache_test.go, regions that change',
     for (const key of 'abcde') await locate(key);
     expect(cache.index.size).toBe(5);
     cluster.merge(2n, 3n, 4n, 1n);
-    // Nobody has told the cache yet.
+    // The cache does not know of the merge yet.
     expect((await locate('c')).id).toBe(3n);
     cache.invalidate(await locate('c'), 'other');
     expect((await locate('c')).id).toBe(1n);
@@ -152,7 +152,7 @@ describe('client-go: internal/locate/region_cache_test.go, regions that change',
     expect(cache.index.size).toBe(2);
   });
 
-  test('TestRegionEpochAheadOfTiKV: a store that lags behind is asked again after a pause', async () => {
+  test('TestRegionEpochAheadOfTiKV: a lagging store is retried after a backoff', async () => {
     const { cluster, cache, read, locate } = setUp();
     cluster.addRegion(1n, '', '', 10n);
     cluster.regions.shift();
@@ -163,7 +163,7 @@ describe('client-go: internal/locate/region_cache_test.go, regions that change',
     expect(cache.tryLocate(bytes('k'))).toBe(region);
   });
 
-  test('TestInsertStaleRegion, TestStaleGetRegion: an answer that comes late does not undo newer ones', async () => {
+  test('TestInsertStaleRegion, TestStaleGetRegion: a late response does not replace newer regions', async () => {
     const { cluster, cache, locate, run, bounds } = setUp();
     const old = await run(cluster.loader.getRegionById(1n));
     cluster.loader.getRegionById = async () => {
@@ -178,7 +178,7 @@ describe('client-go: internal/locate/region_cache_test.go, regions that change',
     expect([cache.tryLocate(bytes('a'))?.end, cache.tryLocate(bytes('c'))?.start]).toEqual(['b', 'b']);
   });
 
-  test('TestFollowerGetStaleRegion: what a follower has is checked against what is known, and the leader asked', async () => {
+  test('TestFollowerGetStaleRegion: an outdated response from a PD follower is retried on the leader', async () => {
     const { cluster, cache, locate } = setUp(['b']);
     const region = await locate('a');
     const asked: boolean[] = [];
@@ -195,7 +195,7 @@ describe('client-go: internal/locate/region_cache_test.go, regions that change',
     expect(asked).toEqual([false, true]);
   });
 
-  test('TestPeersLenChange, TestPeersLenChangedByWitness: a replica that fails may be none by then', async () => {
+  test('TestPeersLenChange, TestPeersLenChangedByWitness: a failed replica may have been removed meanwhile', async () => {
     const { cluster, cache, locate, read, requester, run, bounds } = setUp();
     await locate('a');
     cluster.script = [{ status: 14, sent: true }];
@@ -252,7 +252,7 @@ describe('client-go: internal/locate/region_cache_test.go, many regions at once'
     );
   });
 
-  test('TestBatchLoadLimitRanges: so many ranges at once and no more', async () => {
+  test('TestBatchLoadLimitRanges: limits the ranges per request', async () => {
     const { cluster, cache, run, bounds } = setUp();
     const sizes: number[] = [];
     const loader = { ...cluster.loader };
@@ -265,7 +265,7 @@ describe('client-go: internal/locate/region_cache_test.go, many regions at once'
     expect(Math.max(...sizes)).toBeLessThanOrEqual(2048);
   });
 
-  test('TestScanRegionsWithGaps: a region that the placement driver has not heard of is waited for', async () => {
+  test('TestScanRegionsWithGaps: waits for a region that PD does not know yet', async () => {
     const { cluster, cache, run, bounds } = setUp(['a', 'c', 'e']);
     cluster.stale = cluster.regions.filter(({ meta }) => meta.id !== 3n);
     cluster.clock.setTimer(1000, () => (cluster.stale = undefined));
@@ -317,7 +317,7 @@ describe('client-go: internal/locate/region_cache_test.go, time', () => {
     expect(setup.cluster.lookups).toHaveLength(lookups);
   });
 
-  test('TestBackgroundCacheGC: each region is looked at in its turn, and goes when nobody asks for it', async () => {
+  test('TestBackgroundCacheGC: eviction visits each region, and drops unused ones', async () => {
     const { cluster, cache, locate } = setUp(letters, {
       collectIntervalMs: 100,
       collectRegions: 2,
@@ -333,7 +333,7 @@ describe('client-go: internal/locate/region_cache_test.go, time', () => {
 });
 
 describe('client-go: internal/locate/region_cache_test.go, stores', () => {
-  test('TestResolveStateTransition, TestStoreLabels: one object, whatever becomes of the store', async () => {
+  test('TestResolveStateTransition, TestStoreLabels: one object represents a store through all its states', async () => {
     const { cluster, cache, locate } = setUp();
     const store = cache.stores.get(2n);
     expect(store.state).toBe('unresolved');
@@ -352,7 +352,7 @@ describe('client-go: internal/locate/region_cache_test.go, stores', () => {
     expect(store.state).toBe('tombstone');
   });
 
-  test('TestHealthCheckWithAddressChange, TestIssue1401, TestStoreRestartWithNewLabels: a store that comes back elsewhere is found', async () => {
+  test('TestHealthCheckWithAddressChange, TestIssue1401, TestStoreRestartWithNewLabels: a store that restarts at another address is found', async () => {
     const { cluster, cache, locate, read } = setUp();
     const region = await locate('a');
     cluster.liveness.set('store-1:1', 'unreachable');
@@ -368,7 +368,7 @@ describe('client-go: internal/locate/region_cache_test.go, stores', () => {
     expect(store?.matchesLabels([{ key: 'host', value: 'new' }])).toBe(true);
   });
 
-  test('TestUpdateLeader, TestUpdateLeader2, TestUpdateLeader3: a hint is followed, one to a stranger makes a lookup', async () => {
+  test('TestUpdateLeader, TestUpdateLeader2, TestUpdateLeader3: a leader hint is followed, and one to an unknown peer causes a lookup', async () => {
     const { cluster, cache, locate, read } = setUp();
     const region = await locate('a');
     expect(cache.updateLeader(region, 12n)).toBe(true);
@@ -379,7 +379,7 @@ describe('client-go: internal/locate/region_cache_test.go, stores', () => {
     expect(await read('a')).toBe('2');
   });
 
-  test('TestSendFailedButLeaderNotChange, TestSendFailedInHibernateRegion, TestSendFailedInMultipleNode: others are asked who leads', async () => {
+  test('TestSendFailedButLeaderNotChange, TestSendFailedInHibernateRegion, TestSendFailedInMultipleNode: the other replicas are probed for the leader', async () => {
     const { cluster, locate, read } = setUp();
     await locate('a');
     cluster.liveness.set('store-1:1', 'unreachable');

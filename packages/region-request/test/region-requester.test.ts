@@ -22,14 +22,14 @@ function setUp(script: Reply[] = [], splits: string[] = []) {
       { deadline: cluster.clock.monotonic() + 20_000, ...options, key: Buffer.from(key) },
       (response) => Buffer.from(response.value).toString(),
     );
-  /** The outcome of a call, with time running. */
+  /** The outcome of a call, while simulated time advances. */
   const outcome = async <T>(call: Promise<T>): Promise<T | Error> =>
     cluster.clock.runUntil(call.catch((error: unknown) => error as Error)) as Promise<T | Error>;
   const trail = (): string[] => cluster.seen.map(({ address }) => address.replace(/:1$/, ''));
   return { cluster, cache, requester, get, outcome, trail };
 }
 
-describe('the straight way', () => {
+describe('the fast path', () => {
   test('one lookup, one attempt, and the context of the region', async () => {
     const { cluster, get, outcome } = setUp([{ response: { value: Buffer.from('v') } }]);
     expect(await outcome(get())).toBe('v');
@@ -48,7 +48,7 @@ describe('the straight way', () => {
     expect(second?.context).toBe(first?.context);
   });
 
-  test('fields of the caller travel in every attempt of its call, and in no other', async () => {
+  test('context fields of the caller are sent in every attempt of its call, and in no other', async () => {
     const { cluster, get, outcome } = setUp([{ regionError: { serverIsBusy: {} } }]);
     const fields = { resolvedLocks: [5n], priority: 2 as const };
     await outcome(get('k', { context: fields }));
@@ -93,7 +93,7 @@ describe('region errors', () => {
     expect(cluster.lookups).toHaveLength(1);
   });
 
-  test('without a hint another replica is asked, and it knows', async () => {
+  test('without a hint, another replica is tried and provides one', async () => {
     const { cluster, get, outcome, trail } = setUp();
     await outcome(get());
     for (const region of cluster.regions) region.leader = 2n;
@@ -116,7 +116,7 @@ describe('region errors', () => {
     expect(cluster.lookups).toHaveLength(1);
   });
 
-  test('a placement driver older than the stores does not keep the client from the truth', async () => {
+  test('an outdated PD does not keep the client from the current regions', async () => {
     const { cluster, cache, get, outcome } = setUp();
     await outcome(get('a'));
     cluster.freezePd();
@@ -140,14 +140,14 @@ describe('region errors', () => {
     ['raftEntryTooLarge', { raftEntryTooLarge: { regionId: 1n, entrySize: 9n } }],
     ['flashbackInProgress', { FlashbackInProgress: { regionId: 1n } }],
     ['invalidMaxTsUpdate', { message: 'invalid max_ts update' }],
-  ])('%s ends the call', async (kind, regionError) => {
+  ])('%s fails the call', async (kind, regionError) => {
     const { get, outcome } = setUp([{ regionError }]);
     const error = await outcome(get());
     expect(error).toBeInstanceOf(RegionError);
     expect(error).toMatchObject({ kind, regionId: 1n, storeId: 1n });
   });
 
-  test('the second busy answer of a leader makes a follower be asked, whose hint heals', async () => {
+  test('after the second busy response of a leader, a follower is probed for a hint', async () => {
     const { cluster, get, outcome, trail } = setUp([
       { regionError: { serverIsBusy: { reason: 'scheduler is busy' } } },
       { regionError: { serverIsBusy: { reason: 'scheduler is busy' } } },
@@ -155,7 +155,7 @@ describe('region errors', () => {
     await outcome(get());
     expect(trail().slice(0, 2)).toEqual(['store-1', 'store-1']);
     expect(trail()[2]).not.toBe('store-1');
-    // The follower says that the leader is what it was: back there, and what is owed is slept first.
+    // The follower confirms the same leader, so the request returns there after its deferred backoff.
     expect(trail().at(-1)).toBe('store-1');
     expect(cluster.clock.monotonic()).toBeGreaterThan(3000);
   });
@@ -170,7 +170,7 @@ describe('region errors', () => {
     expect(cluster.seen.at(-1)?.address).toBe('store-1:2');
   });
 
-  test('a region that never serves ends with the deadline and the reasons', async () => {
+  test('a region that never serves fails at the deadline, with the reasons', async () => {
     const { cluster, get, outcome } = setUp();
     cluster.respond = () => ({ regionError: { message: 'TiKV is Closing' } });
     const error = await outcome(get());
@@ -182,7 +182,7 @@ describe('region errors', () => {
   });
 });
 
-describe('attempts without an answer', () => {
+describe('attempts without a response', () => {
   test('a broken connection is probed and the request sent again', async () => {
     const { cluster, get, outcome, trail } = setUp([{ status: 14, sent: true }]);
     expect(await outcome(get())).toBe('');
@@ -190,7 +190,7 @@ describe('attempts without an answer', () => {
     expect(cluster.clock.monotonic()).toBeLessThan(300);
   });
 
-  test('a store that is down is left for one that leads by then', async () => {
+  test('a request moves from a store that is down to the new leader', async () => {
     const { cluster, get, outcome, trail } = setUp();
     await outcome(get());
     cluster.liveness.set('store-1:1', 'unreachable');
@@ -210,7 +210,7 @@ describe('attempts without an answer', () => {
     expect(cluster.clock.monotonic()).toBeLessThan(6000);
   });
 
-  test('one slow request among answered ones does not cost the connection', async () => {
+  test('one slow request among successful ones does not close the connection', async () => {
     const { cluster, get, outcome } = setUp(['silent']);
     const slow = get('k', { deadline: 10_000 });
     await cluster.clock.advance(100);
@@ -240,7 +240,7 @@ describe('attempts without an answer', () => {
     }
   });
 
-  test('refusals that no retry heals', async () => {
+  test('errors that no retry can fix', async () => {
     const { get, outcome, cluster } = setUp([{ status: 12, sent: true }]);
     expect(await outcome(get())).toBeInstanceOf(ServerError);
     expect(cluster.seen).toHaveLength(1);

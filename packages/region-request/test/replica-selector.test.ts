@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Journey } from './access-path.js';
 
-/** Who leads, the request, the replies that it meets, and what becomes of it (see `Journey.send`). */
+/** The leader, the request, the replies that it gets, and the outcome (see `Journey.send`). */
 type Row = readonly [leader: number, request: string, replies: string, outcome: string];
 
 function perform(rows: readonly Row[]): void {
@@ -92,7 +92,7 @@ describe(`${file} > TestReplicaReadAccessPathByBasicCase, TestReplicaReadAccessP
     const wanted: Record<string, string> = {
       busy: `${afterBusy} | ${afterPause}`,
       busy10ms: `${afterBusy} | ${afterPause}`,
-      // A follower may not have the region yet: the leader is asked, and others look the region up.
+      // A follower may not have the region yet, so the leader is tried. Other requests look the region up again.
       gone: request === 'follower' ? '2r 1 | served!' : `${first} | regroup!`,
     };
     for (const [error, pause] of Object.entries(pauses)) wanted[error] = `${again} | ${pause}served`;
@@ -118,7 +118,7 @@ describe(`${file} > TestReplicaReadAccessPathByLeaderCase, TestReplicaReadAccess
     [1, 'leader', 'silent busy busy', '1 2 3 | tikvRPC*1 | tikvServerBusy*1 | regroup!'],
   ]);
 
-  test('who has served a write or a leader read leads from then on', async () => {
+  test('a replica that served a write or a leader read becomes the cached leader', async () => {
     const journey = new Journey();
     expect(await journey.send('leader', 'notLeader')).toBe('1 2 | regionScheduling*1 | served');
     expect(await journey.send('leader', 'leads3')).toBe('2 3 | served');
@@ -182,14 +182,15 @@ describe(`${file} > TestReplicaReadAccessPathByTryIdleReplicaCase`, () => {
     ],
   ]);
 
-  test('the store is told the threshold, until all are too busy for it', async () => {
+  test('the threshold is sent to the stores until all exceed it', async () => {
     const journey = new Journey();
     await journey.send('leader busy=10', 'busy10ms busy10ms busy10ms');
     expect(journey.cluster.seen.map(({ context }) => context.busyThresholdMs)).toEqual([10, 10, 10, 0]);
   });
 });
 
-// Here the second busy answer sends the request to a follower at once; what is owed to the leader is slept on return to it.
+// Here the second busy response sends the request to a follower immediately. The leader's backoff is deferred until the
+// request returns to it.
 describe(`${file} > TestReplicaSelectorLeaderBusyProbe`, () => {
   perform([
     [1, 'leader', 'busy', '1 1 | tikvServerBusy*1 | served'],
@@ -228,7 +229,7 @@ describe(`${file} > TestReplicaReadAccessPathByProxyCase`, () => {
     expect(await journey.send(request, replies)).toBe(outcome);
   });
 
-  test('who has passed a request on does so again, until the leader is reached', async () => {
+  test('the last proxy is reused until the leader is reachable', async () => {
     const journey = new Journey({ forwarding: true });
     await journey.send('leader', 'silent');
     expect(await journey.send('leader')).toBe('2>1 | served');
@@ -268,7 +269,7 @@ describe(`${file} > TestReplicaReadAvoidSlowStore`, () => {
 });
 
 describe(`${file} > TestTiKVClientReadTimeout`, () => {
-  test('each replica gets the time that the caller allows; then they are asked with the usual patience', async () => {
+  test('each replica gets the timeout of the caller, and then the default timeout applies', async () => {
     const journey = new Journey();
     const { cluster } = journey;
     const replies = [...Array<'silent'>(3).fill('silent')];

@@ -50,7 +50,7 @@ describe('client-go: internal/locate/region_request_test.go', () => {
     expect(cluster.seen.at(-1)?.address).toBe('store-4:1');
   });
 
-  test('TestOnSendFailedWithCancelled, TestOnSendFailedWithCancelledUsingAsyncAPI, TestNoReloadRegionWhenCtxCanceled, TestNoReloadRegionWhenCtxCanceledUsingAsyncAPI, TestNoReloadRegionForGrpcWhenCtxCanceled: a caller who leaves says nothing of region and store', async () => {
+  test('TestOnSendFailedWithCancelled, TestOnSendFailedWithCancelledUsingAsyncAPI, TestNoReloadRegionWhenCtxCanceled, TestNoReloadRegionWhenCtxCanceledUsingAsyncAPI, TestNoReloadRegionForGrpcWhenCtxCanceled: a cancellation invalidates neither the region nor the store', async () => {
     const { cluster, cache, get } = setUp();
     await get();
     const region = cache.tryLocate(key);
@@ -64,7 +64,7 @@ describe('client-go: internal/locate/region_request_test.go', () => {
     expect(await get()).toBe('served');
   });
 
-  test('TestOnMaxTimestampNotSyncedError: the leader is asked again until it is ready', async () => {
+  test('TestOnMaxTimestampNotSyncedError: the leader is retried until it is ready', async () => {
     const notSynced: Reply = { regionError: { maxTimestampNotSynced: {} } };
     const { cluster, get } = setUp([notSynced, notSynced, notSynced]);
     expect(await get()).toBe('served');
@@ -82,7 +82,7 @@ describe('client-go: internal/locate/region_request_test.go', () => {
     expect([found?.id, found === known, cluster.lookups.at(-1)]).toEqual([1n, false, 'id']);
   });
 
-  test('TestCloseConnectionOnStoreNotMatch: the address belongs to somebody else now', async () => {
+  test('TestCloseConnectionOnStoreNotMatch: another store has taken over the address', async () => {
     const { cluster, get } = setUp([{ regionError: { storeNotMatch: { requestStoreId: 1n, actualStoreId: 2n } } }]);
     expect(await get()).toBe('served');
     expect(cluster.closed).toEqual([{ address: 'store-1:1', version: Infinity }]);
@@ -104,32 +104,32 @@ describe('client-go: internal/locate/region_request_test.go', () => {
     expect(reasons).toMatch(/store [123]/);
   });
 
-  test('TestOnRegionError: what no repetition heals ends the call at once', async () => {
+  test('TestOnRegionError: a permanent error fails the call immediately', async () => {
     const { cluster, get } = setUp([{ regionError: { raftEntryTooLarge: { regionId: 1n, entrySize: 9n } } }]);
     expect(await get()).toBeInstanceOf(RegionError);
     expect(cluster.seen).toHaveLength(1);
   });
 
-  test('nor does a flashback let anybody wait', async () => {
+  test('a flashback also fails the call immediately', async () => {
     const { cluster, get } = setUp([{ regionError: { FlashbackInProgress: { regionId: 1n } } }]);
     expect(await get()).toMatchObject({ kind: 'flashbackInProgress' });
     expect(cluster.seen).toHaveLength(1);
   });
 });
 
-test('client-go: internal/locate/region_cache_test.go > TestShouldNotRetryFlashback: it ends the call', async () => {
+test('client-go: internal/locate/region_cache_test.go > TestShouldNotRetryFlashback: it fails the call', async () => {
   const journey = new Journey();
   expect(await journey.send('leader', 'flashback')).toBe('1 | flashbackInProgress');
   expect(await journey.send('write', 'notPrepared')).toBe('1 | flashbackNotPrepared');
 });
 
-test('client-go: internal/locate/region_cache_test.go > TestFollowerReadFallback, TestMixedReadFallback, TestLabelSelectorTiKVPeer: who fails is left for the others', async () => {
+test('client-go: internal/locate/region_cache_test.go > TestFollowerReadFallback, TestMixedReadFallback, TestLabelSelectorTiKVPeer: a failed replica is skipped for the others', async () => {
   expect(await new Journey().send('follower', 'silent silent')).toBe('2r 3r 1 | tikvRPC*1 | served');
   expect(await new Journey().send('mixed at=3', 'silent silent')).toBe('3r 1 2r | tikvRPC*1 | served');
 });
 
 describe('client-go: internal/locate/region_request3_test.go', () => {
-  test('TestSwitchPeerWhenNoLeader, TestSwitchPeerWhenNoLeaderErrorWithNewLeaderInfo, TestLogging: others are asked, or whom the hint names', async () => {
+  test('TestSwitchPeerWhenNoLeader, TestSwitchPeerWhenNoLeaderErrorWithNewLeaderInfo, TestLogging: tries the other replicas, or the one that the hint names', async () => {
     expect(await new Journey().send('write', 'notLeader')).toBe('1 2 | regionScheduling*1 | served');
     expect(await new Journey().send('leader', 'leads2')).toBe('1 2 | served');
     expect(await new Journey().send('leader', 'notLeader notLeader notLeader')).toMatch(/regroup!$/);
@@ -143,16 +143,16 @@ describe('client-go: internal/locate/region_request3_test.go', () => {
     expect(await journey.send('leader')).toBe('1 | served');
   });
 
-  test('TestLearnerReplicaSelector: a learner reads for itself', async () => {
+  test('TestLearnerReplicaSelector: a learner serves the read itself', async () => {
     expect(await new Journey({ learner: true }).send('learner')).toBe('4r | served');
   });
 
-  test('TestSendReqWithReplicaSelector, TestReplicaSelector: a leader that is alive and of no use is left after ten attempts', async () => {
+  test('TestSendReqWithReplicaSelector, TestReplicaSelector: a live leader that keeps failing is abandoned after ten attempts', async () => {
     const outcome = await new Journey().send('write', Array<string>(10).fill('maxTs').join(' '));
     expect(outcome).toBe(`${'1 '.repeat(10)}2 | maxTsNotSynced*10 | served`);
   });
 
-  test('TestLoadBasedReplicaRead: the announced wait decides, for later reads too', async () => {
+  test('TestLoadBasedReplicaRead: the estimated wait decides, for later reads too', async () => {
     const journey = new Journey();
     expect(await journey.send('leader busy=5', 'busy10ms busy10ms busy10ms')).toMatch(/^1 2r 3r 1 /);
     const { replicas } = await journey.region();
@@ -161,12 +161,12 @@ describe('client-go: internal/locate/region_request3_test.go', () => {
     expect(await journey.send('leader busy=5')).toBe('3r | served');
   });
 
-  test('TestReplicaReadWithFlashbackInProgress: the leader serves what replicas refuse', async () => {
+  test('TestReplicaReadWithFlashbackInProgress: the leader serves a read that other replicas reject', async () => {
     expect(await new Journey().send('leader busy=5', 'busy10ms flashback')).toMatch(/^1 2r 1 /);
     expect(await new Journey().send('follower', 'flashback')).toBe('2r 1 | served');
   });
 
-  test('TestAccessFollowerAfter1TiKVDown: stores that are down are not asked, after a reload either', async () => {
+  test('TestAccessFollowerAfter1TiKVDown: stores that are down are skipped, also after a reload', async () => {
     const journey = new Journey();
     await journey.send('follower', 'silent silent');
     journey.cache.invalidate(await journey.region(), 'other');
@@ -174,7 +174,7 @@ describe('client-go: internal/locate/region_request3_test.go', () => {
   });
 
   test.each(['leader', 'follower', 'mixed', 'stale'])(
-    'TestSendReqFirstTimeout: %s reads ask each replica once and keep the region',
+    'TestSendReqFirstTimeout: %s reads try each replica once and keep the region',
     async (kind) => {
       const outcome = await new Journey().send(`${kind} hurried`, 'silent silent silent');
       expect(outcome).toMatch(/ \| regroup$/);
@@ -182,11 +182,11 @@ describe('client-go: internal/locate/region_request3_test.go', () => {
     },
   );
 
-  test('TestReplicaReadFallbackToLeaderRegionError: what the leader says counts', async () => {
+  test('TestReplicaReadFallbackToLeaderRegionError: the error of the leader applies', async () => {
     expect(await new Journey().send('stale at=2', 'notReady otherPeer')).toBe('2s 1 | regroup!');
   });
 
-  test('TestRetryRequestSource: stores see which replica was meant, now and at first', async () => {
+  test('TestRetryRequestSource: the source names the replica type of this attempt and of the first', async () => {
     const journey = new Journey({ requestSource: 'test' });
     const sources = async (request: string, replies: string): Promise<string[]> => {
       await journey.send(request, replies);
@@ -212,7 +212,7 @@ describe('client-go: internal/locate/region_request3_test.go', () => {
     }
   });
 
-  test('TestLeaderStuck: a leader that gives no answer is left for the next one in time', async () => {
+  test('TestLeaderStuck: an unresponsive leader is abandoned for the next one in time', async () => {
     const { cluster, get } = setUp();
     await get();
     cluster.respond = ({ address }) => (address === 'store-1:1' ? 'silent' : undefined);
@@ -223,7 +223,7 @@ describe('client-go: internal/locate/region_request3_test.go', () => {
     expect(cluster.clock.monotonic() - start).toBeLessThan(6000);
   });
 
-  test('TestTiKVRecoveredFromDown: a peer that was reported down serves again after the life of the entry', async () => {
+  test('TestTiKVRecoveredFromDown: a peer that was reported down serves again once the entry expires', async () => {
     const cluster = new ScriptedCluster();
     const { cache } = cluster.create({}, {}, { regionTtlMs: 2000, regionTtlJitterMs: 0 });
     cluster.decorate = (info) => ({ ...info, downPeers: info.meta.peers.slice(2) });
@@ -239,7 +239,7 @@ describe('client-go: internal/locate/region_request3_test.go', () => {
   });
 });
 
-test('a closed client ends a call while it waits', async () => {
+test('closing the client fails a waiting call', async () => {
   const { cluster, cache, get } = setUp(['silent']);
   cluster.clock.setTimer(10, () => cache.close());
   expect(await get()).toBeInstanceOf(ClosedError);

@@ -13,14 +13,14 @@ import { createRegionRequester } from '../src/index.js';
 /** One request as a store saw it. */
 export interface Seen {
   readonly address: string;
-  /** The store that the one at the address is to pass the request on to. */
+  /** The store to which the addressed store should forward the request. */
   readonly forwardTo: string | undefined;
   readonly command: string;
   readonly context: kvrpcpb.Context;
   readonly request: { readonly key?: Uint8Array; readonly keys?: readonly Uint8Array[] };
 }
 
-/** What a store does with a request: answer, fail, or stay silent until the deadline. */
+/** What a store does with a request: respond, fail, or stay silent until the deadline. */
 export type Reply =
   | { readonly response: object }
   | { readonly regionError: object }
@@ -34,9 +34,9 @@ interface FakeRegion {
 }
 
 /**
- * Stores 1 to 3 with a script of replies, and a placement driver over a list of regions. Peer ids are region × 10 + store.
- * Without a script every store answers as a real one would at that point: not_leader and epoch_not_match by the list of
- * regions, otherwise an empty response.
+ * Stores 1 to 3 with scripted replies, and a PD over a list of regions. Peer ids are region × 10 + store. Without a
+ * script, each store responds as a real one would: with not_leader or epoch_not_match according to the list of regions,
+ * and otherwise with an empty response.
  */
 export class ScriptedCluster {
   readonly clock = new SimulatedClock();
@@ -46,7 +46,7 @@ export class ScriptedCluster {
   readonly lookups: string[] = [];
   readonly liveness = new Map<string, Liveness>();
   regions: FakeRegion[] = [];
-  /** What the placement driver answers; the stores' view when undefined. */
+  /** The regions that PD reports. If `undefined`, they match the stores' view. */
   stale: FakeRegion[] | undefined;
   script: Reply[] = [];
   respond: ((seen: Seen) => Reply | undefined) | undefined;
@@ -54,7 +54,7 @@ export class ScriptedCluster {
   latencyMs = 1;
   /** Labels of stores besides their id. */
   readonly labels = new Map<bigint, metapb.StoreLabel[]>();
-  /** What the placement driver adds to a region. */
+  /** Adds fields to the regions that PD reports. */
   decorate: (info: RegionInfo) => RegionInfo = (info) => info;
 
   constructor(splits: readonly string[] = []) {
@@ -87,7 +87,7 @@ export class ScriptedCluster {
     this.addRegion(id, at, end, version, region.leader);
   }
 
-  /** The regions become the last of them, as in TiKV, where the one that goes on takes in its neighbours. */
+  /** Merges the regions into the last of them, which absorbs its neighbours as in TiKV. */
   merge(...ids: readonly bigint[]): void {
     const merged = this.#sorted().filter(({ meta }) => ids.includes(meta.id));
     const kept = merged.find(({ meta }) => meta.id === ids.at(-1));

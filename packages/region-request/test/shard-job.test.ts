@@ -47,7 +47,7 @@ describe('sendShards', () => {
     expect(most()).toBe(3);
   });
 
-  test('a long job leaves the event loop its turns, also where all its batches have room; a short one takes none', async () => {
+  test('a long job yields to the event loop even without backpressure, and a short one does not', async () => {
     const mostInOneTurn = async (count: number): Promise<number> => {
       const { cluster, run } = setUp([], keys);
       await run();
@@ -64,13 +64,13 @@ describe('sendShards', () => {
     expect(await mostInOneTurn(50_000)).toBe(4096);
   });
 
-  test('bytes bound a batch, and an item above the bound travels alone', async () => {
+  test('bytes limit a batch, and an oversized item is sent alone', async () => {
     const { batches, run } = setUp([], ['a', 'bb', 'c'.repeat(50), 'dd', 'e'], { maxBytes: 3 });
     await run();
     expect(batches.map((batch) => batch.keys.map((key) => key.length))).toEqual([[1, 2], [50], [2, 1]]);
   });
 
-  test('skipped items are left out, and none at all is no work', async () => {
+  test('skipped items are omitted, and an empty job sends nothing', async () => {
     const { batches, run } = setUp([], ['a', 'b', 'c'], { skip: (index) => index === 1 });
     await run();
     expect(batches.map((batch) => batch.keys)).toEqual([['a', 'c']]);
@@ -100,7 +100,7 @@ describe('sendShards', () => {
     expect(splits).toBe(94);
   });
 
-  test('a hundred batches that wait for the placement driver together have each the patience of one', async () => {
+  test('a hundred batches that wait for PD each have their own backoff budget', async () => {
     const many = Array.from({ length: 100 }, (_, index) => `k${String(index).padStart(2, '0')}`);
     const setup = setUp([], many, { maxItems: 1, concurrency: 100, deadline: 60_000 });
     const { loader } = setup.cluster;
@@ -128,7 +128,7 @@ describe('sendShards', () => {
     expect(sent).toBe(100);
   });
 
-  test('independent batches go on past the failure of another, which is thrown behind the last', async () => {
+  test('independent batches continue after a failure, which is thrown after the last', async () => {
     const setup = setUp(['k20', 'k50'], keys);
     const failure = new Error('no');
     let started = 0;
@@ -145,7 +145,7 @@ describe('sendShards', () => {
     expect(ended).toBe(started - 1);
   });
 
-  test('the first failure stops the job and ends what is under way', async () => {
+  test('the first failure stops the job and cancels the batches in flight', async () => {
     const setup = setUp(['k20', 'k50'], keys);
     const failure = new Error('no');
     let aborted = 0;

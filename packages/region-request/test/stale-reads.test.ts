@@ -26,7 +26,7 @@ interface Path {
   readonly handedUp?: boolean;
 }
 
-/** Attempts of one read of one region, until it is served or given back. */
+/** The attempts of one read of one region, until it is served or must be regrouped. */
 async function walk({ label, leader = 1n, replies }: Path): Promise<Omit<Path, 'label' | 'leader' | 'replies'>> {
   const cluster = new ScriptedCluster();
   const backoffs: string[] = [];
@@ -134,7 +134,7 @@ describe('client-go: internal/locate/replica_selector_test.go > TestReplicaReadA
 });
 
 describe('client-go: internal/locate/region_request3_test.go', () => {
-  test('TestStaleReadTryFollowerAfterTimeout: the leader that is nearest gives no answer: a follower does', async () => {
+  test('TestStaleReadTryFollowerAfterTimeout: if the nearest replica is an unresponsive leader, a follower serves the read', async () => {
     const { path, handedUp } = await walk({ label: 1n, replies: [lost], path: [] });
     expect(path.map((step) => step.replace(/^[23]/, '#'))).toEqual(['1 leader', '# replica']);
     expect(handedUp).toBe(false);
@@ -187,7 +187,7 @@ describe.each([
   });
 });
 
-test('what another replica than the leader has served stale says nothing of who leads', async () => {
+test('a stale read served by a follower does not change the cached leader', async () => {
   const cluster = new ScriptedCluster();
   const { cache, requester } = cluster.create();
   cluster.respond = () => ({ response: {} });

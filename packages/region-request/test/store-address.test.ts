@@ -40,7 +40,7 @@ describe('stores that change places', () => {
     expect(await put()).toBe('store-2:2');
   });
 
-  test('two stores that swap their addresses are told apart', async () => {
+  test('two stores that swap their addresses are distinguished', async () => {
     const { cluster, put } = setUp();
     await put();
     cluster.addresses.set(1n, 'store-2:1');

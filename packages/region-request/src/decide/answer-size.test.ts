@@ -5,12 +5,12 @@ import { bytesAfterRefusal, answerSizeOf, itemsAtOnce, learntBytes } from './ans
 const kibibyte = 1024;
 const mebibyte = 1024 * kibibyte;
 
-describe('how many values to ask for at once', () => {
+describe('how many values to request at once', () => {
   test.each<[wanted: number, valueBytes: number, items: number, answer: string]>([
-    // Nothing known: few, and apart from the answers of others.
+    // Unknown size: a few, on a separate connection.
     [512, 0, 16, 'large'],
     [3, 0, 3, 'small'],
-    // Small values: all of them, and a few go along with others.
+    // Small values: all of them, and a few can share a connection.
     [10, 100, 10, 'small'],
     [512, 100, 512, 'unsure'],
     [300, mebibyte, 4, 'large'],
@@ -23,7 +23,7 @@ describe('how many values to ask for at once', () => {
     expect(answerSizeOf(items, valueBytes)).toBe(answer);
   });
 
-  test('large values count at once, small ones little by little', () => {
+  test('the estimate rises immediately and falls gradually', () => {
     expect(learntBytes(100, 2, 2 * mebibyte)).toBe(mebibyte);
     let known = mebibyte;
     let answers = 0;
@@ -32,7 +32,7 @@ describe('how many values to ask for at once', () => {
     expect(learntBytes(100, 0, 0)).toBe(100);
   });
 
-  test('property: whatever was believed, a few refusals lead to an answer that fits', () => {
+  test('property: from any estimate, a few oversized responses lead to one that fits', () => {
     const sizes = fc.integer({ min: 1, max: 8 * mebibyte });
     fc.assert(
       fc.property(sizes, sizes, fc.integer({ min: 1, max: 10_240 }), (believed, real, wanted) => {

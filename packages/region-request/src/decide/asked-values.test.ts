@@ -4,8 +4,8 @@ import { AskedValues } from './asked-values.js';
 
 const mebibyte = 1024 * 1024;
 
-describe('a read whose answer is longer than its connection takes', () => {
-  test('of many values asks for fewer', () => {
+describe('a read whose response exceeds the receive limit', () => {
+  test('requests fewer values if it had many', () => {
     const asked = new AskedValues(500, false);
     asked.plan(100 * 1024);
     expect(asked).toMatchObject({ count: 40, answer: 'large' });
@@ -15,7 +15,7 @@ describe('a read whose answer is longer than its connection takes', () => {
     expect(asked.count).toBe(4);
   });
 
-  test('of one value tries the other connection, and then no more', () => {
+  test('tries the other connection once if it had one value', () => {
     const asked = new AskedValues(1, false);
     asked.plan(8 * mebibyte);
     expect(asked.answer).toBe('large');
@@ -25,7 +25,7 @@ describe('a read whose answer is longer than its connection takes', () => {
     expect(asked.refused(8 * mebibyte)).toBe('never');
   });
 
-  test('over the shared connection leaves it, however small it was taken for', () => {
+  test('leaves the shared connection, however small the estimate was', () => {
     const asked = new AskedValues(3, true);
     asked.plan(10);
     expect(asked).toMatchObject({ count: 3, answer: 'small' });

@@ -5,7 +5,7 @@ import type { StoreSpan } from './store-spans.js';
 
 const ms = (count: number): bigint => BigInt(count) * 1_000_000n;
 
-/** Name, begin and end of each part, outer ones first. */
+/** The name, start and end of each span, outer ones first. */
 function shown(span: StoreSpan | undefined): string[] {
   if (span === undefined) return [];
   const { name, startMs, endMs, parallel, parts } = span;
@@ -37,7 +37,7 @@ const write = {
 };
 const reads = ['RPC 0-1000', 'Wait 0-100', 'GetSnapshot 0-80', 'Process 100-600'];
 
-describe('client-go: internal/client/client_test.go > TestTraceExecDetails: what a store did, one part after the other', () => {
+describe('client-go: internal/client/client_test.go > TestTraceExecDetails: the phases of a request are laid out in sequence', () => {
   test.each<[string, Parameters<typeof kvrpcpb.ExecDetailsV2.fromPartial>[0], string[]]>([
     ['nothing told', {}, []],
     ['no time told', { timeDetailV2: {} }, []],

@@ -30,7 +30,7 @@ const second = details({
 });
 
 describe('client-go: util/execdetails_test.go', () => {
-  test('TestPoolTaskDetailsMergeFromPBAndMerge: totals are added, the most and the least kept, and neither side is changed', () => {
+  test('TestPoolTaskDetailsMergeFromPBAndMerge: totals are added, the maximum and minimum are kept, and neither input changes', () => {
     const before = structuredClone(first);
     const merged = mergeWork(first, second).pool;
     expect(merged).toMatchObject({
@@ -46,7 +46,7 @@ describe('client-go: util/execdetails_test.go', () => {
   test.each([
     ['before', details({ pollCount: 1n, dispatchCount: 1n }), first],
     ['behind', first, details({ pollCount: 1n, dispatchCount: 1n })],
-  ])('TestPoolTaskDetailsMergeMinimumPresence: what was not measured, %s, is not the least', (_, a, b) => {
+  ])('TestPoolTaskDetailsMergeMinimumPresence: an unmeasured value, %s, does not become the minimum', (_, a, b) => {
     expect(mergeWork(a, b).pool?.queueWaitNanos).toEqual({ total: 6n, most: 3n, least: 1n, samples: 3n });
   });
 
@@ -56,7 +56,7 @@ describe('client-go: util/execdetails_test.go', () => {
     expect([meanOf(pool.queueWaitNanos), meanOf(pool.turnsWaited), meanOf(pool.polls)]).toEqual([2, 3, 3.5]);
   });
 
-  test('TestPoolTaskDetailsStringOmitsZeroTimes, TestPoolTaskDetailsStringOmitsAverageWithNoSamples: no mean of nothing', () => {
+  test('TestPoolTaskDetailsStringOmitsZeroTimes, TestPoolTaskDetailsStringOmitsAverageWithNoSamples: there is no mean without samples', () => {
     const pool = details({ pollCount: 2n, dispatchCount: 2n }).pool;
     if (pool === undefined) throw new Error('no pool');
     for (const name of ['wallNanos', 'queueWaitNanos', 'wakeWaitNanos', 'pollCpuNanos', 'turnsWaited'] as const) {
@@ -64,12 +64,12 @@ describe('client-go: util/execdetails_test.go', () => {
     }
   });
 
-  test('TestPoolTaskDetailsStringKeepsZeroFairQueueWait: a fair queue in which nobody waited says so', () => {
+  test('TestPoolTaskDetailsStringKeepsZeroFairQueueWait: a fair queue without waits reports zero', () => {
     const pool = details({ pollCount: 2n, dispatchCount: 2n, fairQueueEnabled: true }).pool;
     expect(pool?.turnsWaited).toEqual({ total: 0n, most: 0n, least: 0n, samples: 2n });
   });
 
-  test('TestPoolTaskDetailsEmptyAndClone: stores that say nothing of their pools change nothing', () => {
+  test('TestPoolTaskDetailsEmptyAndClone: responses without pool details change nothing', () => {
     expect(workOf(kvrpcpb.ExecDetailsV2.fromPartial({})).pool).toBeUndefined();
     expect(mergeWork(first, {})).toEqual(first);
     expect(mergeWork({}, first)).toEqual(first);

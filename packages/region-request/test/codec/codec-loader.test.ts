@@ -20,7 +20,7 @@ function info(id: bigint, startKey: Uint8Array, endKey: Uint8Array, bucketKeys?:
   };
 }
 
-/** Answers with these regions, whatever is asked, and remembers what was. */
+/** A loader that always returns these regions, and records its calls. */
 function fixed(...regions: RegionInfo[]): { loader: RegionLoader; asked: string[] } {
   const asked: string[] = [];
   const note = (...keys: Uint8Array[]): void =>
@@ -54,7 +54,7 @@ describe('codecLoader', () => {
   const end = encodeBytes(keyspaceEnd(v2.prefix));
   const hex = (key: Uint8Array): string => Buffer.from(key).toString('hex');
 
-  test('client-go: internal/locate/region_cache_test.go TestNoBackoffWhenFailToDecodeRegion: a border that is no key ends the look-up at once', async () => {
+  test('client-go: internal/locate/region_cache_test.go TestNoBackoffWhenFailToDecodeRegion: an undecodable boundary fails the lookup immediately', async () => {
     const { loader } = fixed(info(1n, new Uint8Array(), utf8('k')));
     const deps = { clock: new SimulatedClock(), random: new SeededRandom(1), logger: silentLogger };
     const probe = async (): Promise<'reachable'> => Promise.resolve('reachable');
@@ -78,7 +78,7 @@ describe('codecLoader', () => {
     cache.close();
   });
 
-  test('asks in encoded keys and answers in those of the user, cut to the keyspace', async () => {
+  test('sends encoded keys and returns user keys, clipped to the keyspace', async () => {
     const { loader, asked } = fixed(
       info(1n, new Uint8Array(), inside('m'), [new Uint8Array(), inside('b'), inside('m')]),
     );
@@ -111,7 +111,7 @@ describe('codecLoader', () => {
     expect((await wrapped.batchScanRegions([], 9)).map(({ meta }) => meta.id)).toEqual([2n]);
   });
 
-  test('v1: transactional data has encoded borders; borders that are not are a ConfigError', async () => {
+  test('v1: transactional data has encoded boundaries, and unencoded ones are a ConfigError', async () => {
     const v1 = createKeyspaceCodec({ apiVersion: 'v1', mode: 'txn' });
     const good = codecLoader(fixed(info(1n, encodeBytes(utf8('a')), new Uint8Array())).loader, v1);
     expect(text((await good.getRegion(utf8('k')))?.meta.startKey)).toBe('a');

@@ -50,7 +50,7 @@ describe('every command of the table', () => {
       const expected = kind === 'opaque' ? utf8(`k${i}`) : inside(`k${i}`);
       expect(`${path} ${hex(getPath(mapped, path))}`).toBe(`${path} ${hex(expected)}`);
     }
-    // Sent again after an obstacle: the request is as it was, and gives the same.
+    // A retry finds the request unchanged, and gets the same result.
     expect(shown(plain)).toBe(before);
     expect(shown(codec.mapRequest(command, plain))).toBe(shown(mapped));
     const emptied = fields.reduce<unknown>((all, { path }) => merge(all, atPath(path, none)), {});
@@ -92,7 +92,7 @@ describe('every command of the table', () => {
 });
 
 describe('client-go: internal/apicodec/codec_test.go', () => {
-  test('TestEncodeUnknownRequest: a command that the table says nothing about is sent as it is', () => {
+  test('TestEncodeUnknownRequest: a command without key fields in the table is sent unchanged', () => {
     const probe = { ...commands.RawGet, name: 'Unheard', requestKeys: [], responseKeys: [] };
     const asked = kvrpcpb.RawGetRequest.fromPartial({ key: utf8('k') });
     expect(codec.mapRequest(probe, asked)).toBe(asked);
@@ -111,7 +111,7 @@ describe('client-go: internal/apicodec/codec_v2_test.go', () => {
     expect(flush.primaryKey).toHaveLength(0);
   });
 
-  test('TestEncodeRequest: open ends are the end of the keyspace; cursors of Compact are no keys', () => {
+  test('TestEncodeRequest: open ends become the end of the keyspace, and cursors of Compact are not keys', () => {
     const flashback = request(commands.KvFlashbackToVersion, { startKey: utf8('start') });
     expect([hex(flashback.startKey), hex(flashback.endKey)]).toEqual([hex(inside('start')), hex(end)]);
     const prepare = request(commands.KvPrepareFlashbackToVersion, { startKey: utf8('start') });
@@ -119,7 +119,7 @@ describe('client-go: internal/apicodec/codec_v2_test.go', () => {
     expect(Buffer.from(request(commands.Compact, { startKey: utf8('cursor') }).startKey).toString()).toBe('cursor');
   });
 
-  test('TestEncodeRequest: a reverse scan has its borders the other way round', () => {
+  test('TestEncodeRequest: a reverse scan has its boundaries swapped', () => {
     const open = request(commands.RawScan, { reverse: true });
     expect([hex(open.startKey), hex(open.endKey)]).toEqual([hex(end), hex(prefix)]);
     const some = request(commands.KvScan, { reverse: true, startKey: utf8('z'), endKey: utf8('a') });
@@ -259,7 +259,7 @@ describe('client-go: internal/apicodec/codec_v2_test.go', () => {
   });
 });
 
-describe('what cannot be decoded', () => {
+describe('undecodable keys', () => {
   test('a key of another keyspace in a reply is an error that names the command, not the key', () => {
     const stranger = Uint8Array.from([0x72, 9, 9, 9, 0x6b]);
     const bad = (): unknown => response(commands.RawScan, { kvs: [{ key: stranger }] });
@@ -267,7 +267,7 @@ describe('what cannot be decoded', () => {
     expect(bad).toThrow(/^RawScan: the response has a key that cannot be decoded/);
   });
 
-  test('keyNotInRegion never is: it only says where to look', () => {
+  test('keyNotInRegion is never an error, as it only serves for routing', () => {
     const keyNotInRegion = { key: utf8('strange'), startKey: utf8('x'), endKey: utf8('y') };
     const { regionError } = response(commands.RawGet, { regionError: { keyNotInRegion } });
     expect(regionError?.keyNotInRegion).toMatchObject(keyNotInRegion);
@@ -281,7 +281,7 @@ describe('what cannot be decoded', () => {
 describe('API v1', () => {
   const txn = createRequestCodec(createKeyspaceCodec({ apiVersion: 'v1', mode: 'txn' }));
 
-  test('keys go as they are, borders of regions are decoded', () => {
+  test('keys are unchanged, and region boundaries are decoded', () => {
     const get = kvrpcpb.GetRequest.fromPartial({ key: utf8('k') });
     expect(txn.mapRequest(commands.KvGet, get)).toBe(get);
     const pairs = kvrpcpb.ScanResponse.fromPartial({ pairs: [{ key: utf8('k') }] });
