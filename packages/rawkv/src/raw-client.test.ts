@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import type { RawClient, RawClientOptions } from './index.js';
 import { createRawClient, resolveRawClientOptions } from './index.js';
 
-/** A client whose requests go nowhere: whatever gets past validation is counted. */
+/** A client that sends nothing, and counts the requests that pass validation. */
 function setUp(options: RawClientOptions = {}): { client: RawClient; sent: () => number } {
   let sent = 0;
   const went = (): never => {
@@ -23,14 +23,14 @@ function setUp(options: RawClientOptions = {}): { client: RawClient; sent: () =>
 const long = new Uint8Array(8193);
 const huge = new Uint8Array(8 * 1024 * 1024);
 const wrong = <T>(value: unknown): T => value as T;
-/** A list whose first place was never filled. */
+/** A sparse array with a hole at index 0. */
 function holed(item: unknown): unknown[] {
   const list: unknown[] = [];
   list[1] = item;
   return list;
 }
 
-// Each: what is called, the field that is named, and a part of the limit in the message.
+// Each row: the call, the field that the error names, and a part of the limit in its message.
 const refusals: readonly [name: string, call: (client: RawClient) => Promise<unknown>, field: string, limit: string][] =
   [
     ['get of an empty key', (c) => c.get(''), 'key', '1 to 8192 bytes'],
@@ -132,7 +132,7 @@ const refusals: readonly [name: string, call: (client: RawClient) => Promise<unk
     ['a swap without previous', (c) => c.compareAndSwap('k', wrong({ value: 'b' })), 'swap.previous', 'must be set'],
   ];
 
-describe('bad input is refused before anything is sent', () => {
+describe('bad input is rejected before anything is sent', () => {
   test.each(refusals)('%s', async (_name, call, field, limit) => {
     const { client, sent } = setUp({ atomic: true });
     const error: unknown = await call(client).catch((reason: unknown) => reason);
@@ -142,14 +142,14 @@ describe('bad input is refused before anything is sent', () => {
     expect(sent()).toBe(0);
   });
 
-  test('iterators refuse at once and not at the first step', () => {
+  test('iterators throw immediately, not in the first iteration', () => {
     const { client } = setUp();
     expect(() => client.scanIterator({ start: 'b', end: 'a' })).toThrow(InvalidArgumentError);
     expect(() => client.reverseScanIterator({}, { limit: 0 })).toThrow('limit');
     expect(() => client.reverseScanIterator({}, wrong({ pages: 5 }))).toThrow('options.pages');
   });
 
-  test('compareAndSwap needs an atomic client, TTL a cluster that keeps it', async () => {
+  test('compareAndSwap needs an atomic client, and a TTL needs a cluster that supports it', async () => {
     await expect(setUp().client.compareAndSwap('k', { previous: undefined, value: 'v' })).rejects.toMatchObject({
       field: 'compareAndSwap',
     });
@@ -165,7 +165,7 @@ describe('bad input is refused before anything is sent', () => {
 });
 
 describe('options', () => {
-  test('unknown names and wrong values are refused by name', () => {
+  test('unknown names and invalid values are rejected by name', () => {
     expect(() => resolveRawClientOptions(wrong({ batchSize: 1 }))).toThrow(ConfigError);
     expect(() => resolveRawClientOptions(wrong({ batchSize: 1 }))).toThrow('raw.batchSize');
     expect(() => resolveRawClientOptions({ batchKeys: 0 })).toThrow('raw.batchKeys');

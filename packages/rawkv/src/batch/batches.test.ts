@@ -9,7 +9,7 @@ import { ByteList } from './byte-list.js';
 
 const perRequest = 10;
 
-test('a batch get holds its keys as objects only while their request is under way', async () => {
+test('a batch get holds its keys as objects only while their request is in flight', async () => {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
   const made: WeakRef<Uint8Array>[] = [];
@@ -31,7 +31,7 @@ test('a batch get holds its keys as objects only while their request is under wa
         for (const index of indexes) key(index);
         await send(indexes, {} as never);
       }
-      // What a weak reference has shown lives to the end of the turn.
+      // The target of a weak reference stays alive until the end of the current job.
       await new Promise<void>((resolve) => systemClock.nextTurn(resolve));
       collect();
       held = made.filter((one) => one.deref() !== undefined).length;

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { ByteList } from './byte-list.js';
 
 describe('a list of bytes', () => {
-  test('property: gives back what it was given, whatever becomes of the originals', () => {
+  test('property: returns its items, even if the originals change', () => {
     const items = fc.array(
       fc.oneof(
         fc.uint8Array({ maxLength: 40 }),
@@ -27,7 +27,7 @@ describe('a list of bytes', () => {
     );
   });
 
-  test('one that is longer than any chunk has its place, and there is nothing after the last', () => {
+  test('stores an item larger than any chunk, and rejects an index past the end', () => {
     const list = new ByteList(3);
     const long = new Uint8Array(3 * 1024 * 1024).fill(7);
     list.push(Uint8Array.of(1));
