@@ -49,7 +49,7 @@ const bad: readonly [options: object, field: string][] = [
 ];
 
 describe('resolveTikvClientOptions', () => {
-  test.each(bad)('%j is refused, naming %s', (options, field) => {
+  test.each(bad)('%j is rejected, naming %s', (options, field) => {
     let error: unknown;
     try {
       resolveTikvClientOptions(options as TikvClientOptions);

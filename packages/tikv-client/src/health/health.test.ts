@@ -8,7 +8,10 @@ import { describe, expect, test } from 'vitest';
 import { checkHealth } from './health.js';
 import type { TikvHealth } from './health.js';
 
-/** Two TiKV stores, of which the first leads the only region, and a TiFlash node. What is `silent` uses up the time it is given. */
+/**
+ * Two TiKV stores, of which the first leads the only region, and a TiFlash node. A `silent` server lets its requests
+ * time out.
+ */
 function setUp(silent: { pd?: boolean; stores?: boolean } = {}, servedBy = 1n) {
   const clock = new SimulatedClock();
   const until = async (deadline: number, what: string): Promise<never> => {
@@ -66,17 +69,17 @@ const shown = (health: TikvHealth | undefined): unknown[] => [
 ];
 
 describe('health', () => {
-  test('everything answers', async () => {
+  test('all servers respond', async () => {
     const { check, reads } = setUp();
     expect(shown(await check())).toEqual(['ok', true, '1 read true', '2 probe true']);
     expect(reads).toEqual(['00']);
   });
 
-  test('a read that another store served says nothing of the one that was meant', async () => {
+  test('a read that another store served does not count for the intended store', async () => {
     expect(shown(await setUp({}, 2n).check())).toEqual(['ok', true, '1 probe true', '2 probe true']);
   });
 
-  test('without PD the stores that were seen are read all the same, within the time', async () => {
+  test('without PD, the cached stores are still read within the timeout', async () => {
     const { clock, check, reads } = setUp({ pd: true });
     expect(shown(await check())).toEqual(['degraded', false, '1 read true', '2 probe true']);
     expect(reads).toEqual([Buffer.from('k').toString('hex')]);

@@ -21,7 +21,7 @@ describe('useKeyspace', () => {
     ['ARCHIVED', "keyspace: 'shop' is ARCHIVED"],
     ['TOMBSTONE', "keyspace: 'shop' is TOMBSTONE"],
     ['UNKNOWN', "keyspace: 'shop' is UNKNOWN"],
-  ] as const)('%s is refused by name', async (state, message) => {
+  ] as const)('%s is rejected by name', async (state, message) => {
     const failed = await useKeyspace(pdWith(state), 'shop', {}).catch((error: unknown) => error);
     expect(failed).toBeInstanceOf(ConfigError);
     expect((failed as ConfigError).message).toBe(message);

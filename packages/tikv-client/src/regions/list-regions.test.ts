@@ -6,7 +6,7 @@ import { listRegions } from './list-regions.js';
 const key = (index: number): Uint8Array =>
   index === 0 || index === 2500 ? new Uint8Array(0) : Uint8Array.of(index >> 8, index);
 
-test('thousands of regions are asked for in parts, and each is told once', async () => {
+test('thousands of regions are fetched in pages, and each is listed once', async () => {
   const regions = Array.from({ length: 2500 }, (_, index) => ({
     meta: {
       id: BigInt(index + 1),
@@ -42,7 +42,7 @@ test('thousands of regions are asked for in parts, and each is told once', async
   expect([some.length, some[0]?.id, some.at(-1)?.id]).toEqual([1090, 11n, 1100n]);
 });
 
-test('none is left out: where a member lags behind, the leader is asked, and where that has a hole, it is said', async () => {
+test('no region is omitted: a lagging follower falls back to the leader, whose gap is an error', async () => {
   const borders = ['', 'b', 'd', ''].map((border) => Buffer.from(border));
   const regions = borders.slice(1).map((endKey, index) => ({
     meta: { id: BigInt(index + 1), startKey: borders[index], endKey, peers: [] },

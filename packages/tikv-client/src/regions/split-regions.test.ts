@@ -3,7 +3,7 @@ import { SimulatedClock } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
 import { scatterRegions } from './split-regions.js';
 
-test('regions that the placement driver does not know yet are named to it again, and what it never takes is given up', async () => {
+test('regions that PD does not know yet are retried, and those that it keeps rejecting are skipped', async () => {
   const clock = new SimulatedClock();
   const asked: (readonly bigint[])[] = [];
   const watched: bigint[] = [];

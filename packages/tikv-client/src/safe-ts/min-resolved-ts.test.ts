@@ -15,6 +15,6 @@ test.each<[string, bigint, [bigint, bigint][]]>([
   expect(parseMinResolvedTs(body)).toEqual({ minimum, stores: new Map(stores) });
 });
 
-test.each(['', '{}', '{"min_resolved_ts":null}'])('no answer: %s', (body) => {
+test.each(['', '{}', '{"min_resolved_ts":null}'])('an invalid response: %s', (body) => {
   expect(() => parseMinResolvedTs(body)).toThrow(/no resolved timestamp/);
 });

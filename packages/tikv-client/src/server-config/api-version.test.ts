@@ -39,7 +39,7 @@ describe('askApiVersion', () => {
     expect((await ask(get, [tiflash, ...stores])).version).toBe('v2');
   });
 
-  test('the first store that answers speaks for all', async () => {
+  test('the first response applies to all stores', async () => {
     const asked: string[] = [];
     const answer = await ask(async (url) => {
       asked.push(url);
@@ -50,7 +50,7 @@ describe('askApiVersion', () => {
     expect(asked[0]).toBe('http://store-1:20180/config');
   });
 
-  test('silence ends with the time given, and no store at all is no answer', async () => {
+  test('the version is unknown after the timeout, and without any store', async () => {
     const silent: HttpGet = async (_url, signal) =>
       new Promise((_resolve, reject) => {
         signal.addEventListener('abort', () => reject(new Error('aborted')));
@@ -79,7 +79,7 @@ describe('resolveApiVersion', () => {
     ['v1', 'v2'],
     ['v2', 'v1'],
     ['v2', 'v1ttl'],
-  ] as const)('wanted %s, running %s: refused', (wanted, running) => {
+  ] as const)('wanted %s, running %s: rejected', (wanted, running) => {
     expect(() => resolveApiVersion({ apiVersion: wanted }, running)).toThrow(ConfigError);
   });
 

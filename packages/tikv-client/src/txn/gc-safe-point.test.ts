@@ -4,7 +4,7 @@ import { pdpb } from '@tikv-client/kvproto';
 import { describe, expect, test } from 'vitest';
 import { gcSafePoint } from './gc-safe-point.js';
 
-/** A PD that writes down what it is asked. */
+/** A PD that records its calls. */
 class FakePd {
   readonly asked: unknown[] = [];
   failure: PdErrorKind | undefined;
@@ -22,7 +22,7 @@ class FakePd {
 }
 
 describe('gcSafePoint', () => {
-  test('asks for the keyspace, or for the whole cluster', async () => {
+  test('queries the keyspace, or the whole cluster', async () => {
     const pd = new FakePd();
     expect(await gcSafePoint(pd, 5).txnSafePoint()).toBe(7n);
     expect(await gcSafePoint(pd, undefined).txnSafePoint()).toBe(7n);
@@ -50,7 +50,7 @@ describe('gcSafePoint', () => {
     },
   );
 
-  test('client-go: integration_tests/gc_test.go TestLoadTxnSafePointFallback: a PD without GC states is asked for them once, and then for its safe point', async () => {
+  test('client-go: integration_tests/gc_test.go TestLoadTxnSafePointFallback: a PD without GC states is queried for them once, and then for its safe point', async () => {
     const pd = new FakePd();
     pd.failure = 'unimplemented';
     const source = gcSafePoint(pd, undefined);
@@ -58,7 +58,7 @@ describe('gcSafePoint', () => {
     expect(pd.asked).toEqual([['state', undefined], 'safe point', 'safe point', 'safe point']);
   });
 
-  test('other failures are told, and states are asked for again', async () => {
+  test('other failures are thrown, and GC states are queried again', async () => {
     const pd = new FakePd();
     pd.failure = 'unreachable';
     const source = gcSafePoint(pd, undefined);
