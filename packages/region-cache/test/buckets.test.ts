@@ -8,13 +8,13 @@ const textOf = (key: Uint8Array): string => Buffer.from(key).toString('latin1');
 const letters = 'abcdefghij'.split('');
 const letter = fc.constantFrom(...letters);
 
-/** A report as PD has it: borders in order, the last one empty where the region had no end. */
+/** A bucket report from PD: boundaries in order, the last one empty if the region had no end. */
 const report = fc
   .tuple(fc.uniqueArray(letter, { maxLength: 6 }), fc.boolean(), fc.boolean())
   .map(([keys, fromStart, toEnd]) => [...(fromStart ? [''] : []), ...keys.toSorted(), ...(toEnd ? [''] : [])])
   .filter((keys) => keys.length !== 1);
 
-test('every key of a region lies between the borders next to it, whatever region the report was made for', () => {
+test('every key of a region lies within its bucket, whatever region the report described', () => {
   fc.assert(
     fc.property(report, fc.constantFrom('', 'b', 'd'), fc.constantFrom('', 'f', 'i'), (keys, start, end) => {
       const its = region({ id: 1n, start, end });
@@ -34,7 +34,7 @@ test('every key of a region lies between the borders next to it, whatever region
   );
 });
 
-test('a key outside of the region gets the region, a report without borders is kept as it is', () => {
+test('a key outside the region gets the region, and a report without boundaries is kept unchanged', () => {
   const its = region({ id: 1n, start: 'b', end: 'd' });
   expect(locateBucket(its, Buffer.from('c'))).toBe(its);
   const one = metapb.Buckets.fromPartial({ regionId: 1n, version: 4n, keys: [Buffer.from('x')] });

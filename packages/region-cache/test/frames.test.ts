@@ -49,7 +49,7 @@ test('a region keeps neither the frame that it came in nor more of Node’s pool
   for (const one of [region, split]) {
     const sizes = [...memoryOf(one)].map((memory) => memory.byteLength);
     expect(sizes.length).toBeGreaterThan(3);
-    // Borders of a byte or two.
+    // Boundaries of a byte or two.
     expect(Math.max(...sizes)).toBeLessThanOrEqual(2);
   }
   cache.close();

@@ -13,7 +13,7 @@ function setUp(regions: RegionInfo[] = [info({ id: 1n })]) {
     regions,
     lookups: [] as string[],
     failures: [] as Error[],
-    /** So many lookups are never answered. */
+    /** This many lookups never get a response. */
     stuck: 0,
     addresses: new Map([1n, 2n, 3n].map((id) => [id, `store-${id}:1`])),
     liveness: 'reachable' as Liveness,
@@ -76,7 +76,7 @@ describe('coalesced lookups', () => {
     expect(lookups).toEqual(['get k0']);
   });
 
-  test('a lookup that has been out for long is not joined any more', async () => {
+  test('an old lookup is no longer joined', async () => {
     const { clock, cache, lookups, world } = setUp();
     world.stuck = 1;
     const key = Buffer.from('k');
@@ -138,7 +138,7 @@ describe('coalesced lookups', () => {
     expect((await clock.runUntil(patient))?.id).toBe(1n);
   });
 
-  test('closing ends waiting lookups', async () => {
+  test('close fails waiting lookups', async () => {
     const { clock, cache, locate } = setUp();
     cache.close();
     expect(await clock.runUntil(locate('k').catch((error: unknown) => error))).toBeInstanceOf(ClosedError);
@@ -167,7 +167,7 @@ describe('lookups', () => {
     expect(lookups.filter((what) => what.startsWith('batch'))).toHaveLength(1);
   });
 
-  test('keys are grouped by region, and a filter is asked once per region', async () => {
+  test('keys are grouped by region, and the filter is called once per region', async () => {
     const { clock, cache, options } = setUp(many());
     const keys = ['b1', 'c1', 'b2', 'd1', 'c2'].map((key) => Buffer.from(key));
     const asked: string[] = [];
@@ -184,7 +184,7 @@ describe('lookups', () => {
     expect(asked).toEqual(['b', 'c', 'd']);
   });
 
-  test('down peers, stores that are gone and witnesses are no replicas; without a leader the first peer is the guess', async () => {
+  test('down peers, removed stores and witnesses are not replicas, and without a leader the first peer is presumed', async () => {
     const its = meta({ id: 1n, stores: 5 });
     const witness = its.peers[3];
     if (witness !== undefined) witness.isWitness = true;
@@ -198,7 +198,7 @@ describe('lookups', () => {
     expect(found?.flags.expireAfterTtl).toBe(true);
   });
 
-  test('an older answer than what is cached is used for once and not kept', async () => {
+  test('a response older than the cached region is used once and not cached', async () => {
     const { clock, cache, locate, world } = setUp([info({ id: 1n, version: 9n })]);
     const known = await clock.runUntil(locate('k'));
     if (known === undefined) throw new Error('unreachable');
@@ -209,8 +209,8 @@ describe('lookups', () => {
   });
 });
 
-describe('answers that do not help', () => {
-  test('a region without the key is a failure, retried with the pauses of the caller and not at once', async () => {
+describe('unusable responses', () => {
+  test('a region without the key is a failure, and is retried with the backoff of the caller', async () => {
     const { clock, cache, world } = setUp([info({ id: 1n, start: 'a', end: 'b' })]);
     let pauses = 0;
     const retry = async (reason: Error): Promise<void> => {
@@ -225,7 +225,7 @@ describe('answers that do not help', () => {
     cache.close();
   });
 
-  test("a lookup that fails after its caller has gone is nobody's rejection", async () => {
+  test('a lookup that fails after its caller has left is not an unhandled rejection', async () => {
     const { clock, cache, world, options } = setUp();
     world.failures.push(new Error('late'));
     const ranges = ['a', 'b'].map((key) => ({ startKey: Buffer.from(key), endKey: Buffer.from(`${key}z`) }));
@@ -239,7 +239,7 @@ describe('answers that do not help', () => {
 });
 
 describe('epochs, leaders and buckets', () => {
-  test('an answer is empty, behind, or news', () => {
+  test('the epochs in an error are missing, older or newer', () => {
     const ours = { id: 1n, confVer: 3n, version: 3n };
     expect(compareEpochs(ours, [])).toBe('empty');
     expect(compareEpochs(ours, [meta({ id: 1n, version: 2n, confVer: 3n })])).toBe('ahead');
@@ -249,7 +249,7 @@ describe('epochs, leaders and buckets', () => {
     );
   });
 
-  test('the regions of an answer replace the old one, led by the store that answered', async () => {
+  test('the regions in an error replace the old one, led by the store that responded', async () => {
     const { clock, cache, locate, lookups } = setUp();
     const old = await clock.runUntil(locate('k'));
     if (old === undefined) throw new Error('unreachable');
@@ -263,7 +263,7 @@ describe('epochs, leaders and buckets', () => {
     expect(lookups).toHaveLength(1);
   });
 
-  test('an answer that names the very region leaves it as it is; another version of it does not', async () => {
+  test('an error that lists the same region version keeps it, and another version replaces it', async () => {
     const { clock, cache, locate } = setUp();
     const old = await clock.runUntil(locate('k'));
     if (old === undefined) throw new Error('unreachable');
@@ -285,7 +285,7 @@ describe('epochs, leaders and buckets', () => {
     expect(one.invalidReason).toBe('storeNotFound');
   });
 
-  test('buckets are clamped to the region, and gaps fall back to its borders', () => {
+  test('buckets are clamped to the region, and gaps fall back to its boundaries', () => {
     const { cache } = setUp();
     const one = region({ id: 1n, start: 'b', end: 'm' });
     cache.onBucketVersionNotMatch(
@@ -313,7 +313,7 @@ describe('epochs, leaders and buckets', () => {
 });
 
 describe('stores', () => {
-  test('failures at once share one probe and count once; recovery probes each second and ends when the store answers', async () => {
+  test('concurrent failures share one probe and count once, and recovery probes each second until the store responds', async () => {
     const { clock, cache, locate, world } = setUp();
     const found = await clock.runUntil(locate('k'));
     const store = found?.leaderReplica?.store;
@@ -345,7 +345,7 @@ describe('stores', () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  test('a store that PD does not know any more is buried', async () => {
+  test('a store that PD no longer knows becomes a tombstone', async () => {
     const { clock, cache, locate, world } = setUp();
     const store = (await clock.runUntil(locate('k')))?.leaderReplica?.store;
     if (store === undefined) throw new Error('unreachable');
@@ -356,7 +356,7 @@ describe('stores', () => {
     cache.close();
   });
 
-  test('one that PD did not know for a while serves again, without a mark of what was before', async () => {
+  test('a store that reappears in PD serves again, with its health reset', async () => {
     const { clock, cache, locate, world } = setUp();
     const region = await clock.runUntil(locate('k'));
     const store = region?.leaderReplica?.store;
@@ -376,7 +376,7 @@ describe('stores', () => {
     cache.close();
   });
 
-  test('what a probe of its old address finds says nothing about a store that has moved meanwhile', async () => {
+  test('a probe of the old address is ignored if the store has moved meanwhile', async () => {
     const { clock, cache, locate, world } = setUp();
     const store = (await clock.runUntil(locate('k')))?.leaderReplica?.store;
     if (store === undefined) throw new Error('unreachable');

@@ -27,7 +27,7 @@ describe('RegionIndex', () => {
     expect(regions.byId(9n, 0)).toBeUndefined();
   });
 
-  test('refuses an older version or an older configuration of the same region', () => {
+  test('rejects an older version or an older configuration of the same region', () => {
     const regions = index();
     const known = region({ id: 1n, version: 5n, confVer: 5n });
     regions.insert(known, 0);
@@ -44,7 +44,7 @@ describe('RegionIndex', () => {
     expect(regions.insert(region({ id: 1n, version: 5n, confVer: 6n }), 0).inserted).toBe(true);
   });
 
-  test('refuses what overlaps something newer, and removes older overlaps', () => {
+  test('rejects a region that overlaps a newer one, and removes older overlaps', () => {
     const regions = index();
     const newer = region({ id: 2n, start: 'm', version: 7n });
     regions.insert(newer, 0);
@@ -64,7 +64,7 @@ describe('RegionIndex', () => {
     expect(regions.locate('k', 12 * ttlMs)).toBeUndefined();
   });
 
-  test('an entry that expires after its time is not prolonged', () => {
+  test('an entry marked expireAfterTtl is not prolonged', () => {
     const regions = index();
     const one = region({ id: 1n });
     regions.insert(one, 0);
@@ -109,7 +109,7 @@ describe('RegionIndex', () => {
     expect(regions.size).toBe(0);
   });
 
-  test('the collector looks at so many entries a round, and goes on where it stopped', () => {
+  test('the collector examines a limited number of entries per round, and resumes where it stopped', () => {
     const regions = index();
     for (const [at, start] of ['', 'b', 'd', 'f', 'h'].entries()) {
       regions.insert(region({ id: BigInt(at + 1), start, end: ['b', 'd', 'f', 'h', ''][at] ?? '' }), 0);
@@ -121,7 +121,7 @@ describe('RegionIndex', () => {
     expect([regions.collect(late, 2), regions.collect(late, 2), regions.size]).toEqual([1, 0, 1]);
   });
 
-  test('what was removed is not found again, by whatever way it was found last', () => {
+  test('a removed entry is not found again, however it was last found', () => {
     const regions = index();
     const one = region({ id: 1n });
     regions.insert(one, 0);
@@ -168,7 +168,7 @@ describe('RegionIndex', () => {
         for (const { id, a, b, version } of steps) {
           const [low, high] = [Math.min(a, b), Math.max(a, b)];
           if (low === high) continue;
-          // 20 stands for the end of the key space.
+          // 20 represents the end of the key space.
           const one = region({
             id: BigInt(id),
             start: key(low),

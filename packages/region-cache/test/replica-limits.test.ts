@@ -12,7 +12,7 @@ function setUp(options: Partial<SelectOptions> = {}) {
   return { stores, region: target, selector, pick };
 }
 
-describe('who is never asked', () => {
+describe('replicas that are never selected', () => {
   test('a witness, which has no data, unless it leads', () => {
     const { region: target, pick } = setUp({ replicaRead: 'mixed' });
     for (const { peer } of target.replicas) peer.isWitness = true;
@@ -30,14 +30,14 @@ describe('who is never asked', () => {
     expect(new Set([pick(), pick(), pick()])).toEqual(new Set([0, 2, undefined]));
   });
 
-  test('a store that is gone for good', () => {
+  test('a removed store', () => {
     const { stores, pick } = setUp();
     for (const id of [1n, 3n]) stores.get(id).state = 'tombstone';
     expect([pick(), pick()]).toEqual([1, undefined]);
   });
 });
 
-describe('a leader that was named', () => {
+describe('a leader named by a hint', () => {
   test.each([
     ['attempts', (selector: ReplicaSelector) => Array.from({ length: leaderAttempts }, () => selector.countAttempt(1))],
     ['time', (selector: ReplicaSelector) => selector.spent(1, leaderAttemptedMs)],
@@ -49,7 +49,7 @@ describe('a leader that was named', () => {
     expect(pick()).toBe(1);
   });
 
-  test('is asked instead of the replicas that were wished for', () => {
+  test('is selected instead of the preferred replicas', () => {
     const { region: target, selector, pick } = setUp({ replicaRead: 'follower' });
     expect(pick()).not.toBe(0);
     target.leader = 1;
@@ -58,8 +58,8 @@ describe('a leader that was named', () => {
   });
 });
 
-describe('requests that other stores pass on', () => {
-  test('each other store once, the one that did so last first; then nobody', () => {
+describe('forwarded requests', () => {
+  test('each other store is tried once, starting with the last proxy', () => {
     const { stores, region: target, selector } = setUp({ forwarding: true });
     stores.get(1n).liveness = 'unreachable';
     const [, , third] = target.replicas;
@@ -79,7 +79,7 @@ describe('requests that other stores pass on', () => {
   });
 });
 
-test('all stores are busier than wished: the leader, which must not refuse again', () => {
+test('if all stores exceed the busy threshold, the leader is used without one', () => {
   const { stores, selector } = setUp({ busyThresholdMs: 50 });
   for (const id of [1n, 2n, 3n]) stores.get(id).recordLoad(100, 0);
   expect(selector.next(0)).toMatchObject({ index: 0, replicaRead: false });

@@ -14,7 +14,7 @@ function setUp(options: Partial<SelectOptions> = {}) {
 }
 
 describe('leader strategy', () => {
-  test('the leader ten times, then every follower once, then nobody', () => {
+  test('tries the leader ten times, and then every follower once', () => {
     const { pick } = setUp();
     const picks = Array.from({ length: leaderAttempts + 3 }, pick);
     expect(picks.slice(0, 10)).toEqual(Array<number>(10).fill(0));
@@ -29,20 +29,20 @@ describe('leader strategy', () => {
     expect(pick()).not.toBe(0);
   });
 
-  test.each(['unreachable', 'unknown'] as const)('a leader on a store that is %s is not asked', (liveness) => {
+  test.each(['unreachable', 'unknown'] as const)('a leader on a store that is %s is skipped', (liveness) => {
     const { stores, pick } = setUp();
     stores.get(1n).liveness = liveness;
     expect(new Set([pick(), pick()])).toEqual(new Set([1, 2]));
   });
 
-  test('a leader whose store has failed since is not asked, and the region is worth a reload', () => {
+  test('a leader whose store has failed since is skipped, and the region is marked for a reload', () => {
     const { stores, region: target, pick } = setUp();
     stores.get(1n).failEpoch += 1;
     expect(pick()).not.toBe(0);
     expect(target.flags.delayedReload).toBe(true);
   });
 
-  test('after "not leader" the followers are probed with unchanged requests; a hint heals', () => {
+  test('after "not leader", the followers are probed with unchanged requests until one gives a hint', () => {
     const { region: target, selector, pick } = setUp({ read: true });
     expect(pick()).toBe(0);
     selector.flag(0, 'notLeader');
@@ -61,7 +61,7 @@ describe('leader strategy', () => {
     expect(selector.exhaustionInvalidates).toBe(false);
   });
 
-  test('busy twice: suspected once; without anybody to probe the leader is used again', () => {
+  test('a leader that is busy twice is suspected once, and is retried if there is no replica to probe', () => {
     const { stores, selector, pick } = setUp();
     expect(pick()).toBe(0);
     expect(selector.isLeaderBusyAgain(0)).toBe(false);
@@ -74,7 +74,7 @@ describe('leader strategy', () => {
     expect(selector.isLeaderBusyAgain(0)).toBe(false);
   });
 
-  test('client-go: internal/locate/replica_selector_test.go > TestReplicaSelectorBasic: an invalid region has no candidates, unless its leader was promised one attempt', () => {
+  test('client-go: internal/locate/replica_selector_test.go > TestReplicaSelectorBasic: an invalid region has no candidates, unless one attempt on its leader was allowed', () => {
     const { region: target, selector, pick } = setUp();
     target.invalidReason = 'regionNotFound';
     expect(pick()).toBeUndefined();
@@ -102,7 +102,7 @@ describe('leader strategy', () => {
   });
 });
 
-test('client-go: internal/locate/replica_selector_test.go > TestCanFastRetry: unless the leader is asked again anyway', () => {
+test('client-go: internal/locate/replica_selector_test.go > TestCanFastRetry: unless the leader must be retried anyway', () => {
   const { selector, pick } = setUp({ read: true });
   const fast = Array.from({ length: 11 }, () => {
     const at = pick();
@@ -113,7 +113,7 @@ test('client-go: internal/locate/replica_selector_test.go > TestCanFastRetry: un
   expect(mixed.selector.canFastRetry(mixed.pick() ?? 0, false)).toBe(true);
 });
 
-test('client-go: internal/locate/replica_selector_test.go > TestReplicaFlag: each is held against a replica by itself', () => {
+test('client-go: internal/locate/replica_selector_test.go > TestReplicaFlag: each flag is tracked separately', () => {
   const flags: readonly TrialFlag[] = ['notLeader', 'suspect', 'deadline', 'dataNotReady', 'busy'];
   const trial = new Trial();
   for (const flag of flags) {
@@ -137,7 +137,7 @@ describe('mixed strategy', () => {
     }
   });
 
-  test('a follower read asks the leader last', () => {
+  test('a follower read tries the leader last', () => {
     const { pick } = setUp({ read: true, replicaRead: 'follower' });
     const picks = [pick(), pick(), pick(), pick()];
     expect(picks.slice(2)).toEqual([0, undefined]);
@@ -180,7 +180,7 @@ describe('mixed strategy', () => {
 describe('stale reads', () => {
   const stale = { read: true, staleRead: true } as const;
 
-  test('any replica first, then the leader as for any read, then replicas that ask it', () => {
+  test('any replica first, then an ordinary read on the leader, then replica reads', () => {
     const { region: target, selector } = setUp(stale);
     const first = selector.next(0);
     expect(first).toMatchObject({ replicaRead: false, staleRead: true });
@@ -191,12 +191,12 @@ describe('stale reads', () => {
     expect([second?.index, second?.replicaRead, second?.staleRead]).toEqual([leader, false, undefined]);
     const third = selector.next(0);
     expect([third?.replicaRead, third?.staleRead]).toEqual([true, undefined]);
-    // The replica that had not got as far is asked once more, the others never.
+    // Only the replica whose data was not ready is tried once more.
     expect(selector.next(0)?.index).toBe(first?.index);
     expect(selector.next(0)).toBeUndefined();
   });
 
-  test('labels decide who is first, the leader with them before others', () => {
+  test('labels decide the first replica, and a matching leader is preferred', () => {
     for (let seed = 0; seed < 10; seed += 1) {
       const stores = new Stores();
       const labels = [{ key: 'zone', value: 'east' }];
@@ -210,7 +210,7 @@ describe('stale reads', () => {
     }
   });
 
-  test('when the leader is out of reach or busy, replicas go on to give what they have', () => {
+  test('if the leader is unreachable or busy, the other replicas still get stale reads', () => {
     const { stores, region: target, selector } = setUp(stale);
     target.leader = 0;
     stores.get(1n).liveness = 'unreachable';
@@ -225,7 +225,7 @@ describe('stale reads', () => {
     expect(busy.selector.next(0)).toMatchObject({ index: 2, staleRead: true });
   });
 
-  test('writes know nothing of it', () => {
+  test('writes ignore the option', () => {
     const { selector } = setUp({ read: false, staleRead: true });
     expect(selector.next(0)).toEqual({ index: 0, replica: selector.region.replicas[0], replicaRead: false });
   });

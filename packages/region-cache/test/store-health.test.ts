@@ -5,7 +5,7 @@ import { StoreHealth } from '../src/store/store-health.js';
 const minute = 60_000;
 
 describe('client-go: internal/locate/region_cache_test.go', () => {
-  test('TestSlowScoreStat: requests that take a little longer, and a little less, make no store slow', () => {
+  test('TestSlowScoreStat: small changes in latency do not make a store slow', () => {
     const score = new LatencyScore();
     const rising = Array.from({ length: 100 }, (_, i) => i + 1);
     for (const ms of [...rising, ...rising.toReversed()]) {
@@ -16,7 +16,7 @@ describe('client-go: internal/locate/region_cache_test.go', () => {
     }
   });
 
-  test('TestTiKVSideSlowScore: what a store said of itself counts less and less', () => {
+  test('TestTiKVSideSlowScore: a reported score decays', () => {
     const health = new StoreHealth();
     health.tick(0);
     health.report(50, 200);
@@ -44,7 +44,7 @@ describe('client-go: internal/locate/region_cache_test.go', () => {
     expect(health.isSlow).toBe(false);
   });
 
-  test('TestRegionCacheHandleHealthStatus: words that follow too soon are not taken', () => {
+  test('TestRegionCacheHandleHealthStatus: reports that follow too soon are ignored', () => {
     const health = new StoreHealth();
     health.report(100, 0);
     health.report(90, 50);
@@ -56,7 +56,7 @@ describe('client-go: internal/locate/region_cache_test.go', () => {
   });
 });
 
-test('fewer requests that take longer make a store slow, and one that recovers is trusted again', () => {
+test('falling throughput with rising latency makes a store slow, until it recovers', () => {
   const score = new LatencyScore();
   const interval = (requests: number, ms: number): void => {
     for (let i = 0; i < requests; i += 1) score.record(ms);

@@ -5,8 +5,8 @@ import { createRegionCache } from '../src/index.js';
 import type { RegionLoader } from '../src/index.js';
 import { info } from './regions.js';
 
-describe('a store that has moved while the placement driver did not know', () => {
-  test('is asked for again soon, and then more and more rarely', async () => {
+describe('a store whose new address PD does not know yet', () => {
+  test('is looked up again at growing intervals', async () => {
     const clock = new SimulatedClock();
     let address = 'old:1';
     const lookups: number[] = [];

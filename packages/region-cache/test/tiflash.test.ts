@@ -12,7 +12,7 @@ const labelled = (engine: string) => ({
   ],
 });
 
-test('the engine label tells TiFlash nodes from TiKV stores', () => {
+test('the engine label distinguishes TiFlash nodes from TiKV stores', () => {
   const stores = [{ labels: [] }, ...['tikv', 'tiflash', 'tiflash_compute'].map(labelled)];
   expect(stores.map(storeEngine)).toEqual(['tikv', 'tikv', 'tiflash', 'tiflash_compute']);
 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { Patience } from './patience.js';
 
-test('each attempt that is given up lets the next take twice as long, up to 30 s, until the store answers soon', () => {
+test('each timeout doubles the next one, up to 30 s, until the store responds quickly', () => {
   const patience = new Patience();
   expect([patience.isRaised, patience.of(5000)]).toEqual([false, 5000]);
   const times: number[] = [];
   for (let round = 0; round < 4; round += 1) {
-    // Many are given up together, and count once.
+    // Concurrent timeouts count once.
     const timeoutMs = patience.of(5000);
     for (let attempt = 0; attempt < 100; attempt += 1) patience.gaveUp(timeoutMs);
     times.push(patience.of(5000));
@@ -18,7 +18,7 @@ test('each attempt that is given up lets the next take twice as long, up to 30 s
   expect([patience.isRaised, patience.of(5000)]).toEqual([false, 5000]);
 });
 
-test('callers in a hurry change nothing', () => {
+test('short timeouts of callers change nothing', () => {
   const patience = new Patience();
   patience.gaveUp(500);
   expect(patience.of(5000)).toBe(5000);

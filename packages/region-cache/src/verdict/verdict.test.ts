@@ -30,7 +30,7 @@ function told(kind: RegionErrorKind, over: Partial<VerdictFacts> = {}): string {
   return words.filter((word) => word !== '').join(' ');
 }
 
-// Every variant of errorpb.Error and every error that only its text tells: without a leader hint, first and repeated.
+// Every variant of errorpb.Error and every error identified by its text: without a leader hint, first and repeated.
 const table: ReadonlyArray<readonly [partial: object, kind: RegionErrorKind, first: string, repeated: string]> = [
   [{ undeterminedResult: {} }, 'undeterminedResult', 'handUp', 'handUp'],
   [
