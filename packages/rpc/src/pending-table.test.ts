@@ -9,7 +9,7 @@ interface Entry {
 const entry = (name: string): Entry => ({ id: 0, name });
 
 describe('PendingTable', () => {
-  test('hands an entry back once, under its own id only', () => {
+  test('returns an entry once, and only under its own id', () => {
     const table = new PendingTable<Entry>();
     const a = entry('a');
     table.add(a);
@@ -19,7 +19,7 @@ describe('PendingTable', () => {
     expect(table.size).toBe(0);
   });
 
-  test('grows with what waits and keeps everything reachable', () => {
+  test('grows with the pending entries, and keeps all reachable', () => {
     const table = new PendingTable<Entry>();
     const entries = Array.from({ length: 10_000 }, (_, i) => entry(`${i}`));
     for (const e of entries) table.add(e);
@@ -43,7 +43,7 @@ describe('PendingTable', () => {
     expect(table.take(old.id)).toBe(old);
   });
 
-  test('drain returns all, oldest first, and ids go on from there', () => {
+  test('drain returns all entries, oldest first, and ids keep increasing', () => {
     const table = new PendingTable<Entry>();
     for (let i = 0; i < 300; i++) table.add(entry(`${i}`));
     table.take(7);

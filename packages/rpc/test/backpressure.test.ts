@@ -6,7 +6,7 @@ import type { StreamHandlers, Transport } from '@tikv-client/transport';
 import { describe, expect, test } from 'vitest';
 import { createStoreRpc } from '../src/index.js';
 
-/** A stream that is full after every frame, until the test says otherwise. */
+/** A stream that is full after every frame, until the test drains it. */
 class FullStreams implements Transport {
   readonly frames: number[][] = [];
   readonly handlers: StreamHandlers[] = [];
@@ -49,7 +49,7 @@ function createFullWorld() {
   return { clock, streams, rpc, errors, send, waiting: () => rpc.debugSnapshot().stores[0]?.connections[0] };
 }
 
-describe('a stream that takes no more', () => {
+describe('a blocked stream', () => {
   test('gets one frame at each drain', async () => {
     const { clock, streams, rpc, send, waiting } = createFullWorld();
     send(25);
@@ -67,7 +67,7 @@ describe('a stream that takes no more', () => {
     rpc.close();
   });
 
-  test('and ends: what it did not take goes onto the next stream at once', async () => {
+  test('moves its unsent requests to the next stream as soon as it closes', async () => {
     const { clock, streams, rpc, errors, send } = createFullWorld();
     send(15);
     await clock.settle();
@@ -81,7 +81,7 @@ describe('a stream that takes no more', () => {
     expect(errors).toHaveLength(15);
   });
 
-  test('does not pile up requests that ended while they were queued', async () => {
+  test('does not accumulate requests that completed while they were queued', async () => {
     const { clock, rpc, errors, send, waiting } = createFullWorld();
     send(10, 1e9);
     await clock.settle();
@@ -96,7 +96,7 @@ describe('a stream that takes no more', () => {
   });
 });
 
-test('client-go: internal/locate/region_request3_test.go > TestStoreTokenLimit: one store has so many requests and no more', async () => {
+test('client-go: internal/locate/region_request3_test.go > TestStoreTokenLimit: limits the pending requests per store', async () => {
   const clock = new SimulatedClock();
   const rpc = createStoreRpc({ maxPendingPerStore: 3 }, { transport: new FullStreams(), clock });
   const refused: string[] = [];

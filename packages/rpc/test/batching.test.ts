@@ -21,7 +21,7 @@ describe('packing', () => {
     [128, [128]],
     [129, [128, 1]],
     [512, [128, 128, 128, 128]],
-  ])('%i requests of one moment travel in frames of %j', async (n, frames) => {
+  ])('%i concurrent requests are sent in frames of %j', async (n, frames) => {
     const world = await createWorld();
     const outcomes = keys(n).map((key) => world.get(key));
     await world.clock.settle();
@@ -31,7 +31,7 @@ describe('packing', () => {
     world.rpc.close();
   });
 
-  test('1000 requests of one moment fill two connections', async () => {
+  test('1000 concurrent requests fill two connections', async () => {
     const world = await createWorld();
     const outcomes = keys(1000).map((key) => world.get(key));
     await world.clock.settle();
@@ -41,13 +41,13 @@ describe('packing', () => {
     world.rpc.close();
   });
 
-  test('while something is unanswered, what one loop turn brings leaves together', async () => {
+  test('while a request is pending, those of one event-loop iteration are sent together', async () => {
     const world = await createWorld();
     world.store.echo = false;
     world.get('first');
     await world.clock.settle();
     let sent = 0;
-    // Three sweeps of microtasks of one turn.
+    // Three rounds of microtasks in one iteration.
     world.get('a');
     await Promise.resolve();
     world.get('b');
@@ -59,7 +59,7 @@ describe('packing', () => {
     world.rpc.close();
   });
 
-  test('callers set free by one answer leave in one frame', async () => {
+  test('requests triggered by one response frame are sent in one frame', async () => {
     const world = await createWorld();
     world.store.echo = false;
     const second: Outcome[] = [];
@@ -75,7 +75,7 @@ describe('packing', () => {
     world.rpc.close();
   });
 
-  test('a frame is cut by bytes, and one large request travels alone', async () => {
+  test('a frame is limited by bytes, and a large request is sent alone', async () => {
     const world = await createWorld({ maxBatchBytes: 10_000 });
     const sizes = [1_000, 8_000, 8_000, 50_000, 1_000, 1_000];
     let answers = 0;
@@ -105,7 +105,7 @@ describe('packing', () => {
   });
 });
 
-describe('answers', () => {
+describe('responses', () => {
   test('come in any order', async () => {
     const world = await createWorld();
     world.store.echo = false;
@@ -151,7 +151,7 @@ describe('answers', () => {
     world.rpc.close();
   });
 
-  test('with unknown ids, and again, are dropped and counted', async () => {
+  test('with unknown ids, or duplicated, are dropped and counted', async () => {
     const world = await createWorld();
     world.store.echo = false;
     const outcome = world.get('k');
@@ -223,7 +223,7 @@ describe('answers', () => {
     world.rpc.close();
   });
 
-  test('a callback that throws does not keep the others from theirs', async () => {
+  test('a callback that throws does not affect the others', async () => {
     const world = await createWorld();
     world.get('bad', {
       after: () => {
@@ -237,10 +237,10 @@ describe('answers', () => {
   });
 });
 
-describe('a store that says that it is overloaded', () => {
+describe('a store that reports overload', () => {
   const options = { maxBatchWaitMs: 5, overloadThreshold: 150, batchWaitSize: 3 };
 
-  /** Has one request answered, with the load that the store is to tell. */
+  /** Completes one request, with this load in its response. */
   async function tell(world: World, transportLayerLoad: bigint): Promise<void> {
     world.store.echo = false;
     const outcome = world.get('first');
@@ -265,7 +265,7 @@ describe('a store that says that it is overloaded', () => {
     world.rpc.close();
   });
 
-  test('gets them at once when enough have come, and when it has recovered', async () => {
+  test('gets them immediately when enough are queued, and when it has recovered', async () => {
     const world = await createWorld(options);
     await tell(world, 151n);
     const full = [world.get('a')];
@@ -280,7 +280,7 @@ describe('a store that says that it is overloaded', () => {
     world.rpc.close();
   });
 
-  test('gets the next ones after a wait of their own', async () => {
+  test('gets the next ones after a separate wait', async () => {
     const world = await createWorld(options);
     await tell(world, 151n);
     world.store.echo = false;
@@ -297,7 +297,7 @@ describe('a store that says that it is overloaded', () => {
     world.rpc.close();
   });
 
-  test('gets each as it comes unless waiting was asked for', async () => {
+  test('gets each immediately unless maxBatchWaitMs is set', async () => {
     const world = await createWorld({ ...options, maxBatchWaitMs: 0 });
     await tell(world, 10_000n);
     const alone = world.get('a');
@@ -316,7 +316,7 @@ describe('a store that says that it is overloaded', () => {
 });
 
 describe('deadlines and signals', () => {
-  test('a request in flight ends at its deadline; the late answer is dropped', async () => {
+  test('a request in flight fails at its deadline, and the late response is dropped', async () => {
     const world = await createWorld();
     world.store.echo = false;
     const outcome = world.get('k', { deadline: 250 });
@@ -342,7 +342,7 @@ describe('deadlines and signals', () => {
     world.rpc.close();
   });
 
-  test('an aborted signal ends a request at once, queued or in flight', async () => {
+  test('an aborted signal cancels a request immediately, queued or in flight', async () => {
     const world = await createWorld();
     world.store.echo = false;
     const controller = new AbortController();
@@ -383,7 +383,7 @@ describe('deadlines and signals', () => {
 });
 
 describe('failing over', () => {
-  test('a broken stream fails what was sent; what was not goes onto a fresh one', async () => {
+  test('a broken stream fails the sent requests, and unsent ones move to a new stream', async () => {
     const world = await createWorld();
     world.store.echo = false;
     const sent = keys(3).map((key) => world.get(key));
@@ -465,8 +465,8 @@ describe('failing over', () => {
   });
 });
 
-describe('limits and ends', () => {
-  test('a full connection refuses, unsent', async () => {
+describe('limits and closing', () => {
+  test('a full connection rejects requests without sending them', async () => {
     const world = await createWorld({ maxPendingPerConnection: 10, connectionsPerStore: 1 });
     world.store.echo = false;
     const outcomes = keys(12).map((key) => world.get(key));
@@ -482,7 +482,7 @@ describe('limits and ends', () => {
     world.rpc.close();
   });
 
-  test('close ends everything with ClosedError and leaves no timer', async () => {
+  test('close fails all requests with ClosedError and leaves no timer', async () => {
     const world = await createWorld();
     world.store.echo = false;
     const inFlight = world.get('a');
@@ -524,13 +524,13 @@ describe('limits and ends', () => {
     [{ maxBatchSize: 0 }, 'rpc.maxBatchSize'],
     [{ connectionsPerStore: 1.5 }, 'rpc.connectionsPerStore'],
     [{ nonsense: 1 }, 'rpc.nonsense'],
-  ])('refuses the options %j', async (options, field) => {
+  ])('rejects the options %j', async (options, field) => {
     await expect(createWorld(options as StoreRpcOptions)).rejects.toMatchObject({ code: 'CONFIG', field });
   });
 });
 
 describe('unary', () => {
-  test('what has no number in batches travels alone', async () => {
+  test('a command that cannot be batched is sent as a unary call', async () => {
     const world = await createWorld();
     let ttl: bigint | undefined;
     const request = kvrpcpb.RawGetKeyTTLRequest.fromPartial({ key: new Uint8Array(1) });
@@ -555,7 +555,7 @@ describe('unary', () => {
     }
   });
 
-  test('failures carry status, and whether the request left', async () => {
+  test('failures carry the status, and whether the request was sent', async () => {
     const world = await createWorld();
     world.store.unaryFailure = new StatusError(StatusCode.RESOURCE_EXHAUSTED, 'busy');
     const refused = world.get('k', { batch: false });
@@ -571,7 +571,7 @@ describe('unary', () => {
   });
 });
 
-describe('a transport that refuses to open a channel', () => {
+describe('a transport that fails to open a channel', () => {
   test('its error is the outcome, batched, unary and probing', async () => {
     const clock = new SimulatedClock();
     const refusal = new ConfigError('tls.ca', 'cannot be read');
@@ -611,7 +611,7 @@ describe('liveness', () => {
     world.rpc.close();
   });
 
-  test('probes of one address at one time are one', async () => {
+  test('concurrent probes of one address are merged', async () => {
     const world = await createWorld();
     const probes = Promise.all(Array.from({ length: 20 }, () => world.rpc.liveness(world.store.address)));
     await world.clock.advance(10);
@@ -620,7 +620,7 @@ describe('liveness', () => {
     world.rpc.close();
   });
 
-  test('a store that is a black hole is unreachable after the timeout, and unknown to the impatient', async () => {
+  test('a black-holed store is unreachable after the timeout, and unknown to a caller with an earlier deadline', async () => {
     const world = await createWorld();
     world.blackHoles.add(world.store.address);
     const impatient = world.rpc.liveness(world.store.address, world.clock.monotonic() + 300);
@@ -641,7 +641,7 @@ describe('liveness', () => {
 
 describe('client-go: internal/client/client_test.go > TestForwardMetadataByUnaryCall, TestForwardMetadataByBatchCommands', () => {
   test.each([true, false])(
-    'a store passes on what names another one, over connections of its own (batched: %s)',
+    'requests to be forwarded name their target, and use separate connections (batched: %s)',
     async (batch) => {
       const clock = new SimulatedClock();
       const network = new MemoryNetwork({ clock });

@@ -18,10 +18,10 @@ export interface Received {
   readonly stream: ServerStream;
 }
 
-/** A store on the memory network that echoes the key of a RawGet, at once or when the test says so. */
+/** A store on the in-memory network that echoes the key of a RawGet, immediately or when the test releases it. */
 export class FakeStore {
   readonly address: string;
-  /** Answer each frame with one frame, at once. */
+  /** Responds to each frame immediately, with one frame. */
   echo = true;
   /** Status byte of the health service; undefined: the service is not there. */
   health: number | undefined = 1;
@@ -31,7 +31,7 @@ export class FakeStore {
   readonly frames: number[] = [];
   readonly streams: ServerStream[] = [];
   unaryCalls = 0;
-  /** Not yet answered. */
+  /** Requests that have no response yet. */
   held: Received[] = [];
   readonly #network: MemoryNetwork;
   #server: Server | undefined;
@@ -78,7 +78,7 @@ export class FakeStore {
     this.held = [];
   }
 
-  /** Answers what is held, in the order of `pick`'s result, in one frame per stream. */
+  /** Responds to the held requests, in the order of `pick`'s result, with one frame per stream. */
   answer(
     pick: (held: readonly Received[]) => readonly Received[] = (held) => held,
     trailer?: Parameters<typeof reply>[1],
@@ -105,7 +105,7 @@ export class FakeStore {
   }
 }
 
-/** Sends the answers to these requests, which came over one stream, in one frame. */
+/** Responds to these requests of one stream in one frame. */
 export function reply(received: readonly Received[], trailer: Parameters<typeof encodeBatchResponse>[1] = {}): void {
   const entries = received.map(({ id, command, request }) => ({
     id,
@@ -115,7 +115,7 @@ export function reply(received: readonly Received[], trailer: Parameters<typeof 
   received[0]?.stream.send(encodeBatchResponse(entries, trailer));
 }
 
-/** An answer whose oneof is empty. */
+/** Sends a response whose oneof is empty. */
 export function replyWithoutBody({ id, stream }: Received): void {
   const frame = tikvpb.BatchCommandsResponse.fromPartial({ responses: [{}], requestIds: [BigInt(id)] });
   stream.send(tikvpb.BatchCommandsResponse.encode(frame).finish());

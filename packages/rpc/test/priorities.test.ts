@@ -14,7 +14,7 @@ function put(world: World, name: string, context: Fields = {}, more: object = {}
   world.rpc.send(world.store.address, commands.RawGet, request, options, () => undefined);
 }
 
-/** Names of the requests that have arrived and are not answered, in their order. */
+/** Names of the requests that have arrived and have no response yet, in order. */
 const arrived = ({ store }: World): string[] => store.held.map(({ request }) => Buffer.from(request.key).toString());
 
 async function busyWorld(room: number): Promise<World> {
@@ -25,7 +25,7 @@ async function busyWorld(room: number): Promise<World> {
   return world;
 }
 
-/** Sets one free after the other, and tells in which order the rest arrived. */
+/** Responds to one request at a time, and returns the order in which the rest arrived. */
 async function orderOfTheRest(world: World): Promise<string[]> {
   const order: string[] = [];
   while (world.store.held.length > 0) {
@@ -37,7 +37,7 @@ async function orderOfTheRest(world: World): Promise<string[]> {
 }
 
 describe('requests that have to wait', () => {
-  test('client-go: internal/client/priority_queue_test.go TestPriority: leave by the priority of their group, else by their own, and in the order they came', async () => {
+  test('client-go: internal/client/priority_queue_test.go TestPriority: are sent by the priority of their group, else by their own, and then in arrival order', async () => {
     const world = await busyWorld(1);
     put(world, 'low', { priority: Low });
     put(world, 'usual 1');
@@ -58,7 +58,7 @@ describe('requests that have to wait', () => {
     world.rpc.close();
   });
 
-  test('client-go: internal/client/client_test.go TestPrioritySentLimit: a limit on what is under way holds back all but the urgent', async () => {
+  test('client-go: internal/client/client_test.go TestPrioritySentLimit: the in-flight limit delays all but urgent requests', async () => {
     const world = await busyWorld(2);
     put(world, 'usual');
     put(world, 'group of 9', group(9n));
@@ -66,7 +66,7 @@ describe('requests that have to wait', () => {
     put(world, 'group of 10', group(10n));
     await world.clock.settle();
     expect(arrived(world)).toEqual(['first 0', 'first 1', 'high', 'group of 10']);
-    // Those count: two answers leave no room yet, the third does.
+    // Urgent requests count too: two responses free no capacity yet, but the third does.
     world.store.answer((held) => held.slice(0, 2));
     await world.clock.settle();
     expect(arrived(world)).toEqual(['high', 'group of 10']);
@@ -76,7 +76,7 @@ describe('requests that have to wait', () => {
     world.rpc.close();
   });
 
-  test('a request that is given up makes room for the next one', async () => {
+  test('a cancelled request frees capacity for the next one', async () => {
     const world = await createWorld({ maxInFlightPerConnection: 1 });
     world.store.echo = false;
     put(world, 'first', {}, { deadline: world.clock.monotonic() + 100 });

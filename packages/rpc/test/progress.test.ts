@@ -12,7 +12,7 @@ const silenceMs = 1000;
 const deadline = 60_000;
 const perSecond = 1024 * 1024;
 
-/** A link on which bytes move for as long as the test says; whole messages arrive when it says so. */
+/** A link on which the test controls the flow of bytes, and the arrival of whole messages. */
 class SlowLink implements Transport {
   readonly #clock: SimulatedClock;
   readonly ids: BatchId[] = [];
@@ -86,14 +86,14 @@ describe.each([
   ['in the stream of those who are not sure', 'unsure'],
   ['with a large answer', 'large'],
 ] as const)('a request %s', (_name, answer) => {
-  test('ends when it has waited for long enough and nothing moves', async () => {
+  test('fails after its inactivity timeout', async () => {
     const { clock, ended, send } = setUp(answer);
     send();
     await clock.advance(silenceMs + 20);
     expect(ended).toMatchObject([{ error: { status: StatusCode.DEADLINE_EXCEEDED } }]);
   });
 
-  test.each(['in', 'out'] as const)('lives while bytes move (%s), and ends soon after they stop', async (way) => {
+  test.each(['in', 'out'] as const)('stays pending while bytes are transferred (%s), and fails soon after they stop', async (way) => {
     const { clock, link, ended, send } = setUp(answer);
     link.moves = way;
     link.full = way === 'out';
@@ -105,19 +105,19 @@ describe.each([
     expect(ended).toMatchObject([{ error: { status: StatusCode.DEADLINE_EXCEEDED } }]);
   });
 
-  test('ends at its deadline, whatever moves', async () => {
+  test('fails at its deadline despite progress', async () => {
     const { clock, link, ended, send } = setUp(answer);
     link.moves = 'in';
     send();
     await clock.advance(deadline - 20);
     expect(ended).toEqual([]);
     await clock.advance(40);
-    // The transport ends a call of its own at its deadline, which this one does not do.
+    // A real transport enforces the deadline of a unary call, but this one does not.
     expect(ended).toHaveLength(answer === 'large' ? 0 : 1);
   });
 });
 
-test('a small answer that others get meanwhile is no progress of one that was forgotten', async () => {
+test('small responses to other requests do not count as progress of a stalled one', async () => {
   const { clock, link, ended, send } = setUp('small');
   link.moves = 'in';
   send();

@@ -46,8 +46,8 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   },
 );
 
-describe('whatever happens', () => {
-  test('every request ends exactly once, with its own value or an error it deserves', async () => {
+describe('under random interleavings', () => {
+  test('every request completes exactly once, with its own value or a justified error', async () => {
     let requests = 0;
     let answered = 0;
     let runsWithWaits = 0;
@@ -114,7 +114,7 @@ describe('whatever happens', () => {
             expect(outcomes.every(({ times }) => times <= 1)).toBe(true);
             waited ||= (world.rpc.debugSnapshot().stores[0]?.connections[0]?.overloadWaits ?? 0) > 0;
           }
-          // Past every deadline nothing may wait any more, with no help from the store.
+          // After all deadlines, no request may be pending, even if the store never responds.
           await world.clock.advance(1_000);
           for (const outcome of outcomes) {
             expect(outcome.times).toBe(1);
