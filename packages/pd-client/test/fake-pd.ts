@@ -12,29 +12,30 @@ interface FakeRegion {
 }
 
 /**
- * A PD cluster on the memory network, scripted by its fields: every member answers GetMembers, the leader answers the rest.
+ * A PD cluster on the in-memory network, scripted through its fields. Every member serves GetMembers, and the leader
+ * serves the rest.
  */
 export class FakePd {
   readonly addresses: string[];
   leader: number | undefined = 0;
   /** Added to the physical part of every timestamp. */
   tsoOffsetMs = 0n;
-  /** Takes the place of the next answers to Tso. */
+  /** Overrides the next responses to Tso. */
   tsoAnswers: Partial<pdpb.TsoResponse>[] = [];
-  /** Answers to Tso come so late. */
+  /** Delay of the responses to Tso. */
   tsoDelayMs = 0;
   /** Tso requests are swallowed. */
   tsoSilent = false;
   /** Paths whose next call fails with this. */
   readonly failures = new Map<string, StatusError>();
   readonly headerErrors = new Map<string, Partial<pdpb.Error>>();
-  /** The service furthest behind in garbage collection; absent: whoever asks. */
+  /** The service with the lowest safe point. By default it is the calling service. */
   leastService: { readonly serviceId: string; readonly safePoint: bigint } | undefined;
   readonly calls: { readonly member: number; readonly method: string }[] = [];
   readonly tsoCounts: number[] = [];
   regions: FakeRegion[] = [{ id: 2n, start: '', end: '', leader: 3n }];
   readonly stores = new Map<bigint, Partial<metapb.Store>>([[1n, { id: 1n, address: 'store-1:20160' }]]);
-  /** By name; undefined: an answer without a keyspace. */
+  /** Keyspaces by name. `undefined` gives a response without a keyspace. */
   readonly keyspaces = new Map<string, Partial<keyspacepb.KeyspaceMeta> | undefined>([
     ['DEFAULT', { name: 'DEFAULT', state: keyspacepb.KeyspaceState.ENABLED }],
   ]);

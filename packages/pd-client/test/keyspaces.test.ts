@@ -19,7 +19,7 @@ describe('loadKeyspace', () => {
     const shop = await run(client.loadKeyspace('shop'));
     expect(shop).toMatchObject({ id: 4242, state: 'ARCHIVED' });
     expect(shop?.config.get('gc_management_type')).toBe('keyspace_level');
-    // PD would resolve this path to `shop`, so it is not asked.
+    // PD would resolve this path to `shop`, so no request is sent.
     pd.headerErrors.set('LoadKeyspace', { type: pdpb.ErrorType.UNKNOWN, message: 'PD was asked' });
     expect(await run(client.loadKeyspace('a/../shop'))).toBeUndefined();
     const message = '[PD:keyspace:ErrKeyspaceNotFound]keyspace does not exist';

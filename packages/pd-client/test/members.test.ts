@@ -25,7 +25,7 @@ describe('connecting', () => {
   });
 
   test.each([300, 700, 1100])(
-    'an endpoint that refuses and after %i ms falls silent is told of by its refusal',
+    'an endpoint that refuses connections and goes silent after %i ms is reported with its refusal',
     async (ms) => {
       const { pd, clock, blackHoles, connect } = await createWorld(1);
       await pd.stop(0);
@@ -36,7 +36,7 @@ describe('connecting', () => {
     },
   );
 
-  test('the address of a store is told to be no placement driver', async () => {
+  test('the address of a store is reported as not being PD', async () => {
     const { pd, connect } = await createWorld(1);
     pd.failures.set('GetMembers', new StatusError(StatusCode.UNIMPLEMENTED, 'unknown service pdpb.PD'));
     await expect(connect({ timeoutMs: 2000 })).rejects.toThrow(/pd-0:2379.*the server at this address is not PD/);
@@ -49,7 +49,7 @@ describe('connecting', () => {
   });
 
   test.each(['', 'pd-0', 'pd-0:', 'pd-0:0', 'pd-0:70000', 'ftp://pd-0:1', 'pd-0:1/path'])(
-    'refuses the endpoint %j by name',
+    'rejects the endpoint %j by name',
     async (endpoint) => {
       const failure = createPdClient({ endpoints: ['pd-0:2379', endpoint] });
       await expect(failure).rejects.toThrow(ConfigError);
@@ -66,7 +66,7 @@ describe('connecting', () => {
     client.close();
   });
 
-  test.each(['::1:2379', '::1', 'http://fe80::1:2379'])('%j is told how to be written', async (endpoints) => {
+  test.each(['::1:2379', '::1', 'http://fe80::1:2379'])('the error for %j shows the correct form', async (endpoints) => {
     await expect(createPdClient({ endpoints })).rejects.toThrow(
       `must have its IPv6 host in brackets, as [::1]:2379, got`,
     );
@@ -77,7 +77,7 @@ describe('connecting', () => {
     [{ endpoints: ['a:1'], timeoutMs: 0 }, 'pd.timeoutMs'],
     [{ endpoints: ['a:1'], maxTsoBatchSize: 1e9 }, 'pd.maxTsoBatchSize'],
     [{ endpoints: ['a:1'], nonsense: 1 }, 'pd.nonsense'],
-  ])('refuses %j', async (options, field) => {
+  ])('rejects %j', async (options, field) => {
     await expect(createPdClient(options)).rejects.toMatchObject({ code: 'CONFIG', field });
   });
 
@@ -90,7 +90,7 @@ describe('connecting', () => {
     await expect(failure).rejects.toMatchObject({ expected: 7n, actual: 8n });
   });
 
-  test('a silent endpoint does not keep a client with little time from those that answer', async () => {
+  test('a silent endpoint does not keep a client with a short timeout from the responsive ones', async () => {
     const world = await createWorld();
     world.blackHoles.add('pd-2:2379');
     const client = await world.connect({ timeoutMs: 600 });
@@ -99,9 +99,9 @@ describe('connecting', () => {
     expect(world.clock.pendingTimers).toBe(0);
   });
 
-  test('giving up leaves nothing behind that goes on asking', async () => {
+  test('a cancelled connect leaves no requests running', async () => {
     const world = await createWorld();
-    // One answers at once, the others are still waited for when the caller leaves.
+    // One member responds immediately. The others are still pending when the caller cancels.
     world.blackHoles.add('pd-1:2379').add('pd-2:2379');
     const controller = new AbortController();
     const reason = new Error('enough');
@@ -118,7 +118,7 @@ describe('connecting', () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  test('nobody there: a typed error at the deadline that names the endpoints', async () => {
+  test('no member responds: a typed error at the deadline that names the endpoints', async () => {
     const world = await createWorld();
     const started = world.clock.monotonic();
     const failure = world.connect({ endpoints: ['nobody:1', 'nothing:2'], timeoutMs: 4_000 });
@@ -145,7 +145,7 @@ describe('connecting', () => {
     client.close();
   });
 
-  test('an aborted signal ends it with its reason', async () => {
+  test('an aborted signal cancels it with its reason', async () => {
     const world = await createWorld();
     const controller = new AbortController();
     world.blackHoles.add('pd-0:2379');
@@ -163,7 +163,7 @@ describe('connecting', () => {
 });
 
 describe('leader changes', () => {
-  test('a call that meets an old leader is answered by the new one without a pause', async () => {
+  test('a call that reaches an old leader is retried on the new one without a backoff', async () => {
     const { pd, clock, connect, run } = await createWorld();
     const client = await connect();
     const leaders: string[] = [];
@@ -190,7 +190,7 @@ describe('leader changes', () => {
       'a lost primary',
       (pd: FakePd) => pd.failures.set('GetRegion', new StatusError(StatusCode.UNKNOWN, 'the group is not served')),
     ],
-  ])('heals from %s', async (_, fail) => {
+  ])('recovers from %s', async (_, fail) => {
     const { pd, clock, connect, run } = await createWorld();
     const client = await connect();
     fail(pd);
@@ -202,7 +202,7 @@ describe('leader changes', () => {
     client.close();
   });
 
-  test('no leader for five seconds: calls wait and go on', async () => {
+  test('no leader for five seconds: calls wait and then succeed', async () => {
     const { pd, clock, connect, run } = await createWorld();
     const client = await connect();
     pd.leader = undefined;
@@ -217,7 +217,7 @@ describe('leader changes', () => {
     client.close();
   });
 
-  test('no leader at all: the deadline error says why', async () => {
+  test('no leader at all: the deadline error gives the cause', async () => {
     const { pd, clock, connect, run } = await createWorld();
     const client = await connect();
     pd.leader = undefined;
@@ -264,7 +264,7 @@ describe('leader changes', () => {
     client.close();
   });
 
-  test('five hundred calls without a leader ask for the members at a bounded rate', async () => {
+  test('five hundred calls without a leader refresh the members at a bounded rate', async () => {
     const { pd, clock, connect, run } = await createWorld();
     const client = await connect();
     pd.leader = undefined;
@@ -279,7 +279,7 @@ describe('leader changes', () => {
     client.close();
   });
 
-  test('a periodic refresh finds a leader that moved while nobody asked', async () => {
+  test('a periodic refresh finds a leader that changed while the client was idle', async () => {
     const { pd, clock, connect } = await createWorld();
     const client = await connect();
     pd.leader = 1;
@@ -288,7 +288,7 @@ describe('leader changes', () => {
     client.close();
   });
 
-  test('a member of another cluster is not listened to', async () => {
+  test('a member of another cluster is ignored', async () => {
     const world = await createWorld();
     const client = await world.connect();
     for (const i of world.pd.addresses.keys()) await world.run(world.pd.stop(i));
@@ -303,8 +303,8 @@ describe('leader changes', () => {
   });
 });
 
-describe('ending', () => {
-  test('close rejects what waits and leaves no timer', async () => {
+describe('closing and cancelling', () => {
+  test('close rejects waiting calls and leaves no timer', async () => {
     const { pd, clock, connect, run } = await createWorld();
     const client = await connect();
     pd.leader = undefined;
@@ -343,7 +343,7 @@ describe('ending', () => {
     },
   );
 
-  test('a bad timeout is refused', async () => {
+  test('an invalid timeout is rejected', async () => {
     const { connect } = await createWorld();
     const client = await connect();
     await expect(client.getRegion(key('k'), { timeoutMs: -1 })).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' });

@@ -56,7 +56,7 @@ describe('regions', () => {
     client.close();
   });
 
-  test('REGION_NOT_FOUND in the header is no region', async () => {
+  test('REGION_NOT_FOUND in the header resolves to undefined', async () => {
     const { pd, connect, run } = await splitWorld();
     const client = await connect();
     pd.headerErrors.set('GetRegion', { type: 6, message: 'region not found' });
@@ -64,7 +64,7 @@ describe('regions', () => {
     client.close();
   });
 
-  test('client-go: internal/locate/region_cache_test.go > TestLoadRegionsWithLeader: what a follower refuses the leader answers', async () => {
+  test('client-go: internal/locate/region_cache_test.go > TestLoadRegionsWithLeader: the leader serves a lookup that a follower rejects', async () => {
     const { pd, connect, run } = await splitWorld();
     const client = await connect({ followerReads: true });
     const found = await run(Promise.all(Array.from({ length: 6 }, () => client.getRegion(key('c')))));
@@ -84,7 +84,7 @@ describe('regions', () => {
     client.close();
   });
 
-  test('client-go: internal/locate/region_cache_test.go > TestBatchScanRegionsFallback: a PD without BatchScanRegions is asked range by range, and not again for the batch', async () => {
+  test('client-go: internal/locate/region_cache_test.go > TestBatchScanRegionsFallback: on a PD without BatchScanRegions, ranges are scanned one by one, and the batch call is not tried again', async () => {
     const { pd, connect, run } = await splitWorld();
     const client = await connect();
     pd.failures.set('BatchScanRegions', new StatusError(StatusCode.UNIMPLEMENTED, 'unknown method BatchScanRegions'));
@@ -141,18 +141,18 @@ describe('garbage collection', () => {
     [6n, { oldTxnSafePoint: 4n, newTxnSafePoint: 6n, blockerDescription: 'service backup' }],
     // A safe point never moves back.
     [3n, { oldTxnSafePoint: 4n, newTxnSafePoint: 4n, blockerDescription: 'service backup' }],
-  ])('a PD without GC states takes the collector for one of its services: the least is at %s', async (least, told) => {
+  ])('a PD without GC states treats the collector as a service: the lowest safe point is %s', async (least, told) => {
     const { pd, connect, run } = await createWorld();
     const client = await connect();
     pd.leastService = { serviceId: 'backup', safePoint: least };
     pd.failures.set('AdvanceTxnSafePoint', new StatusError(StatusCode.UNIMPLEMENTED, 'unknown method'));
     expect(await run(client.advanceTxnSafePoint(9n))).toEqual(told);
-    // It knows nothing of keyspaces with a garbage collection of their own.
+    // It does not support keyspace-level garbage collection.
     await expect(run(client.advanceTxnSafePoint(9n, 3))).rejects.toMatchObject({ kind: 'unimplemented' });
     client.close();
   });
 
-  test('a PD that lacks a call says so at once', async () => {
+  test('an unimplemented call fails immediately', async () => {
     const { pd, connect, run } = await createWorld();
     const client = await connect();
     pd.failures.set('GetGCState', new StatusError(StatusCode.UNIMPLEMENTED, 'unknown method'));
@@ -163,7 +163,7 @@ describe('garbage collection', () => {
   });
 });
 
-test('questions about regions are held back while PD fails them, wait meanwhile, and go on when it has recovered', async () => {
+test('region lookups wait while the breaker is open, and resume when PD recovers', async () => {
   const { pd, clock, connect, run } = await splitWorld();
   const regionBreaker = { failurePercent: 50, windowMs: 1000, leastCalls: 4, pauseMs: 5000 };
   const client = await connect({ regionBreaker });
@@ -174,7 +174,7 @@ test('questions about regions are held back while PD fails them, wait meanwhile,
   expect(ended.every(({ status }) => status === 'rejected')).toBe(true);
   await expect(run(client.getRegion(key('e'), { timeoutMs: 1000 }))).rejects.toThrow('are paused');
   expect(pd.count('GetRegion')).toBe(asked);
-  // Others are not.
+  // Other calls are not paused.
   expect(await run(client.getStore(1n))).toMatchObject({ id: 1n });
   pd.failures.clear();
   const waiting = client.getRegion(key('e'), { timeoutMs: 10_000 });
@@ -184,7 +184,7 @@ test('questions about regions are held back while PD fails them, wait meanwhile,
   client.close();
 });
 
-test('a question that could not be asked is no question under way: others go out after it', async () => {
+test('a lookup that could not be sent does not block later ones', async () => {
   const { pd, clock, network, run } = await splitWorld();
   let isBroken = false;
   const transport: Transport = {

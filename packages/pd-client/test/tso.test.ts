@@ -23,7 +23,7 @@ const increasing = (timestamps: readonly bigint[]): boolean =>
   timestamps.every((ts, i) => i === 0 || ts > (timestamps[i - 1] as bigint));
 
 describe('batching', () => {
-  test('calls of one moment become one request, in the order they came', async () => {
+  test('concurrent calls become one request, in arrival order', async () => {
     const { pd, connect, run } = await createWorld();
     const client = await connect();
     const calls = Array.from({ length: 100 }, (_, i) =>
@@ -41,7 +41,7 @@ describe('batching', () => {
     client.close();
   });
 
-  test('the answer is the last stamp of the batch', async () => {
+  test('the response is the last timestamp of the batch', async () => {
     const { pd, connect, run } = await createWorld();
     const client = await connect();
     pd.tsoAnswers.push({ timestamp: pdpb.Timestamp.fromPartial({ physical: 1795256809956n, logical: 11n }) });
@@ -62,7 +62,7 @@ describe('batching', () => {
     client.close();
   });
 
-  test('at most so many requests are without an answer', async () => {
+  test('limits the requests in flight', async () => {
     const { pd, clock, connect, run } = await createWorld();
     const client = await connect({ maxTsoBatchSize: 1, maxTsoBatchesInFlight: 4 });
     pd.tsoSilent = true;
@@ -74,27 +74,27 @@ describe('batching', () => {
     client.close();
   });
 
-  test.each([0, -1, 1.5, 1_000_001, Number.NaN])('refuses a count of %s', async (count) => {
+  test.each([0, -1, 1.5, 1_000_001, Number.NaN])('rejects a count of %s', async (count) => {
     const { connect } = await createWorld();
     const client = await connect();
     await expect(client.getTimestamps(count)).rejects.toThrow(InvalidArgumentError);
     client.close();
   });
 
-  test('a full queue refuses', async () => {
+  test('a full queue rejects calls', async () => {
     const { pd, connect, run } = await createWorld();
     const client = await connect({ maxTsoQueue: 5 });
     pd.leader = undefined;
     const outcomes = Promise.allSettled(Array.from({ length: 7 }, () => client.getTimestamp({ timeoutMs: 1_000 })));
     const codes = (await run(outcomes)).map((outcome) => (outcome.status === 'rejected' ? outcome.reason.code : 'ok'));
-    // The refusals come first, the others at the deadline; here they stand in the order of the calls.
+    // The rejections happen first, and the others fail at the deadline. They are listed here in call order.
     expect(codes).toEqual([...Array(5).fill('DEADLINE_EXCEEDED'), 'PD', 'PD']);
     client.close();
   });
 });
 
 describe('several streams', () => {
-  test('an answer that another stream has overtaken counts, and whoever asks later gets a later one', async () => {
+  test('a response that another stream has overtaken is valid, and a later call gets a higher timestamp', async () => {
     const { clock, pd, connect, run } = await createWorld();
     const client = await connect({ tsoStreams: 2 });
     pd.tsoDelayMs = 50;
@@ -108,7 +108,7 @@ describe('several streams', () => {
     client.close();
   });
 
-  test('a step back is refused on a stream that has not seen what it steps behind', async () => {
+  test('a regression is rejected even if another stream saw the higher timestamp', async () => {
     const { clock, pd, connect, run } = await createWorld();
     const client = await connect({ tsoStreams: 2 });
     await run(client.getTimestamp());
@@ -121,7 +121,7 @@ describe('several streams', () => {
     client.close();
   });
 
-  test('through followers: each passes its part on, and who fails is passed over', async () => {
+  test('through followers: each forwards its share, and a failed one is skipped', async () => {
     const { pd, connect, run } = await createWorld();
     const client = await connect({ tsoStreams: 3, tsoFollowers: true, maxTsoBatchSize: 1 });
     const ask = async (): Promise<bigint[]> =>
@@ -140,7 +140,7 @@ describe('several streams', () => {
 });
 
 describe('strictly increasing', () => {
-  test('a step back is refused loudly, and what comes after the step is handed out again', async () => {
+  test('a regression is rejected with an error, and later valid timestamps are returned', async () => {
     const { pd, clock, connect, run } = await createWorld();
     const client = await connect();
     const before = await run(client.getTimestamp());
@@ -156,7 +156,7 @@ describe('strictly increasing', () => {
     client.close();
   });
 
-  test('one logical step back is refused, in a batch that only begins too low as well', async () => {
+  test('a regression by one logical step is rejected, also in a batch that only starts too low', async () => {
     const { pd, connect, run } = await createWorld();
     const client = await connect();
     const at = (logical: bigint) => ({ timestamp: pdpb.Timestamp.fromPartial({ physical: 1795256809956n, logical }) });
@@ -171,7 +171,7 @@ describe('strictly increasing', () => {
     client.close();
   });
 
-  test('the guard spans leaders: a new one whose clock is behind hands out nothing', async () => {
+  test('the guard spans leaders: timestamps of a new one whose clock is behind are rejected', async () => {
     const { pd, connect, run } = await createWorld();
     const client = await connect();
     await run(client.getTimestamp());
@@ -202,7 +202,7 @@ describe('strictly increasing', () => {
   });
 });
 
-describe('healing', () => {
+describe('recovery', () => {
   test('a leader change in the middle is not noticed by callers', async () => {
     const { pd, clock, connect, run } = await createWorld();
     const client = await connect();
@@ -216,7 +216,7 @@ describe('healing', () => {
     client.close();
   });
 
-  test('an error in the header of an answer sends it to the new leader', async () => {
+  test('an error in a response header moves the stream to the new leader', async () => {
     const { pd, connect, run } = await createWorld();
     const client = await connect();
     const header = pdpb.ResponseHeader.fromPartial({ clusterId: 7n, error: { type: 1, message: 'is not leader' } });
@@ -236,11 +236,11 @@ describe('healing', () => {
     client.close();
   });
 
-  test('after a long time without a leader the first call of the new one is answered at once', async () => {
+  test('after a long time without a leader, the first call to the new one succeeds immediately', async () => {
     const { pd, clock, connect, run } = await createWorld();
     const client = await connect();
     pd.leader = undefined;
-    // Pauses would have grown by the end of this.
+    // A growing backoff would be long by the end of this.
     const lost = Promise.allSettled([client.getTimestamp({ timeoutMs: 30_000 })]);
     await clock.advance(31_000);
     await lost;
@@ -254,7 +254,7 @@ describe('healing', () => {
     client.close();
   });
 
-  test('a leader that takes requests and says nothing is given up after the attempt timeout', async () => {
+  test('a leader that accepts requests and never responds is abandoned after the attempt timeout', async () => {
     const { pd, clock, connect, run } = await createWorld();
     const client = await connect();
     pd.tsoSilent = true;
@@ -266,7 +266,7 @@ describe('healing', () => {
     client.close();
   });
 
-  test('a black hole as leader: the next one serves what was asked of it', async () => {
+  test('a black-holed leader: the next one serves its pending requests', async () => {
     const { pd, clock, blackHoles, connect, run } = await createWorld();
     const client = await connect();
     const first = await run(client.getTimestamp());
@@ -277,9 +277,9 @@ describe('healing', () => {
     client.close();
   });
 
-  test('an answer of a stream that was given up is not taken for one of its successor', async () => {
+  test('a response on an abandoned stream is not attributed to the next stream', async () => {
     const { pd, clock, network, run } = await createWorld();
-    // A transport that still delivers what comes after a cancel.
+    // A transport that still delivers messages after a cancel.
     const deaf: Transport = {
       open: (address, options) => {
         const channel = network.open(address, options);
@@ -311,7 +311,7 @@ describe('healing', () => {
   });
 
   test.each([520, 560, 600, 640, 700])(
-    'the first call after PD has come back does not wait for pauses of before (away for %i ms)',
+    'the first call after PD recovers does not wait for an earlier backoff (away for %i ms)',
     async (ms) => {
       const { pd, clock, connect, run } = await createWorld(1);
       const client = await connect();
@@ -326,7 +326,7 @@ describe('healing', () => {
     },
   );
 
-  test('a deadline ends one call and not its neighbours', async () => {
+  test('a deadline fails one call and not the others in its batch', async () => {
     const { pd, clock, connect, run } = await createWorld();
     const client = await connect();
     pd.leader = undefined;
@@ -347,7 +347,7 @@ describe('healing', () => {
     client.close();
   });
 
-  test('a PD of another cluster behind the same names is refused', async () => {
+  test('a PD of another cluster at the same addresses is rejected', async () => {
     const world = await createWorld(1);
     const client = await world.connect({ memberRefreshPauseMs: 1 });
     await world.run(client.getTimestamp());
@@ -358,7 +358,7 @@ describe('healing', () => {
   });
 });
 
-describe('whatever happens', () => {
+describe('under random faults', () => {
   test('timestamps are unique and increasing, and calls made later get later ones', async () => {
     const random = new SeededRandom(42);
     let handedOut = 0;

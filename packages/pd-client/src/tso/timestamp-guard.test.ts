@@ -11,7 +11,7 @@ const answer = (physical: bigint, logical: bigint, count: number, suffixBits = 0
 const ts = (physical: bigint, logical: bigint) => (physical << 18n) + logical;
 
 describe('TimestampGuard', () => {
-  test('the answer is the last of count stamps', () => {
+  test('the response is the last of count timestamps', () => {
     const guard = new TimestampGuard();
     expect(guard.accept(answer(1795256809956n, 11n, 10))).toEqual({
       first: ts(1795256809956n, 2n),
@@ -31,7 +31,7 @@ describe('TimestampGuard', () => {
     ['an older millisecond', answer(6n, 100_000n, 1)],
     ['a batch that begins at the last stamp', answer(7n, 8n, 4)],
     ['one logical step back', answer(7n, 4n, 1)],
-  ])('refuses %s and stays where it was', (_, next) => {
+  ])('rejects %s and stays unchanged', (_, next) => {
     const guard = new TimestampGuard();
     guard.accept(answer(7n, 5n, 1));
     expect(() => guard.accept(next)).toThrow(TimestampFallbackError);
@@ -43,7 +43,7 @@ describe('TimestampGuard', () => {
     ['more stamps than the logical part holds', answer(7n, 5n, 7)],
     ['a logical part beyond its 18 bits', answer(7n, 262_144n, 1)],
     ['no physical part', answer(0n, 5n, 1)],
-  ])('refuses %s as malformed', (_, next) => {
+  ])('rejects %s as malformed', (_, next) => {
     const guard = new TimestampGuard();
     expect(() => guard.accept(next)).toThrow(PdError);
     expect(guard.last).toBe(0n);
