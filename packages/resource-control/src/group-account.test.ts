@@ -25,7 +25,7 @@ describe('TokenBucket', () => {
     expect(bucket.available(100)).toBe(3);
   });
 
-  test('time that steps back gives nothing and takes nothing', () => {
+  test('a clock that steps back does not change the balance', () => {
     const bucket = new TokenBucket(0, 1000);
     bucket.fill({ tokens: 5, tokensPerMs: 1 }, 1000);
     expect(bucket.available(0)).toBe(5);
@@ -35,7 +35,7 @@ describe('TokenBucket', () => {
 });
 
 describe('GroupAccount', () => {
-  test('asks for all that waits, not for the largest alone', () => {
+  test('requests enough for all waiters, not only the largest', () => {
     const account = new GroupAccount(settings, 0);
     account.ask(0);
     account.answered(granted(0), 0);
@@ -45,7 +45,7 @@ describe('GroupAccount', () => {
     expect(account.ask(0).units).toBeGreaterThanOrEqual(7000);
   });
 
-  test('asks at once, when tokens run low, and seldom while little is used', () => {
+  test('requests tokens initially, when they run low, and rarely while little is used', () => {
     const account = new GroupAccount(settings, 0);
     expect(account.isDue(0)).toBe(true);
     account.charge(units(50), 0);
@@ -61,7 +61,7 @@ describe('GroupAccount', () => {
     expect(account.ask(2000).used).toEqual(units(230));
   });
 
-  test('tokens that trickle in hold requests back, and are asked for anew before they end', () => {
+  test('a grant spread over time throttles requests, and is renewed before it ends', () => {
     const account = new GroupAccount(settings, 0);
     account.charge(units(100), 0);
     account.ask(0);
@@ -108,7 +108,7 @@ describe('GroupAccount', () => {
     expect(report()).toBe(15);
   });
 
-  test('a request beyond all averages is asked for by its own size', () => {
+  test('a request far above the average is covered by its own size', () => {
     const account = new GroupAccount(settings, 0);
     account.ask(0);
     account.answered(granted(0), 0);
@@ -119,7 +119,7 @@ describe('GroupAccount', () => {
     expect(account.waitMs(5000, 20)).toBe(0);
   });
 
-  test('without PD the rate of the group holds, and what was not told is told later', () => {
+  test('without PD the rate of the group applies, and unreported consumption is reported later', () => {
     const account = new GroupAccount(settings, 0);
     account.charge(units(100), 0);
     account.ask(0);
@@ -132,7 +132,7 @@ describe('GroupAccount', () => {
     expect(account.ask(periodMs).used).toEqual(units(0));
   });
 
-  test('a group that has no limit, or is gone, holds nobody back; what it uses counts', () => {
+  test('an unlimited or deleted group throttles nothing, but its consumption is counted', () => {
     const account = new GroupAccount({ ...settings, burstable: 'unlimited' }, 0);
     expect(account.waitMs(1e9, 0)).toBe(0);
     account.charge(units(1e9), 0);
@@ -145,7 +145,7 @@ describe('GroupAccount', () => {
   });
 });
 
-test('Penalties: a store hears what was used elsewhere since it was last asked', () => {
+test('Penalties: a store gets the consumption at other stores since its last request', () => {
   const penalties = new Penalties();
   expect(penalties.tell(1n)).toBeUndefined();
   penalties.count(1n, units(5));

@@ -12,7 +12,7 @@ function call<Req>(command: Command<Req, never>, request: unknown, replicas = 1)
 const bytes = (text: string): Uint8Array => Buffer.from(text);
 
 describe('client-go: internal/resourcecontrol/resource_control_test.go', () => {
-  test('TestMakeRequestInfo: reads cost what they are, writes what they write, on every replica', () => {
+  test('TestMakeRequestInfo: reads have a base cost, and writes pay for their bytes on every replica', () => {
     const read = costBefore(call(commands.KvBatchGet as never, {}), usualCosts);
     expect(read).toMatchObject({ kvReadRpcCount: 1, kvWriteRpcCount: 0, writeBytes: 0, wRU: 0 });
     expect(read.rRU).toBeCloseTo(0.125 + 0.35);
@@ -28,7 +28,7 @@ describe('client-go: internal/resourcecontrol/resource_control_test.go', () => {
     expect(costBefore(call(commands.KvCommit as never, commit), usualCosts).writeBytes).toBe(3);
   });
 
-  test('TestResponseInfoReadBytes: what a store says that it has read, else what it has sent', () => {
+  test('TestResponseInfoReadBytes: uses the bytes that the store reports, or else the size of the response', () => {
     const execDetailsV2 = kvrpcpb.ExecDetailsV2.fromPartial({
       scanDetailV2: { totalVersionsSize: 100n, processedVersionsSize: 80n },
       timeDetailV2: { processWallTimeNs: 3_000_000n },

@@ -52,7 +52,7 @@ function metered(unitsPerSecond: number, acquireTokens = away) {
   return { clock, control, asked, send, sent: () => sent };
 }
 
-test('settings are asked for once, whoever waits; without PD the rate of the group holds', async () => {
+test('settings are loaded once for all waiters, and without PD the rate of the group applies', async () => {
   const { clock, asked, send, sent, control } = metered(17);
   const all = Promise.all(Array.from({ length: 100 }, send));
   await clock.advance(3000);
@@ -65,7 +65,7 @@ test('settings are asked for once, whoever waits; without PD the rate of the gro
   control.close();
 });
 
-test('closing ends what waits, and leaves no timer', async () => {
+test('close fails waiting requests, and leaves no timer', async () => {
   const { clock, control, send } = metered(1);
   const waiting = Promise.allSettled(Array.from({ length: 10 }, send));
   await clock.advance(500);
@@ -75,7 +75,7 @@ test('closing ends what waits, and leaves no timer', async () => {
   expect(clock.pendingTimers).toBe(0);
 });
 
-test('a PD that is silent refuses nobody who stays below the rate', async () => {
+test('a silent PD causes no rejection below the rate', async () => {
   const state = { silent: false };
   const { clock, control, send } = metered(100, async ([request], _client, { timeoutMs }) => {
     if (state.silent) {
