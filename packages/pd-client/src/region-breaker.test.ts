@@ -23,7 +23,7 @@ describe('the circuit breaker for region lookups', () => {
     ['half of them fail', ['answered', 'failed', 'answered', 'failed'], true],
     ['fewer fail', ['answered', 'failed', 'answered', 'answered'], false],
     ['they are too few', ['failed', 'failed', 'failed'], false],
-    ['who asked gave up', ['unknown', 'unknown', 'unknown', 'failed'], false],
+    ['the callers gave up', ['unknown', 'unknown', 'unknown', 'failed'], false],
   ])('%s: evaluated at the end of the window', (_, results, opens) => {
     const breaker = after(results);
     expect(ask(breaker, 999, 'unknown')).toBe(true);

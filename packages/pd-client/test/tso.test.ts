@@ -182,7 +182,7 @@ describe('strictly increasing', () => {
   });
 
   test.each([
-    ['a count that was not asked for', { count: 3 }],
+    ['a count that was not requested', { count: 3 }],
     ['no timestamp', { timestamp: undefined }],
     [
       'an overflowing logical part',

@@ -39,19 +39,19 @@ const ioError: Reply = { response: { error: { abort: 'Error(Engine(Error(Other(I
 
 describe('a decisive call that fails', () => {
   test.each<[name: string, replies: readonly Reply[], open: boolean]>([
-    ['only refused by the region', [notLeader], false],
+    ['only rejected by the region', [notLeader], false],
     [
       'client-go: integration_tests/2pc_test.go TestFailWithUndeterminedResult: a store that does not know',
       [{ regionError: { undeterminedResult: {} } }, notLeader],
       true,
     ],
     ['nothing was ever sent', [{ status: 14, sent: false }], false],
-    ['sent, and silence', ['silent'], true],
-    ['an answer without a body', ['noBody'], true],
-    ['an answer to another attempt does not speak for the lost one', [lost, notLeader], true],
-    ['an answer speaks for the lost ones before it', [lost, lockNotFound], false],
+    ['sent without a response', ['silent'], true],
+    ['a response without a body', ['noBody'], true],
+    ['a response to another attempt does not settle the lost one', [lost, notLeader], true],
+    ['a response settles the lost attempts before it', [lost, lockNotFound], false],
     ['a key error rules out its own attempt', [ioError], false],
-    ['an error of the storage engine does not speak for a lost attempt', [lost, ioError], true],
+    ['an error of the storage engine does not settle a lost attempt', [lost, ioError], true],
     ['a stale command may have been committed', [{ regionError: { staleCommand: {} } }, notLeader], true],
     ['so may the proposal of a removed peer', [removed, notLeader], true],
   ])('%s', async (_name, replies, open) => {

@@ -31,7 +31,7 @@ function setUp(intercept: (call: RpcCall, next: Next) => Promise<unknown>) {
 const hangs: readonly (readonly [string, boolean, (call: RpcCall, next: Next) => Promise<unknown>])[] = [
   ['before it sends', false, never],
   [
-    'with the answer in its hands',
+    'after it has the response',
     true,
     async (call, next) => {
       await next(call);

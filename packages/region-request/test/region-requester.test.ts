@@ -293,7 +293,7 @@ describe('requests that must not be repeated', () => {
   });
 
   test.each<[string, Reply]>([
-    ['what never left', { status: 14, sent: false }],
+    ['an unsent request', { status: 14, sent: false }],
     ['a region error', { regionError: { notLeader: {} } }],
     ['another region error', { regionError: { epochNotMatch: {} } }],
   ])('%s may be sent again', async (_name, reply) => {

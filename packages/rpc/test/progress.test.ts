@@ -82,9 +82,9 @@ function setUp(answer: AnswerSize) {
 }
 
 describe.each([
-  ['in the common stream', 'small'],
-  ['in the stream of those who are not sure', 'unsure'],
-  ['with a large answer', 'large'],
+  ['in the shared stream', 'small'],
+  ['in the stream for responses of unknown size', 'unsure'],
+  ['with a large response', 'large'],
 ] as const)('a request %s', (_name, answer) => {
   test('fails after its inactivity timeout', async () => {
     const { clock, ended, send } = setUp(answer);

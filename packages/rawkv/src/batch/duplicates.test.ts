@@ -41,7 +41,7 @@ describe('alignPairs', () => {
     ['in order, some absent', ['b', 'b', 'd'], [undefined, 'b', 'b', undefined, 'd']],
     ['nothing', [], [undefined, undefined, undefined, undefined, undefined]],
     ['another order', ['d', 'a'], ['a', undefined, undefined, undefined, 'd']],
-    ['duplicates answered once, out of order', ['c', 'b'], [undefined, 'b', 'b', 'c', undefined]],
+    ['duplicates returned once, out of order', ['c', 'b'], [undefined, 'b', 'b', 'c', undefined]],
   ])('%s', (_name, answer, expected) => {
     expect(aligned(answer)).toEqual(expected);
   });

@@ -49,7 +49,7 @@ describe('verdict per lock', () => {
     ['pessimistic, ended, for locking', rolledBack, pessimistic, region, 'retry', 'rollbackPessimisticRegion'],
     ['pessimistic lock of a committed transaction', before, pessimistic, write, 'retry', 'rollbackPessimisticKey'],
     ['pessimistic, primary gone', undecided, pessimistic, write, 'retry', 'rollbackPessimisticKey'],
-    ['pessimistic primary was rolled back by asking', undecided, pessimisticPrimary, write, 'retry', 'none'],
+    ['pessimistic primary was rolled back by the status check', undecided, pessimisticPrimary, write, 'retry', 'none'],
     [
       'pessimistic primary that is known to be dead',
       rolledBack,
@@ -76,8 +76,8 @@ describe('the status in a response', () => {
   test.each<[string, Partial<kvrpcpb.CheckTxnStatusResponse>, boolean, boolean, TxnStatus['kind']]>([
     ['commit timestamp', { commitVersion: 7n }, false, true, 'committed'],
     ['rolled back before', { action: Action.NoAction }, false, true, 'rolledBack'],
-    ['rolled back by asking, expired', { action: Action.TTLExpireRollback }, false, true, 'rolledBack'],
-    ['rolled back by asking, absent', { action: Action.LockNotExistRollback }, false, true, 'rolledBack'],
+    ['rolled back by the status check, expired', { action: Action.TTLExpireRollback }, false, true, 'rolledBack'],
+    ['rolled back by the status check, absent', { action: Action.LockNotExistRollback }, false, true, 'rolledBack'],
     ['pessimistic primary rolled back', { action: Action.TTLExpirePessimisticRollback }, false, true, 'undecided'],
     ['nothing there, nothing done', { action: Action.LockNotExistDoNothing }, false, true, 'undecided'],
     ['alive', { lockTtl: 5n }, false, false, 'alive'],

@@ -35,11 +35,11 @@ describe('the wait timeout sent to a store', () => {
     ['not at all', { noWait: true }, 0, -1n],
     ['zero is not the default of the store', { waitTimeoutMs: 0 }, 0, -1n],
     ['less than a millisecond', { waitTimeoutMs: 100 }, 99.5, -1n],
-    ['what is left', { waitTimeoutMs: 100 }, 40, 60n],
-    ['not too long at once', { waitTimeoutMs: 50_000 }, 0, 2000n],
-    ['for ever, but not at once', {}, 0, 2000n],
+    ['the remaining wait', { waitTimeoutMs: 100 }, 40, 60n],
+    ['a long wait is capped', { waitTimeoutMs: 50_000 }, 0, 2000n],
+    ['an unlimited wait is capped', {}, 0, 2000n],
     ['less than an attempt may take', {}, 0, 1200n, 3000],
-    ['so that the answer comes in time', {}, 0, 950n, 1000],
+    ['so that the response arrives in time', {}, 0, 950n, 1000],
     ['at the very end', {}, 0, 20n, 40],
   ])('%s', (_name, options, laterMs, wait, restMs = 30_000) => {
     expect(storeWaitMs(resolveLockSettings(options, 1000).wait, 1000 + laterMs, restMs)).toBe(wait);

@@ -9,7 +9,7 @@ describe('the keys of a batch get', () => {
     ['in the order of the request', 'abcd', 'abcd'],
     ['without those that are absent', 'abcd', 'bd'],
     ['in any order', 'abcd', 'dbca'],
-    ['with a key that was not asked for', 'abcd', 'axd'],
+    ['with a key that was not requested', 'abcd', 'axd'],
   ])('are found in a response %s', (_, asked, answered) => {
     const keys = asked.split('');
     const wanted = new WantedValues(keys.map(bytes));
