@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { openTarget } from '../../packages/test-harness/src/cli/execute/open-target.js';
 import { makeCertificates } from '../../packages/transport/test/certificates.js';
 
-test('the harness works on a TiKV that speaks TLS alone, also through proxies', { timeout: 60_000 }, async () => {
+test('the harness works on a TLS-only TiKV, also through proxies', { timeout: 60_000 }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'harness-tls-'));
   const { ca, client, server } = await makeCertificates();
   const files = { ca, ...client };

@@ -14,7 +14,7 @@ interface Ready {
   readonly stores: readonly { readonly id: number; readonly addr: string; readonly status: string }[];
 }
 
-/** The command as a process of its own; ended with the test. */
+/** Starts the command as a separate process, which is stopped when the test finishes. */
 async function startCommand(...args: string[]): Promise<Ready> {
   const home = dirname(createRequire(import.meta.url).resolve('@tikv-client/embedded-tikv/package.json'));
   const program =
@@ -55,7 +55,7 @@ const json = async (url: string): Promise<Record<string, unknown>> =>
   (await (await fetch(`http://${url}`)).json()) as Record<string, unknown>;
 
 describe('the command with --api-version 2', () => {
-  test('status port, keyspaces, GC states and min-resolved-ts are as clients ask for them', async () => {
+  test('serves the status port, keyspaces, GC states and min-resolved-ts in the form that clients expect', async () => {
     const { pd, stores } = await startCommand('--api-version', '2', '--stores', '1');
     const [leader] = pd;
     const [store] = stores;

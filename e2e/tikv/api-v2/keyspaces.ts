@@ -5,7 +5,7 @@ import type { TikvClient, TikvClientOptions } from 'tikv-client';
 import { createTikvClient } from 'tikv-client';
 import { onTestFinished } from 'vitest';
 
-/** A cluster with API v2, gone when the test is over. */
+/** Starts an API v2 cluster, which is closed when the test finishes. */
 export async function startV2(options: EmbeddedClusterOptions = {}): Promise<EmbeddedCluster> {
   const cluster = await createEmbeddedCluster({ apiVersion: 2, stores: 1, ...options });
   onTestFinished(async () => cluster.close());
@@ -22,7 +22,7 @@ export async function connectV2(
   return client;
 }
 
-/** Asks PD for something about keyspaces over HTTP, as operators do; the JSON that it answers. */
+/** Calls PD's HTTP API for keyspaces, as operators do, and returns the JSON response. */
 export async function keyspaceApi(
   pd: string | undefined,
   method: string,
@@ -35,7 +35,7 @@ export async function keyspaceApi(
   return JSON.parse(text) as Record<string, unknown>;
 }
 
-/** Makes keyspaces; their ids. */
+/** Creates keyspaces and returns their ids. */
 export async function createKeyspaces(cluster: EmbeddedCluster, ...names: string[]): Promise<number[]> {
   const ids: number[] = [];
   for (const name of names) {
@@ -45,7 +45,7 @@ export async function createKeyspaces(cluster: EmbeddedCluster, ...names: string
   return ids;
 }
 
-/** A raw key of a keyspace as borders of regions have it. */
+/** A keyspace's key in the form of a region boundary. */
 export function border(keyspaceId: number, key: string, mode: 'r' | 'x' = 'r'): Uint8Array {
   return encodeBytes(Buffer.concat([Buffer.from(mode), Buffer.from([0, 0, keyspaceId]), Buffer.from(key)]));
 }

@@ -23,7 +23,7 @@ const expected = (mark: string): string[] =>
   [...keys].sort((a, b) => Buffer.compare(Buffer.from(a), Buffer.from(b))).map((key) => `${key}=${mark}:${key}`);
 
 describe('raw data in keyspaces', () => {
-  test('two keyspaces do not see each other, whatever is done in one', async () => {
+  test('two keyspaces are isolated from each other in every call', async () => {
     const cluster = await startV2();
     await createKeyspaces(cluster, 'left', 'right');
     const [plain, left, right] = await Promise.all([
@@ -45,7 +45,7 @@ describe('raw data in keyspaces', () => {
     expect(text(await plain.raw.get('a'))).toBe('d:a');
   });
 
-  test('scans go to the ends of the keyspace and no further, both ways, through splits', async () => {
+  test('scans in both directions stop at the ends of the keyspace, across splits', async () => {
     const cluster = await startV2({ stores: 3 });
     const [id = 0] = await createKeyspaces(cluster, 'mine', 'next');
     const mine = await connectV2(cluster, 'mine');
@@ -63,7 +63,7 @@ describe('raw data in keyspaces', () => {
       expect(shown(await mine.raw.reverseScan({}, { limit: 2 }))).toEqual(expected('m').reverse().slice(0, 2));
     };
     await ways();
-    // Borders inside the keyspace, at its ends, and in its neighbours. The client learns of them from region errors.
+    // Boundaries inside the keyspace, at its ends, and in its neighbours. The client learns of them from region errors.
     for (const at of [border(id, 'b'), border(id, ''), border(id + 1, ''), border(id + 1, 'b'), border(0, 'b')]) {
       await cluster.splitRegion(at);
     }
@@ -94,7 +94,7 @@ describe('raw data in keyspaces', () => {
     expect(await all(client)).toEqual(expected('v'));
   });
 
-  test('times to live, compare-and-swap and checksums', async () => {
+  test('TTLs, compare-and-swap and checksums', async () => {
     const cluster = await startV2();
     const [id = 0] = await createKeyspaces(cluster, 'mine');
     const client = await connectV2(cluster, 'mine', { raw: { atomic: true } });
@@ -122,7 +122,7 @@ describe('raw data in keyspaces', () => {
     });
   });
 
-  test('the longest key leaves room for the prefix', async () => {
+  test('the key size limit accounts for the keyspace prefix', async () => {
     const cluster = await startV2();
     const client = await connectV2(cluster);
     const longest = Buffer.alloc(8188, 0xff);
@@ -152,7 +152,7 @@ describe('keyspaces that cannot be used', () => {
     return failed as Error;
   }
 
-  test('unknown, disabled and archived ones are named; so is a cluster of another version', async () => {
+  test('errors name an unknown, disabled or archived keyspace, and a cluster of another API version', async () => {
     const cluster = await startV2();
     await createKeyspaces(cluster, 'shop');
     const [pd] = cluster.pdEndpoints;
@@ -172,7 +172,7 @@ describe('keyspaces that cannot be used', () => {
     expect([left.apiVersion, left.keyspace?.name]).toEqual(['v2', 'DEFAULT']);
   });
 
-  test('where the version cannot be asked, the first request tells', async () => {
+  test('if the API version cannot be detected, the first request reports the mismatch', async () => {
     const cluster = await startV2({ apiVersion: 1 });
     const client = await connectV2(cluster, undefined, { versionCheckTimeoutMs: 0 });
     await expect(client.raw.get('k')).rejects.toThrow(ConfigError);

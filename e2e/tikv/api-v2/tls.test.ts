@@ -3,8 +3,8 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { makeCertificates } from '../../../packages/transport/test/certificates.js';
 import { connect, text } from '../rawkv/raw-setup.js';
 
-describe('an embedded cluster with certificates of its own', () => {
-  test('serves PD, stores and status ports with TLS alone, and tells https addresses', async () => {
+describe('an embedded cluster with custom certificates', () => {
+  test('serves PD, stores and status ports over TLS only, and advertises https addresses', async () => {
     const { ca, client: own, server } = await makeCertificates();
     const cluster = await createEmbeddedCluster({ stores: 1, apiVersion: 2, tls: { ...server, clientCa: ca } });
     onTestFinished(async () => cluster.close());
@@ -22,7 +22,7 @@ describe('an embedded cluster with certificates of its own', () => {
     [{ cert: 5, key: 'x' }, 'tls.cert'],
     [{ cert: 'x', key: 'x', ca: 'x' }, 'tls.ca'],
     [true, 'tls'],
-  ])('%j is refused', (tls, field) => {
+  ])('%j is rejected', (tls, field) => {
     return expect(createEmbeddedCluster({ tls: tls as never })).rejects.toMatchObject({ code: 'CONFIG', field });
   });
 });

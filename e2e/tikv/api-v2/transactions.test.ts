@@ -23,7 +23,7 @@ const marked = (mark: string, ...keys: string[]): string[] => keys.map((key) => 
 interface Started {
   readonly cluster: EmbeddedCluster;
   readonly client: TikvClient;
-  /** A key as borders of regions have it. */
+  /** A key in the form of a region boundary. */
   readonly at: (key: string) => Uint8Array;
 }
 
@@ -67,7 +67,7 @@ describe.each<[string, () => Promise<Started>]>([
     await expect(third.commit()).rejects.toThrow(KeyExistsError);
   });
 
-  test('a lock left behind is resolved by others', async () => {
+  test('an abandoned lock is resolved by other transactions', async () => {
     const { cluster, client, at } = await start();
     await fill(client, 'one', 'a', 'z');
     await cluster.splitRegion(at('m'));
@@ -93,13 +93,13 @@ describe.each<[string, () => Promise<Started>]>([
   });
 });
 
-/** What connects a second client to the same data. */
+/** The options that connect a second client to the same data. */
 function clientOptions({ apiVersion, keyspace }: TikvClient): { apiVersion: 'v1' | 'v1ttl' | 'v2'; keyspace?: string } {
   return keyspace === undefined ? { apiVersion } : { apiVersion, keyspace: keyspace.name };
 }
 
 describe('transactions and keyspaces', () => {
-  test('keyspaces do not see each other, nor do raw and transactional data', async () => {
+  test('keyspaces are isolated, and so are raw and transactional data', async () => {
     const cluster = await startV2();
     await createKeyspaces(cluster, 'left', 'right');
     const [left, right] = await Promise.all([connectV2(cluster, 'left'), connectV2(cluster, 'right')]);
@@ -110,7 +110,7 @@ describe('transactions and keyspaces', () => {
     expect(left.debugSnapshot().txn).toMatchObject({ heartbeats: 0 });
   });
 
-  test('regions split themselves at keys, not at versions', async () => {
+  test('automatic splits fall between keys, not between versions', async () => {
     const cluster = await startV2({ splitKeys: 10 });
     const client = await connectV2(cluster);
     const keys = Array.from({ length: 30 }, (_, i) => `key-${String(i).padStart(2, '0')}`);
@@ -120,13 +120,13 @@ describe('transactions and keyspaces', () => {
     expect(await all(client)).toEqual(marked('three', ...keys));
   });
 
-  test('a store with TTL under v1 has none', async () => {
+  test('a store with TTL under API v1 rejects transactions', async () => {
     const { client } = await setUpRaw({ stores: 1, enableTtl: true });
     await expect(client.begin()).rejects.toThrow(ConfigError);
     await expect(client.snapshot()).rejects.toThrow(/v1ttl/);
   });
 
-  test('a closed client begins nothing', async () => {
+  test('a closed client starts no transaction', async () => {
     const cluster = await startV2();
     const client = await createTikvClient({ pd: cluster.pdEndpoints });
     onTestFinished(async () => client.close());
@@ -140,7 +140,7 @@ describe('transactions and keyspaces', () => {
 });
 
 describe('garbage collection of a keyspace', () => {
-  test('with a GC of its own it moves that alone, and locks of other keyspaces stay', async () => {
+  test('with keyspace-level GC it advances only that safe point, and locks of other keyspaces stay', async () => {
     const cluster = await startV2();
     const config = { gc_management_type: 'keyspace_level' };
     const own = await keyspaceApi(cluster.pdEndpoints[0], 'POST', '', { name: 'own', config });
@@ -160,7 +160,7 @@ describe('garbage collection of a keyspace', () => {
     ]);
   });
 
-  test('without one it is refused before anything moves', async () => {
+  test('without keyspace-level GC it is rejected before any safe point moves', async () => {
     const cluster = await startV2();
     await createKeyspaces(cluster, 'shared');
     const client = await connectV2(cluster, 'shared');

@@ -24,14 +24,14 @@ beforeAll(async () => {
   };
 });
 
-/** Lets a test say what the types forbid. */
+/** Lets a test pass a value that the types forbid. */
 const wrong = (value: unknown): never => value as never;
 const longKey = new Uint8Array(8193);
 const bigValue = new Uint8Array(64 * 1024);
 const empty = new Uint8Array(0);
 const fine = { key: 'fine', value: 'fine' };
 
-describe('arguments that cannot be: refused by name, with the limit, before anything is sent', () => {
+describe('invalid arguments are rejected by name, with the limit, before anything is sent', () => {
   test.each<[string, string, (raw: RawClient) => unknown]>([
     ['get without a key', 'key', (raw) => raw.get('')],
     ['get with an empty key', 'key', (raw) => raw.get(new Uint8Array(0))],
@@ -41,15 +41,15 @@ describe('arguments that cannot be: refused by name, with the limit, before anyt
     ['get with undefined', 'key', (raw) => raw.get(wrong(undefined))],
     ['get with an array', 'key', (raw) => raw.get(wrong([1, 2]))],
     ['get with a negative time', 'timeoutMs', (raw) => raw.get('k', { timeoutMs: -1 })],
-    ['get with a time that is none', 'timeoutMs', (raw) => raw.get('k', { timeoutMs: Number.NaN })],
-    ['get from a family that is no string', 'columnFamily', (raw) => raw.get('k', { columnFamily: wrong(1) })],
+    ['get with an invalid timeout', 'timeoutMs', (raw) => raw.get('k', { timeoutMs: Number.NaN })],
+    ['get from a family that is not a string', 'columnFamily', (raw) => raw.get('k', { columnFamily: wrong(1) })],
     ['put with an empty key', 'key', (raw) => raw.put('', 'v')],
     ['put with an over-long key', 'key', (raw) => raw.put(longKey, 'v')],
     ['put with an over-long value', 'value', (raw) => raw.put('k', bigValue)],
-    ['put with a value that is no bytes', 'value', (raw) => raw.put('k', wrong({ length: 3 }))],
+    ['put with a value that is not bytes', 'value', (raw) => raw.put('k', wrong({ length: 3 }))],
     ['put without a value', 'value', (raw) => raw.put('k', wrong(undefined))],
-    ['put with a life on a cluster without', 'ttlSeconds', (raw) => raw.put('k', 'v', { ttlSeconds: 5 })],
-    ['put with a negative life', 'ttlSeconds', (raw) => raw.put('k', 'v', { ttlSeconds: -5 })],
+    ['put with a TTL on a cluster without TTL', 'ttlSeconds', (raw) => raw.put('k', 'v', { ttlSeconds: 5 })],
+    ['put with a negative TTL', 'ttlSeconds', (raw) => raw.put('k', 'v', { ttlSeconds: -5 })],
     ['delete with an empty key', 'key', (raw) => raw.delete('')],
     ['delete with an over-long key', 'key', (raw) => raw.delete(longKey)],
     ['getKeyTtl with an empty key', 'key', (raw) => raw.getKeyTtl('')],
@@ -72,10 +72,10 @@ describe('arguments that cannot be: refused by name, with the limit, before anyt
       (raw) => raw.batchPut([fine, { key: 'k', value: bigValue }]),
     ],
     ['batchPut with one wrong value', 'pairs[1].value', (raw) => raw.batchPut([fine, { key: 'k', value: wrong(1) }])],
-    ['batchPut with one pair that is none', 'pairs[1]', (raw) => raw.batchPut([fine, wrong(null)])],
+    ['batchPut with one invalid pair', 'pairs[1]', (raw) => raw.batchPut([fine, wrong(null)])],
     ['batchPut with no list', 'pairs', (raw) => raw.batchPut(wrong({}))],
     ['compareAndSwap with an empty key', 'key', (raw) => raw.compareAndSwap('', { previous: 'a', value: 'b' })],
-    ['compareAndSwap without what to swap', 'swap', (raw) => raw.compareAndSwap('k', wrong(undefined))],
+    ['compareAndSwap without its swap argument', 'swap', (raw) => raw.compareAndSwap('k', wrong(undefined))],
     [
       'compareAndSwap with a wrong previous value',
       'swap.previous',
@@ -90,16 +90,16 @@ describe('arguments that cannot be: refused by name, with the limit, before anyt
     ['scan with a limit of 0', 'limit', (raw) => raw.scan({}, { limit: 0 })],
     ['scan with a limit beyond the greatest', 'limit', (raw) => raw.scan({}, { limit: 1e9 })],
     ['scan with half a pair', 'limit', (raw) => raw.scan({}, { limit: 1.5 })],
-    ['scan of a range that is none', 'range', (raw) => raw.scan(wrong(null))],
+    ['scan of an invalid range', 'range', (raw) => raw.scan(wrong(null))],
     ['scan from a number', 'range.start', (raw) => raw.scan({ start: wrong(1) })],
-    ['deleteRange of a range that is none', 'range', (raw) => raw.deleteRange(wrong('all'))],
+    ['deleteRange of an invalid range', 'range', (raw) => raw.deleteRange(wrong('all'))],
     ['checksum to a number', 'range.end', (raw) => raw.checksum({ end: wrong(1) })],
     ['an iterator from a number', 'range.start', (raw) => raw.scanIterator({ start: wrong(1) })],
   ])('%s: %s', async (_name, field, call) => {
     tap.reset();
     const before = await client.raw.checksum({});
     const sent = tap.count('RawChecksum');
-    // The async wrapper takes what is thrown as well as what is rejected.
+    // The async wrapper catches both throws and rejections.
     const error: unknown = await (async () => call(client.raw))().catch((reason: unknown) => reason);
     expect(error).toBeInstanceOf(InvalidArgumentError);
     expect((error as InvalidArgumentError).field).toBe(field);
@@ -121,7 +121,7 @@ describe('arguments that cannot be: refused by name, with the limit, before anyt
     expect(await client.raw.checksum({})).toEqual(before);
   });
 
-  test('limits and needs name the option that sets them', async () => {
+  test('errors about limits and requirements name the option that sets them', async () => {
     const plain = await createTikvClient({ pd: cluster.pdEndpoints });
     const txn = await client.begin();
     const words = async (call: () => unknown): Promise<string> =>
@@ -138,7 +138,7 @@ describe('arguments that cannot be: refused by name, with the limit, before anyt
     await plain.close();
   });
 
-  test('what a store refuses in words comes back as ServerError, and nothing is written', async () => {
+  test('a string error from a store becomes ServerError, and nothing is written', async () => {
     const error: unknown = await client.raw
       .put('k', 'v', { columnFamily: 'nonsense' })
       .catch((reason: unknown) => reason);
@@ -155,19 +155,19 @@ describe('arguments that cannot be: refused by name, with the limit, before anyt
   });
 });
 
-describe('PD: arguments that cannot be', () => {
+describe('PD: invalid arguments', () => {
   test.each<[string, string, () => unknown]>([
     ['a region by a key that is text', 'key', () => client.pd.getRegion(wrong('key'))],
     ['a region by an id that is a number', 'id', () => client.pd.getRegionById(wrong(7))],
     ['a region by an id that is too large', 'id', () => client.pd.getRegionById(2n ** 64n)],
     ['a store by text', 'id', () => client.pd.getStore(wrong('7'))],
-    ['regions up to a limit that is none', 'limit', () => client.pd.scanRegions(empty, empty, wrong(7n))],
+    ['regions with an invalid limit', 'limit', () => client.pd.scanRegions(empty, empty, wrong(7n))],
     ['regions of no list', 'ranges', () => client.pd.batchScanRegions(wrong('x'), 1)],
     ['regions of a list of nothing', 'ranges[0].startKey', () => client.pd.batchScanRegions(wrong([undefined]), 1)],
-    ['a signal that is none', 'signal', () => client.pd.getTimestamp({ signal: wrong(5) })],
-    ['a signal that is none, for regions', 'signal', () => client.pd.getRegion(empty, { signal: wrong({}) })],
-    ['options that are none', 'options', () => client.pd.getAllStores(wrong(null))],
-    ['options of safe timestamps that are none', 'options', () => client.minSafeTs(wrong(null))],
+    ['an invalid signal', 'signal', () => client.pd.getTimestamp({ signal: wrong(5) })],
+    ['an invalid signal for regions', 'signal', () => client.pd.getRegion(empty, { signal: wrong({}) })],
+    ['invalid options', 'options', () => client.pd.getAllStores(wrong(null))],
+    ['invalid options for safe timestamps', 'options', () => client.minSafeTs(wrong(null))],
     ['options of a collector that are null', 'options', () => client.startGarbageCollector(wrong(null))],
     ['a retention in seconds', 'options.retentionMs', () => client.startGarbageCollector({ retentionMs: 600 })],
     ['a bad flag for findTidb', 'options.allKeyspaces', () => client.admin.findTidb({ allKeyspaces: wrong(1) })],
@@ -184,8 +184,8 @@ describe('PD: arguments that cannot be', () => {
     ['half a timestamp', 'count', () => client.pd.getTimestamps(0.5)],
     ['too many timestamps', 'count', () => client.pd.getTimestamps(1e9)],
     ['a negative time', 'timeoutMs', () => client.pd.getTimestamp({ timeoutMs: -1 })],
-    ['a time that is none', 'timeoutMs', () => client.pd.getRegion(new Uint8Array(0), { timeoutMs: Number.NaN })],
-    ['a time for health that is none', 'timeoutMs', () => client.health({ timeoutMs: -1 })],
+    ['an invalid timeout', 'timeoutMs', () => client.pd.getRegion(new Uint8Array(0), { timeoutMs: Number.NaN })],
+    ['an invalid timeout for health', 'timeoutMs', () => client.health({ timeoutMs: -1 })],
   ])('%s: %s', async (_name, field, call) => {
     const error: unknown = await (async () => call())().catch((reason: unknown) => reason);
     expect(error).toBeInstanceOf(InvalidArgumentError);
@@ -193,13 +193,13 @@ describe('PD: arguments that cannot be', () => {
   });
 });
 
-describe('options that cannot be: ConfigError with the path of the option, and nobody is asked', () => {
+describe("invalid options throw ConfigError with the option's path, and no request is sent", () => {
   test.each<[string, RegExp, object]>([
     ['no end points', /^pd: /, { pd: [] }],
     ['end points that are no list', /^pd: /, { pd: { host: 'pd:2379' } }],
     ['an end point without a port', /^pd\[1\]: /, { pd: ['pd:2379', 'pd'] }],
     ['an end point with a path', /^pd\[0\]: /, { pd: ['http://pd:2379/x'] }],
-    ['an end point that is no string', /^pd\[0\]: /, { pd: [7] }],
+    ['an endpoint that is not a string', /^pd\[0\]: /, { pd: [7] }],
     ['an unknown option', /^retries: .* use one of pd, /, { retries: 3 }],
     ['an unknown option of raw', /raw\.atomicc: .* use one of .*atomic/, { raw: { atomicc: true } }],
     ['an unknown option of txn', /txn\.ttl: .* use one of .*managedLockTtlMs/, { txn: { ttl: true } }],
@@ -213,8 +213,8 @@ describe('options that cannot be: ConfigError with the path of the option, and n
     ],
     ['an unknown option of TLS', /tls\.certs: .* use one of .*cert/, { tls: { certs: 'x' } }],
     ['half a certificate', /tls/, { tls: { cert: 'x' } }],
-    ['TLS that is no object', /tls/, { tls: true }],
-    ['a certificate that is none', /tls/, { tls: { ca: 'not a certificate' } }],
+    ['TLS that is not an object', /tls/, { tls: true }],
+    ['an invalid certificate', /tls/, { tls: { ca: 'not a certificate' } }],
     ['an unknown API version', /apiVersion/, { apiVersion: 'v3' }],
     ['API v2 where the cluster runs v1', /apiVersion/, { apiVersion: 'v2' }],
     ['an API version that the cluster does not run', /apiVersion.*v1ttl/, { apiVersion: 'v1ttl' }],
@@ -222,8 +222,8 @@ describe('options that cannot be: ConfigError with the path of the option, and n
     ['no time', /timeoutMs/, { timeoutMs: 0 }],
     ['a time that is a string', /timeoutMs/, { timeoutMs: '5s' }],
     ['too long a batch', /rpc\.maxBatchSize/, { rpc: { maxBatchSize: 1e6 } }],
-    ['a section that is no object', /raw/, { raw: 7 }],
-    ['options that are none', /^options: .*pd: /, { all: null }],
+    ['a section that is not an object', /raw/, { raw: 7 }],
+    ['invalid options', /^options: .*pd: /, { all: null }],
     ['the end points alone', /^options: .*pd: /, { all: ['pd:2379'] }],
   ])('%s', async (_name, problem, options) => {
     const given =

@@ -11,7 +11,7 @@ refuseStrayRejections();
 
 const bytesOf = (text: string): Uint8Array => Buffer.from(text);
 
-/** Flips, drops, doubles and inserts a few bytes. */
+/** Flips, drops, duplicates and inserts a few bytes. */
 function mutate(bytes: Uint8Array, random: Random): Uint8Array {
   const out = [...bytes];
   for (let n = 1 + random.below(4); n > 0; n--) {
@@ -25,7 +25,7 @@ function mutate(bytes: Uint8Array, random: Random): Uint8Array {
   return Uint8Array.from(out);
 }
 
-/** A request as a client would send it, for any path; empty where no more can be said. */
+/** A realistic request for any path, or an empty one if there is no template for it. */
 function validRequest(path: string, simulated: Simulated): Uint8Array {
   const [region] = simulated.cluster.regions();
   if (region === undefined) throw new Error('no region');
@@ -65,7 +65,7 @@ function validRequest(path: string, simulated: Simulated): Uint8Array {
     count: 1,
     splitKeys: [key],
   };
-  // The rows differ in type; each takes from the parts what it knows.
+  // The rows have different types. Each takes the fields that it knows from the parts.
   const request = method.request as { encode(message: object): Uint8Array; fromPartial(part: object): object };
   return request.encode(request.fromPartial(parts));
 }
@@ -95,7 +95,7 @@ async function expectServing(simulated: Simulated): Promise<void> {
 const waits = new Set(['Watch', 'WatchGlobalConfig']);
 const waitingCalls = (path: string): boolean => waits.has(path.slice(path.lastIndexOf('/') + 1));
 
-describe('the embedded cluster answers malformed requests and goes on serving', () => {
+describe('the embedded cluster responds to malformed requests and keeps serving', () => {
   test('random bytes and mutated requests, to every unary RPC of a store and of PD', async () => {
     const simulated = await Simulated.start({ regions: 2, stores: 3 });
     const { clock, cluster, network, random, tap } = simulated;

@@ -3,11 +3,11 @@ import type { Bytes } from 'tikv-client';
 import { expect, test } from 'vitest';
 import { Simulated } from '../hostile/simulated.js';
 
-/** As Jest's environments and `vm` make them: of no class that this realm knows. */
+/** Bytes from another realm, as Jest's environments and `vm` create them. They fail `instanceof` in this one. */
 const foreign = (text: string): Uint8Array =>
   runInNewContext(`Uint8Array.from(${JSON.stringify([...Buffer.from(text)])})`) as Uint8Array;
 
-/** A signal that is none of Node's, as polyfills and DOMs have them. */
+/** A signal that is not Node's `AbortSignal`, like those of polyfills and DOM implementations. */
 class ForeignSignal {
   aborted = false;
   reason: unknown;
@@ -45,7 +45,7 @@ const show = (bytes: Uint8Array | undefined) => (bytes === undefined ? undefined
 const key: Bytes = foreign('k');
 const value: Bytes = foreign('v');
 
-test('bytes of another realm are bytes, in every raw call', async () => {
+test('bytes from another realm are accepted in every raw call', async () => {
   expect(foreign('x') instanceof Uint8Array).toBe(false);
   const simulated = await Simulated.start({ stores: 1 });
   const client = await simulated.client({ raw: { atomic: true } });
@@ -63,7 +63,7 @@ test('bytes of another realm are bytes, in every raw call', async () => {
   );
 });
 
-test('so they are in transactions', async () => {
+test('bytes from another realm are accepted in transactions', async () => {
   const simulated = await Simulated.start({ stores: 1 });
   const client = await simulated.client();
   const txn = await simulated.run(client.begin({ mode: 'pessimistic', resourceGroupTag: foreign('tag') }));
@@ -75,7 +75,7 @@ test('so they are in transactions', async () => {
   expect(show(await simulated.run(snapshot.get(key)))).toBe('v');
 });
 
-test('signals of another realm end every call with their reason, and nothing stays on them', async () => {
+test('signals from another realm abort every call with their reason, and keep no listener', async () => {
   const simulated = await Simulated.start({ stores: 1 });
   const client = await simulated.client();
   const txn = await simulated.run(client.begin());
@@ -107,11 +107,11 @@ test('signals of another realm end every call with their reason, and nothing sta
     simulated.clock.setTimer(100, () => signal.abort(reason));
     expect(await simulated.run(ended)).toBe(reason);
   }
-  // What others would wait for too goes on for a while, and stores are looked up again and again until PD answers.
+  // Shared background work continues for a while, and store lookups are retried until PD responds.
   await simulated.run(simulated.cluster.startPd(0));
   await simulated.clock.advance(60_000);
   expect(client.debugSnapshot().pd.callsInFlight).toBe(0);
-  // However calls ended, none is counted as one under way.
+  // However the calls finished, none still counts as in flight.
   const start = simulated.clock.monotonic();
   await simulated.run(client.close({ drainMs: 600_000 }));
   expect(simulated.clock.monotonic() - start).toBeLessThan(1000);

@@ -13,7 +13,7 @@ refuseStrayRejections();
 
 const timeoutMs = 300;
 const slackMs = 400;
-/** Enough to ask whoever is there, after a pause or two. */
+/** Long enough to reach a working server after one or two backoffs. */
 const patientMs = 3000;
 
 function expectTypedWithin(limitMs: number, { error, tookMs }: Outcome<unknown>, ...codes: string[]): TikvError {
@@ -33,14 +33,14 @@ const impostors: [string, (socket: Socket) => void][] = [
   ['sends garbage', (socket) => void socket.write(noise)],
   ['sends garbage after its settings', (socket) => void socket.write(Buffer.concat([settingsFrame, noise]))],
   ['sends over-long frames', (socket) => void socket.write(overlong)],
-  ['answers in HTTP/1.1', (socket) => void socket.end('HTTP/1.1 400 Bad Request\r\n\r\n')],
+  ['responds in HTTP/1.1', (socket) => void socket.end('HTTP/1.1 400 Bad Request\r\n\r\n')],
   ['closes at once', (socket) => void socket.end()],
   ['resets at once', (socket) => void socket.resetAndDestroy()],
   ['never speaks', () => undefined],
 ];
 
-describe('PD that is none', () => {
-  test('nobody listens', async () => {
+describe('an address that is not a PD', () => {
+  test('nothing listens', async () => {
     const impostor = await startImpostor(() => undefined);
     impostor.close();
     const error = expectTyped(
@@ -52,7 +52,7 @@ describe('PD that is none', () => {
     expect(error.message).toMatch(/ECONNREFUSED/);
   });
 
-  test('a name that nobody has', async () => {
+  test('a name that does not resolve', async () => {
     const transport = createGrpcTransport({
       lookup: (_host, done) => queueMicrotask(() => done(new Error('getaddrinfo ENOTFOUND'), [])),
     });
@@ -75,7 +75,7 @@ describe('PD that is none', () => {
     expect(error.message).toContain(impostor.address);
   });
 
-  test('one end point of two is dead: the other is enough', async () => {
+  test('one of two endpoints is dead, and the other is enough', async () => {
     const impostor = await startImpostor((socket) => void socket.resetAndDestroy());
     onTestFinished(impostor.close);
     const cluster = await startCluster();
@@ -84,9 +84,9 @@ describe('PD that is none', () => {
   });
 });
 
-describe('a store that is none', () => {
+describe('an address that is not a store', () => {
   test.each(impostors)(
-    'it %s: calls end in time and name it, and go on once it is itself again',
+    'it %s: calls fail in time and name it, and succeed once the store is back',
     async (_name, behave) => {
       const { cluster, listener } = await startProxied({ stores: 1 });
       const client = await connect(cluster);
@@ -108,14 +108,14 @@ describe('a store that is none', () => {
       const after = await timed(() => client.raw.get('key', { timeoutMs: 3000 }));
       expect(after.error).toBeUndefined();
       expect(Buffer.from(after.value ?? []).toString()).toBe('before');
-      // Nothing of what failed was written, in whole or in part.
+      // No failed call was written, even in part.
       expect(await client.raw.get('other')).toBeUndefined();
     },
   );
 });
 
 describe('the wrong cluster', () => {
-  test('PD end points of two clusters', async () => {
+  test('PD endpoints of two clusters', async () => {
     const [one, two] = [await startCluster({ clusterId: 101n }), await startCluster({ clusterId: 202n })];
     const outcome = await timed(() =>
       createTikvClient({ pd: [...one.pdEndpoints, ...two.pdEndpoints], timeoutMs: 2000 }),
@@ -147,15 +147,15 @@ describe('the wrong cluster', () => {
       const error = expectTypedWithin(patientMs, outcome, 'CLUSTER_MISMATCH') as ClusterMismatchError;
       expect([error.expected, error.actual]).toEqual([101n, 202n]);
     }
-    // Where the region is known the store itself refuses.
+    // If the region is cached, the store itself rejects the request.
     const known = await timed(() => client.raw.put('a', 'lost', { timeoutMs: patientMs }));
     expectTypedWithin(patientMs, known, 'CLUSTER_MISMATCH', 'DEADLINE_EXCEEDED', 'SERVER');
     expect(second.regions().reduce((sum, { keys }) => sum + keys, 0)).toBe(0);
   });
 });
 
-describe('a reply without a body', () => {
-  test('inside BatchCommands: typed at once, and not asked again', async () => {
+describe('a response without a body', () => {
+  test('inside BatchCommands: fails immediately with a typed error, without a retry', async () => {
     const { cluster, tap } = await startProxied({ stores: 1 });
     const client = await connect(cluster);
     await client.raw.put('key', 'value');
@@ -182,7 +182,7 @@ describe('a reply without a body', () => {
     expect(Buffer.from((await client.raw.get('key')) ?? []).toString()).toBe('other');
   });
 
-  test('from PD: typed, and named', async () => {
+  test('from PD: a typed error that names it', async () => {
     const { cluster, tap } = await startProxied();
     const client = await connect(cluster);
     for (const name of ['GetRegion', 'GetAllStores', 'Tso', 'ScanRegions'])
@@ -197,7 +197,7 @@ describe('a reply without a body', () => {
     await client.pd.getTimestamp();
   });
 
-  test('bytes that are no message, from PD and from a store: typed, and the next good reply counts', async () => {
+  test('undecodable bytes from PD and from a store: a typed error, and the next valid response is accepted', async () => {
     const { cluster, tap } = await startProxied({ stores: 1, regions: 2 });
     const client = await connect(cluster);
     await client.raw.put('key', 'value');

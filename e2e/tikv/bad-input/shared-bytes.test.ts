@@ -7,18 +7,18 @@ import { nextChanges } from '../change-feed/follower.js';
 import { Simulated } from '../hostile/simulated.js';
 
 const rounds = 60;
-/** Beyond what anybody might hold to be not worth a copy. */
+/** Longer than any threshold above which an implementation might skip a copy. */
 const long = 70_000;
-/** What keys and values of one answer may share, in bytes: each up to the first, and all together the second. */
+/** Limits on memory that one response's keys and values may share: the size of each, and their total, in bytes. */
 const shared = { longest: 512, together: 2048 };
 
 /**
- * A caller that lets go of nothing it should not: what it passes in is overwritten as soon as the call has begun, what it gets is
- * read, overwritten and transferred away.
+ * A hostile caller. It overwrites its arguments as soon as a call has started, and reads, overwrites and transfers
+ * every result.
  */
 class Vandal {
   readonly random: SeededRandom;
-  /** What its keys begin with: several work side by side. */
+  /** The prefix of its keys, because several callers run concurrently. */
   readonly #prefix: string;
   #given: Uint8Array[] = [];
 
@@ -34,7 +34,7 @@ class Vandal {
   value(): string {
     const text = `value ${this.random.below(1_000_000)}`;
     const kind = this.random.below(10);
-    // Every third is one that shares its memory with others of its answer.
+    // Some values are short enough to share memory with others in their response.
     return kind === 0 ? text.padEnd(long, '.') : kind < 4 ? text.padEnd(100 * kind, '.') : text;
   }
 
@@ -43,7 +43,7 @@ class Vandal {
     return { start, end };
   }
 
-  /** An argument: from Node's pool, or an array of its own. */
+  /** An argument, either from Node's buffer pool or in a separate array. */
   give(text: string): Uint8Array {
     const bytes = this.random.below(2) === 0 ? Buffer.from(text) : new TextEncoder().encode(text);
     this.#given.push(bytes);
@@ -54,13 +54,13 @@ class Vandal {
     return { start: this.give(start), end: this.give(end) };
   }
 
-  /** Call it right after a call has begun. */
+  /** Call it right after a call has started. */
   spoil<T>(begun: T): T {
     for (const bytes of this.#given.splice(0)) bytes.fill(0xee);
     return begun;
   }
 
-  /** Reads a result, and leaves nothing of it. */
+  /** Reads a result and then destroys it. */
   take(bytes: Uint8Array | undefined): string | undefined {
     if (bytes === undefined) return undefined;
     const text = Buffer.from(bytes).toString();
@@ -70,7 +70,7 @@ class Vandal {
     return text;
   }
 
-  /** The same of a key or value out of an answer with many: it may lie beside others, which must not suffer. */
+  /** The same for one of a response's many keys or values. It may share memory with others, which must stay intact. */
   takeOneOfMany(bytes: Uint8Array | undefined): string | undefined {
     if (bytes === undefined || bytes.buffer.byteLength === bytes.byteLength) return this.take(bytes);
     const text = Buffer.from(bytes).toString();
@@ -81,7 +81,7 @@ class Vandal {
     try {
       structuredClone(bytes, { transfer: [bytes.buffer as ArrayBuffer] });
     } catch (error) {
-      // Refused as for small Buffers; Node 20 copies.
+      // The transfer is rejected, as for small Buffers. Node 20 copies instead.
       if (!(error instanceof DOMException) || error.name !== 'DataCloneError') throw error;
     }
     return text;
@@ -91,7 +91,7 @@ class Vandal {
     return pairs.map(({ key, value }) => [this.takeOneOfMany(key), this.takeOneOfMany(value)]);
   }
 
-  /** `seen` is told of each key, and may write meanwhile. */
+  /** Calls `seen` for each key. The callback may write during the iteration. */
   async takeAll(
     pairs: AsyncIterable<{ readonly key: Uint8Array; readonly value: Uint8Array }>,
     seen: (key: string) => void,
@@ -117,7 +117,7 @@ interface Reads extends Pick<
   'get' | 'batchGet' | 'scan' | 'reverseScan' | 'scanIterator' | 'reverseScanIterator'
 > {}
 
-/** One random read of those that all three have, compared with the model. */
+/** One random read that raw clients, snapshots and transactions all support, compared with the model. */
 async function readSomething(
   from: Reads,
   vandal: Vandal,
@@ -223,7 +223,7 @@ async function transactionStep(client: TikvClient, vandal: Vandal, model: Model)
   const seen = new Map(model);
   for (let i = 0; i < 4; i += 1) {
     write(txn, vandal, seen);
-    // Written again as it was, so that the rest of a scan has to find its place anew.
+    // Rewrite the same value, so that the rest of a scan has to find its position again.
     await readSomething(txn, vandal, seen, (key) => txn.put(key, seen.get(key) ?? ''));
   }
   const held = vandal.key();
@@ -254,7 +254,7 @@ function thrownBy(call: () => void): unknown {
 }
 
 describe('memory has one owner: arguments are overwritten at once, results overwritten and transferred', () => {
-  test('property: raw calls do what a model does', async () => {
+  test('property: raw calls match a model', async () => {
     const sim = await Simulated.start();
     const { raw } = await sim.client({ raw: { atomic: true, scanPagePairs: 2, batchKeys: 2, batchPairs: 2 } });
     const work = async (seed: number): Promise<void> => {
@@ -269,7 +269,7 @@ describe('memory has one owner: arguments are overwritten at once, results overw
     await sim.run(Promise.all([work(1), work(2), work(3), work(4)]));
   });
 
-  test('property: snapshots and transactions do what a model does', async () => {
+  test('property: snapshots and transactions match a model', async () => {
     const sim = await Simulated.start();
     const client = await sim.client({ txn: { scanPagePairs: 2, batchGetKeys: 2 } });
     const work = async (seed: number): Promise<void> => {
@@ -279,7 +279,7 @@ describe('memory has one owner: arguments are overwritten at once, results overw
         if (i === seed) await sim.cluster.splitRegion(encodeBytes(Buffer.from(`${seed}/b3`)));
         await transactionStep(client, vandal, model);
         const snapshot = await client.snapshot();
-        // More often than there are keys, so that what it keeps for repeated reads is used.
+        // More reads than keys, so that the snapshot's cache is used.
         for (let read = 0; read < 12; read += 1) await readSomething(snapshot, vandal, model);
         const [key] = model.keys();
         const entry = key === undefined ? undefined : await snapshot.getWithCommitTs(key);
@@ -290,7 +290,7 @@ describe('memory has one owner: arguments are overwritten at once, results overw
     await sim.run(Promise.all([work(1), work(2), work(3), work(4)]));
   });
 
-  test('what PD tells of regions, and the keys that it is asked for', async () => {
+  test('regions returned by PD, and the keys passed to it', async () => {
     const sim = await Simulated.start();
     const { pd, raw } = await sim.client();
     for (const border of ['b', 'd', 'f']) await sim.cluster.splitRegion(Buffer.from(border));
@@ -352,7 +352,7 @@ describe('memory has one owner: arguments are overwritten at once, results overw
     );
   });
 
-  test('ranges of whole stores, and the locks that somebody waits for', async () => {
+  test('store-wide ranges and lock waits', async () => {
     const sim = await Simulated.start();
     const client = await sim.client();
     const vandal = new Vandal(1);

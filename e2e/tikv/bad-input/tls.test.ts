@@ -51,14 +51,14 @@ describe('TLS between client and cluster', () => {
     expect(await client.raw.get('key')).toHaveLength(5);
   });
 
-  test('the API version is asked for over TLS too', async () => {
+  test('the API version is detected over TLS too', async () => {
     const cluster = await start(certificates.server);
     const refused = timed(() => connect(cluster, { apiVersion: 'v1ttl', tls: { ca: certificates.ca } }));
     expect((await refused).error).toMatchObject({ code: 'CONFIG', field: 'apiVersion' });
   });
 });
 
-describe('TLS that does not fit: a typed error in time that says so', () => {
+describe('mismatched TLS settings fail in time with a typed error that names the cause', () => {
   const timeoutMs = 600;
   test.each<[string, RegExp, (c: Certificates) => ServerTls | undefined, (c: Certificates) => Options]>([
     ['TLS client, plain cluster', /TLS|socket|SSL/i, () => undefined, (c) => ({ tls: { ca: c.ca } })],

@@ -10,7 +10,7 @@ refuseStrayRejections();
 const modes = ['optimistic', 'pessimistic'] as const;
 const notActive = { code: 'INVALID_ARGUMENT', field: 'transaction', limit: 'active' };
 
-/** Lets a test say what the types forbid. */
+/** Lets a test pass a value that the types forbid. */
 const wrong = (value: unknown): never => value as never;
 
 const run = async (
@@ -18,7 +18,7 @@ const run = async (
   txn: NonNullable<TikvClientOptions['txn']> = {},
 ): Promise<void> => withTxn(body, { txn }, { tickMs: 100, electionTimeoutMs: 300 });
 
-/** How a call failed, whether it threw or rejected; it has to be a typed error. */
+/** The error of a call, whether thrown or rejected. It must be a typed error. */
 async function refusal(call: () => unknown): Promise<TikvError> {
   const error = await failure((async () => call())());
   expect(error).toBeInstanceOf(TikvError);
@@ -44,7 +44,7 @@ describe('too large', () => {
     ['insert of an entry', anEntry, (txn) => txn.insert('k', bigValue)],
   ];
 
-  test.each(modes)('%s: refused by name, with size and limit; the transaction goes on without it', async (mode) =>
+  test.each(modes)('%s: rejected by name, with size and limit; the transaction continues without the write', async (mode) =>
     run(async ({ client, setup, cluster }) => {
       const txn = await client.begin({ mode });
       txn.put('a', 'before');
@@ -62,14 +62,14 @@ describe('too large', () => {
     }, limits),
   );
 
-  test.each(modes)('%s: a whole transaction: what it takes no more is refused, what it has is kept', async (mode) =>
+  test.each(modes)("%s: a write that exceeds the transaction's limit is rejected, and earlier writes are kept", async (mode) =>
     run(async ({ client }) => {
       const txn = await client.begin({ mode });
       for (const key of ['a', 'b']) txn.put(key, 'x'.repeat(90));
       const error = { code: 'TOO_LARGE', what: 'transaction', size: 273, limit: 250 };
       expect(await refusal(() => txn.put('c', 'x'.repeat(90)))).toMatchObject(error);
       expect(await refusal(() => txn.insert('c', 'x'.repeat(90)))).toMatchObject(error);
-      // Less in the place of more makes room.
+      // Overwriting with a shorter value frees space.
       txn.put('a', 'x');
       txn.put('c', 'x'.repeat(90));
       expect([txn.count, txn.size]).toEqual([3, 184]);
@@ -78,7 +78,7 @@ describe('too large', () => {
     }, limits),
   );
 
-  test('limits by default: the longest key and entry are committed, one byte more is refused', async () =>
+  test('default limits: the longest key and entry are committed, and one more byte is rejected', async () =>
     run(async ({ client }) => {
       const txn = await client.begin();
       const [key, value] = ['k'.repeat(7275), Buffer.alloc(6 * 1024 * 1024 - 1, 'v')];
@@ -91,7 +91,7 @@ describe('too large', () => {
     }));
 });
 
-describe('arguments that cannot be', () => {
+describe('invalid arguments', () => {
   test.each<readonly [string, string, (txn: Transaction) => unknown]>([
     ['put with an empty key', 'key', (txn) => txn.put('', 'v')],
     ['put with a number', 'key', (txn) => txn.put(wrong(7), 'v')],
@@ -111,8 +111,8 @@ describe('arguments that cannot be', () => {
     ['scan with a negative limit', 'limit', async (txn) => txn.scan({}, { limit: -1 })],
     ['scan of a promise', 'range', async (txn) => txn.scan(wrong(Promise.resolve({})))],
     ['commit with a signal for options', 'options', async (txn) => txn.commit(wrong(new AbortController().signal))],
-    ['commit with a time that is none', 'timeoutMs', async (txn) => txn.commit({ timeoutMs: Number.NaN })],
-    ['commit with an option that is none', 'options.timeout', async (txn) => txn.commit(wrong({ timeout: 5 }))],
+    ['commit with an invalid timeout', 'timeoutMs', async (txn) => txn.commit({ timeoutMs: Number.NaN })],
+    ['commit with an unknown option', 'options.timeout', async (txn) => txn.commit(wrong({ timeout: 5 }))],
     ['rollback with a negative time', 'timeoutMs', async (txn) => txn.rollback({ timeoutMs: -1 })],
   ])('%s', async (_, field, call) =>
     run(async ({ client, cluster }) => {
@@ -128,10 +128,10 @@ describe('arguments that cannot be', () => {
   );
 });
 
-describe('times that cannot be', () => {
+describe('invalid timestamps', () => {
   const hour = 3_600_000n << 18n;
 
-  test('from the future: begin and snapshot name the newest that can be', async () =>
+  test('in the future: begin and snapshot name the newest valid timestamp', async () =>
     run(async ({ client }) => {
       const now = await client.pd.getTimestamp();
       for (const call of [
@@ -146,7 +146,7 @@ describe('times that cannot be', () => {
       }
     }));
 
-  test.each([0n, -1n, 2n ** 63n, 2n ** 64n])('%s is no time at all', async (timestamp) =>
+  test.each([0n, -1n, 2n ** 63n, 2n ** 64n])('%s is not a valid timestamp', async (timestamp) =>
     run(async ({ client }) => {
       const expected = { code: 'INVALID_ARGUMENT', limit: expect.stringMatching(/1/) as unknown };
       expect(await refusal(async () => client.snapshot({ timestamp }))).toMatchObject({
@@ -157,7 +157,7 @@ describe('times that cannot be', () => {
     }),
   );
 
-  test('older than the GC safe point: refused at the opening, and at the next read of what is open', async () =>
+  test('older than the GC safe point: rejected when opening, and at the next read if already open', async () =>
     run(async ({ client, other, setup }) => {
       await put(client, { a: 'old' });
       const open = await client.snapshot({ cache: false });
@@ -167,7 +167,7 @@ describe('times that cannot be', () => {
       const tooOld = { code: 'TXN_ABORTED_BY_GC', startTs: open.timestamp, safePoint };
       expect(await refusal(async () => client.snapshot({ timestamp: open.timestamp }))).toMatchObject(tooOld);
       expect(await refusal(async () => client.begin({ startTs: open.timestamp }))).toMatchObject(tooOld);
-      // What is open learns of it a while later; until then it reads what is still there.
+      // An open snapshot learns of the safe point later. Until then it reads the remaining versions.
       await setup.sleep(11_000);
       await open.get('a').catch(() => undefined);
       await setup.sleep(100);
@@ -176,7 +176,7 @@ describe('times that cannot be', () => {
       await early.rollback();
     }));
 
-  test('a transaction that is too old takes no more locks, and what it holds can be given back', async () =>
+  test('a transaction that is too old takes no more locks, and can release those it holds', async () =>
     run(
       async ({ client, setup, cluster }) => {
         const txn = await client.begin({ mode: 'pessimistic' });
@@ -191,10 +191,10 @@ describe('times that cannot be', () => {
     ));
 });
 
-describe('a lock that failed', () => {
+describe('a failed lock call', () => {
   const refused = { code: 'INVALID_ARGUMENT', field: 'key', limit: expect.stringContaining('locked') as unknown };
 
-  test('its key is not written unseen, and what the call had locked is given back', async () =>
+  test("its key cannot be written without a new lock, and the call's other locks are released", async () =>
     run(async ({ client, other, cluster, setup }) => {
       const holder = await other.begin({ mode: 'pessimistic' });
       await holder.lockKeys(['b']);
@@ -206,7 +206,7 @@ describe('a lock that failed', () => {
         () => txn.put('b', 'x'),
         () => txn.insert('b', 'x'),
         () => txn.delete('b'),
-        // Not known to be free either: the call as a whole has failed.
+        // This key is not known to be free either, because the whole call failed.
         () => txn.put('c', 'x'),
       ]) {
         expect(await refusal(call)).toMatchObject(refused);
@@ -224,7 +224,7 @@ describe('a lock that failed', () => {
       expect(await values(client, 'a', 'b', 'c')).toEqual(['kept', 'now', undefined]);
     }));
 
-  test('a commit that has to lock what is held by another leaves nothing behind', async () =>
+  test('a commit that must lock a key held by another transaction leaves nothing behind', async () =>
     run(async ({ client, other, setup }) => {
       const holder = await other.begin({ mode: 'pessimistic' });
       await holder.lockKeys(['c']);
@@ -240,7 +240,7 @@ describe('a lock that failed', () => {
       expect(await values(client, 'a', 'b', 'c')).toEqual([undefined, undefined, undefined]);
     }));
 
-  test('a commit refused by a conflict leaves nothing behind', async () =>
+  test('a commit rejected by a conflict leaves nothing behind', async () =>
     run(async ({ client, other, setup }) => {
       const txn = await client.begin();
       await put(other, { c: 'theirs' });
@@ -266,7 +266,7 @@ describe.each(modes)('%s: concurrent misuse of one transaction', (mode) => {
     ['a checkpoint', (txn) => txn.checkpoint()],
   ];
 
-  test('while it commits, from the first moment to the last', async () =>
+  test('calls during its commit, from start to finish', async () =>
     run(async ({ client, setup }) => {
       const txn = await client.begin({ mode });
       for (const key of ['a', 'c']) txn.put(key, 'mine');
@@ -296,7 +296,7 @@ describe.each(modes)('%s: concurrent misuse of one transaction', (mode) => {
       expect(await values(client, 'a', 'c', 'd')).toEqual(['mine', 'mine', undefined]);
     }));
 
-  test('of many commits at once one is carried out', async () =>
+  test('only one of many concurrent commits runs', async () =>
     run(async ({ client, setup }) => {
       const txn = await client.begin({ mode });
       txn.put('a', 'once');
@@ -307,7 +307,7 @@ describe.each(modes)('%s: concurrent misuse of one transaction', (mode) => {
       expect(await values(client, 'a')).toEqual(['once']);
     }));
 
-  test('rollbacks and a commit at once: the first call decides', async () =>
+  test('concurrent rollbacks and a commit: the first call decides', async () =>
     run(async ({ client, setup }) => {
       const txn = await client.begin({ mode });
       await txn.lockKeys(['a', 'c']);
@@ -321,8 +321,8 @@ describe.each(modes)('%s: concurrent misuse of one transaction', (mode) => {
     }));
 });
 
-describe('locks under way', () => {
-  test('a commit beside a lock call is refused, and possible once that has ended', async () =>
+describe('lock calls in flight', () => {
+  test('a commit during a lock call is rejected, and succeeds once that has completed', async () =>
     run(async ({ client, other, setup }) => {
       const holder = await other.begin({ mode: 'pessimistic' });
       await holder.lockKeys(['c']);
@@ -343,7 +343,7 @@ describe('locks under way', () => {
       expect([setup.locks(), await values(client, 'a')]).toEqual([[], ['mine']]);
     }));
 
-  test('a rollback ends a lock call and its locks', async () =>
+  test('a rollback cancels a lock call and releases its locks', async () =>
     run(async ({ client, other, setup }) => {
       const holder = await other.begin({ mode: 'pessimistic' });
       await holder.lockKeys(['c']);
@@ -359,12 +359,12 @@ describe('locks under way', () => {
     }));
 });
 
-/** What `Date.now()` says, which is no timestamp of TiKV. */
+/** A value of `Date.now()`, which is not a TiKV timestamp. */
 const ms = 1_700_000_000_000n;
 
-describe('what cannot be, of the whole client', () => {
+describe('invalid arguments of client methods', () => {
   test.each<readonly [string, string, (client: TikvClient) => unknown]>([
-    ['garbage collection by nobody', 'control', async ({ txn }) => txn.collectGarbage(wrong(null), 1n)],
+    ['garbage collection without a control object', 'control', async ({ txn }) => txn.collectGarbage(wrong(null), 1n)],
     ['garbage collection up to no time', 'target', async ({ txn, pd }) => txn.collectGarbage(pd, 2n ** 64n)],
     ['locks up to no time', 'maxTs', async ({ txn }) => txn.resolveLocks({}, 2n ** 64n)],
     [

@@ -11,7 +11,7 @@ import { withTxn } from '../txn/txn-setup.js';
 
 const key = Buffer.from('k');
 
-/** Every call to the placement driver, with options that go last. */
+/** Every call to PD, with its options as the last argument. */
 const pdCalls: Readonly<Record<string, (pd: TikvClient['pd'], options: never) => Promise<unknown>>> = {
   getTimestamp: (pd, options) => pd.getTimestamp(options),
   getTimestamps: (pd, options) => pd.getTimestamps(2, options),
@@ -38,8 +38,8 @@ const pdCalls: Readonly<Record<string, (pd: TikvClient['pd'], options: never) =>
   members: (pd, options) => pd.members(options),
 };
 
-describe('a misspelt name is refused, not passed over', () => {
-  test('in the options of calls to the placement driver', async () => {
+describe('a misspelt name is rejected, not ignored', () => {
+  test('in the options of PD calls', async () => {
     const client = await (await Simulated.start({ stores: 1 })).client();
     const refused: Record<string, string> = {};
     for (const [name, call] of Object.entries(pdCalls)) {
@@ -49,7 +49,7 @@ describe('a misspelt name is refused, not passed over', () => {
     expect(refused).toEqual(Object.fromEntries(Object.keys(pdCalls).map((name) => [name, 'options.timeout'])));
   });
 
-  test('so is a signal in place of the options, which nobody would look at', async () => {
+  test('as is a signal passed in place of the options, which would be ignored', async () => {
     const client = await (await Simulated.start({ stores: 1 })).client();
     const calls: Readonly<Record<string, (options: never) => Promise<unknown>>> = {
       ...Object.fromEntries(
@@ -74,7 +74,7 @@ describe('a misspelt name is refused, not passed over', () => {
     expect(refused).toEqual(Object.fromEntries(Object.keys(calls).map((name) => [name, 'options'])));
   });
 
-  test('in what is told of barriers and resource groups, also when options stand in the place of a scope', async () => {
+  test('in barriers and resource groups, also when options are passed in place of a scope', async () => {
     const { pd } = await (await Simulated.start({ stores: 1 })).client();
     const options = { timeoutMs: 5 } as object;
     const [barrier, group] = [
@@ -82,7 +82,7 @@ describe('a misspelt name is refused, not passed over', () => {
       { name: 'jobs', unitsPerSecond: 5 },
     ];
     const calls: readonly [field: string, call: () => Promise<unknown>][] = [
-      // It would hold for ever.
+      // Ignoring it would make the barrier permanent.
       ['barrier.ttl', async () => pd.gcBarriers.set({ ...barrier, ttl: 60n } as never)],
       ['scope.timeoutMs', async () => pd.gcBarriers.set(barrier, options)],
       ['scope.timeoutMs', async () => pd.gcBarriers.remove('backup', options)],
@@ -96,7 +96,7 @@ describe('a misspelt name is refused, not passed over', () => {
     for (const [field, call] of calls) await expect(call()).rejects.toMatchObject({ code: 'INVALID_ARGUMENT', field });
   });
 
-  test('in options of writes of transactions, which take none, and of work on whole ranges', async () =>
+  test('in the options of transactional writes, which take none, and of range operations', async () =>
     withTxn(async ({ client }) => {
       const ttl = [{ ttlSeconds: 60 }] as unknown as [];
       const [txn, pipelined] = [await client.begin(), await client.beginPipelined()];
@@ -121,7 +121,7 @@ describe('a misspelt name is refused, not passed over', () => {
       }
       const keyOnly = { keyOnly: true } as object;
       await expect(view.scan(keyOnly)).rejects.toMatchObject({ field: 'options.keyOnly' });
-      // What comes along when they are handed to somebody who calls back.
+      // Extra arguments that a method receives when it is used as a callback.
       ['a', 'b'].forEach(txn.delete.bind(txn));
       expect(txn.count).toBe(2);
     }));
@@ -132,7 +132,7 @@ describe('a misspelt name is refused, not passed over', () => {
     [{ serviceId: 'backup', ttlSeconds: 60, safePoint: 1n }, 'ttlSeconds'],
     [{ ttlSeconds: 60n, safePoint: 1n }, 'serviceId'],
     [{ serviceId: 'backup', ttlSeconds: 60n }, 'safePoint'],
-  ])('in what a service asks to keep: %o', async (args, field) => {
+  ])('in a service safe point: %o', async (args, field) => {
     const client = await (await Simulated.start({ stores: 1 })).client();
     await expect(client.pd.updateServiceGcSafePoint(args as never)).rejects.toMatchObject({ field });
   });
@@ -143,7 +143,7 @@ describe('a misspelt name is refused, not passed over', () => {
     ['createEtcdClient', (deps) => createEtcdClient({ endpoints: 'localhost:1' }, deps)],
     ['createEmbeddedCluster', (deps) => createEmbeddedCluster({}, deps)],
     ['createEtcdCluster', (deps) => createEtcdCluster({}, deps)],
-  ])('in what %s works with', async (_name, create) => {
+  ])('in the dependencies of %s', async (_name, create) => {
     const begin = async (deps: unknown): Promise<unknown> => create(deps as never);
     await expect(begin({ loger: console })).rejects.toMatchObject({ code: 'CONFIG', field: 'deps.loger' });
     await expect(begin(null)).rejects.toMatchObject({ code: 'CONFIG', field: 'deps' });
@@ -155,7 +155,7 @@ describe('a misspelt name is refused, not passed over', () => {
     ['the API of OpenTelemetry for a meter', { meter: metrics }],
     ['a function for an interceptor', { interceptors: [async () => undefined] }],
     ['one interceptor for a list', { interceptors: { name: 'count', intercept: async () => undefined } }],
-  ])('%s is refused at once', async (_name, deps) => {
+  ])('%s is rejected immediately', async (_name, deps) => {
     await expect(createTikvClient({ pd: 'localhost:1' }, deps)).rejects.toMatchObject({
       code: 'CONFIG',
       field: `deps.${Object.keys(deps)[0]}`,
@@ -165,7 +165,7 @@ describe('a misspelt name is refused, not passed over', () => {
   test.each<[string, () => unknown]>([
     ['createTikvClient', () => createTikvClient({ pd: 'localhost:1', logger: console } as never)],
     ['createEtcdClient', () => createEtcdClient({ endpoints: 'localhost:1', logger: console } as never)],
-  ])('what %s works with is told its place when it comes among the options', async (_name, create) => {
+  ])('a dependency of %s that is passed as an option gets an error that names its proper place', async (_name, create) => {
     const begin = async (): Promise<unknown> => create();
     await expect(begin()).rejects.toThrow('logger: is not an option: pass it in the second argument, as { logger: … }');
   });

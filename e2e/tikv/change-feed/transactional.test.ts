@@ -137,7 +137,7 @@ describe('a transactional feed', () => {
       expect([resumed.position, await catchUp(resumed, client)]).toEqual([saved.position, ['a=1']]);
     }));
 
-  test('registers more regions than a store is asked to scan at once', () =>
+  test('registers more regions than it lets a store scan at once', () =>
     withTxn(
       async ({ client, other, cluster }) => {
         for (let i = 10; i < 60; i += 1) await cluster.splitRegion(encodeBytes(Buffer.from(`a${i}`)));
@@ -216,7 +216,7 @@ describe('a transactional feed', () => {
       const start = feed.timestamp;
       await setup.sleep(20_000);
       expect(await collect()).toBe(start);
-      // A quiet range yields empty batches, so the protection moves on.
+      // An idle range yields empty batches, so the protection advances.
       const finished = await nextBatch(feed);
       await nextBatch(feed);
       await setup.sleep(3000);
@@ -392,7 +392,7 @@ describe("a snapshot's typed view", () => {
       expect((await snapshot.prefix('a/').watch({ after })).timestamp).toBe(after);
     }));
 
-  test('can deliver keys and values that it cannot decode as errors, and goes on', () =>
+  test('can deliver keys and values that it cannot decode as errors, and continues', () =>
     withTxn(async ({ client, other }) => {
       const feed = await (await client.snapshot()).prefix('bills/', layout).watch({ decodeErrors: 'deliver' });
       for (const value of ['{"total":1}', '{', '{"total":2}']) {

@@ -4,7 +4,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { brokenPipe, commandFor, fill, jsonLines, setUp } from './run-command.js';
 
 describe('locks and health', () => {
-  test('locks lists held locks with exact timestamps, and says when there are more', async () => {
+  test('locks lists held locks with exact timestamps, and reports when there are more', async () => {
     const { client, tikv } = await setUp();
     expect(await tikv('locks')).toMatchObject({ code: 0, stdout: '', stderr: 'No locks\n' });
     await using txn = await client.begin({ mode: 'pessimistic' });

@@ -64,7 +64,7 @@ describe('dump', () => {
     expect([barriers.length, await client.pd.gcBarriers.list(scope)]).toEqual([1, []]);
   });
 
-  test('a file that was cut or damaged anywhere resumes to the same bytes', async () => {
+  test('a file that was truncated or damaged anywhere resumes to the same bytes', async () => {
     const { client, tikv, file } = await dumped();
     const whole = readFileSync(file);
     const at = String(jsonLines(whole.toString())[0]!['timestamp']);
@@ -270,7 +270,7 @@ describe('restore', () => {
     },
   );
 
-  test("a restore to the dump's own emptied range says that feeds can have missed the deletions", async () => {
+  test("a restore to the dump's own emptied range warns that feeds can have missed the deletions", async () => {
     const { client, tikv, file } = await dumped(3);
     await client.txn.deleteRange({ prefix: 'k/' });
     const note = expect.stringContaining('change feeds have missed the deletions');

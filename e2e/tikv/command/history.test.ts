@@ -1,4 +1,4 @@
-// The command beside garbage collection.
+// The command running concurrently with garbage collection.
 import type { TikvClient } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import { afterRequest, brokenPipe, fill, interruptedAfter, jsonLines, scratchFile, setUp } from './run-command.js';
@@ -64,7 +64,7 @@ describe('a read', () => {
     }));
 });
 
-test('gc tells readers its safe point 100 seconds before the stores get it', () =>
+test('gc announces its safe point to readers 100 seconds before the stores get it', () =>
   onSimulatedTime({ version: '8.5' }, async ({ client, clock, tikv }) => {
     const snapshot = await client.snapshot({ cache: false });
     await clock.sleep(2000);

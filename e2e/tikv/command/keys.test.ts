@@ -87,7 +87,7 @@ describe('get, put and scan', () => {
     expect([(await tikv('get a')).code, (await tikv('get a --raw')).code]).toEqual([0, 3]);
   });
 
-  test('a cluster that takes only raw keys asks for --raw', async () => {
+  test('a cluster that accepts only raw keys gives an error that suggests --raw', async () => {
     const { tikv } = await setUp({ apiVersion: 'v1ttl' });
     expect(await tikv('put a b')).toMatchObject({ code: 2, stderr: expect.stringContaining('Add --raw') });
   });

@@ -9,7 +9,7 @@ import { afterRequest, commandFor, fill, jsonLines, scratchFile, setUp } from '.
 test.each([
   ['restore - --resume --json', { keys: 2100, written: 0 }],
   ['delete --prefix k/ --yes --json', { deleted: 2100 }],
-])('%s outlasts the GC life time', (args, result) =>
+])('%s outlasts the GC lifetime', (args, result) =>
   withTxn(async ({ client, cluster, setup }) => {
     const { clock, network, random } = setup.sim;
     const tikv = commandFor(cluster.pdEndpoints.join(','));

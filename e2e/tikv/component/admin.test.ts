@@ -6,7 +6,7 @@ import { failure, put, text, values, withTxn } from '../txn/txn-setup.js';
 const v2 = { apiVersion: 'v2' } as const;
 
 describe('unsafeDestroyRange', () => {
-  test('takes a range from every store, locks and all, and leaves what lies around it', async () =>
+  test('removes a range and its locks from every store, and keeps the surrounding keys', async () =>
     withTxn(async ({ client, cluster, setup }) => {
       await put(client, { a: '1', b: '1', b5: '1', c: '1', d: '1' });
       const holder = await client.begin({ mode: 'pessimistic' });
@@ -17,7 +17,7 @@ describe('unsafeDestroyRange', () => {
       expect(await values(client, 'a', 'b', 'b5', 'c', 'd')).toEqual(['1', undefined, undefined, undefined, '1']);
       expect(setup.locks()).toEqual([]);
       await holder.rollback();
-      // Not only on leaders: whoever leads next has nothing either.
+      // Check the followers too: the next leader must have no data either.
       for (const { id, storeIds, leaderStoreId } of cluster.regions()) {
         cluster.transferLeader(id, storeIds.find((store) => store !== leaderStoreId) ?? 0n);
       }
@@ -45,7 +45,7 @@ describe('unsafeDestroyRange', () => {
     ),
   );
 
-  test('names the store that is down; the others have done it, and the next call does the rest', async () =>
+  test('names the store that is down; the others have completed, and the next call does the rest', async () =>
     withTxn(async ({ client, cluster }) => {
       await put(client, { a: '1', b: '1' });
       await cluster.stopStore(2n);
@@ -58,7 +58,7 @@ describe('unsafeDestroyRange', () => {
       expect(await values(client, 'a', 'b')).toEqual(['1', undefined]);
     }));
 
-  test('ends with its time and with its signal', async () =>
+  test('stops at its timeout and when its signal aborts', async () =>
     withTxn(async ({ client, cluster }) => {
       cluster.addFault({ method: 'UnsafeDestroyRange', on: 'request', action: 'drop' });
       const late = await failure(client.admin.unsafeDestroyRange({ start: 'b', end: 'c' }, { timeoutMs: 500 }));
@@ -72,7 +72,7 @@ describe('unsafeDestroyRange', () => {
       expect(client.admin.inFlight).toBe(0);
     }));
 
-  test('wants both ends, and raw data in the form of API v2', async () =>
+  test('requires both bounds, and API v2 for raw data', async () =>
     withTxn(async ({ client, cluster }) => {
       cluster.addFault({ method: 'UnsafeDestroyRange', on: 'request', action: 'error' });
       for (const [range, options, field] of [
@@ -105,14 +105,14 @@ describe('unsafeDestroyRange', () => {
 });
 
 describe('compaction', () => {
-  // Stores collect garbage by themselves at every tick: here they have none.
+  // Stores collect garbage automatically at every tick, so these never tick.
   const still = { stores: 1, tickMs: 60_000, electionTimeoutMs: 600_000 } as const;
 
   test.each([
     ['all data', {}, [1, 1]],
     ['a range', { start: 'a', end: 'b' }, [1, 2]],
   ] as const)(
-    'of %s frees what is older than the safe point, which its region tells of before',
+    'of %s frees versions older than the safe point, which its region reports beforehand',
     async (_, range, left) =>
       withTxn(
         async ({ client, cluster }) => {
@@ -142,7 +142,7 @@ describe('compaction', () => {
       expect(error).toMatchObject({ code: 'SERVER', message: expect.stringContaining('admin.compact()') as string });
     }));
 
-  test('refuses what no store would do', async () =>
+  test('rejects arguments that no store would accept', async () =>
     withTxn(async ({ client }) => {
       expect(await failure(client.admin.compact({}, { threads: 0 }))).toMatchObject({ field: 'options.threads' });
       const bottommost = 'all' as 'force';
@@ -153,7 +153,7 @@ describe('compaction', () => {
 });
 
 describe('lockWaits', () => {
-  test('tells who waits for whose lock, in the keyspace alone', async () =>
+  test('reports which transaction waits for which lock, only in the keyspace', async () =>
     withTxn(
       async ({ client, other, setup }) => {
         expect(await client.admin.lockWaits()).toEqual([]);
@@ -166,7 +166,7 @@ describe('lockWaits', () => {
         expect(more).toEqual([]);
         expect(wait).toMatchObject({ startTs: waiter.startTs, holderStartTs: holder.startTs });
         expect([text(wait?.key), text(wait?.resourceGroupTag)]).toEqual(['k', 'tag']);
-        // TiKV does not report the time, and 0 would be untrue.
+        // TiKV does not report the time, and 0 would be wrong.
         expect(wait?.waitedMs).not.toBe(0n);
         expect(JSON.stringify(wait)).toContain(`"startTs":"${waiter.startTs}"`);
         await holder.rollback();
@@ -182,10 +182,10 @@ describe('splitRegions', () => {
   const startsOf = (cluster: EmbeddedCluster): string[] =>
     cluster.regions().map(({ startKey }) => Buffer.from(startKey).toString('latin1'));
 
-  test('splits in the keys of the user, whatever form borders have', async () =>
+  test('takes user keys, whatever the encoding of the boundaries', async () =>
     withTxn(async ({ client, cluster }) => {
       const before = startsOf(cluster);
-      // `b` is a border already.
+      // `b` is already a boundary.
       const made = await client.admin.splitRegions(['b', 'm', 'bb', 'm'], { timeoutMs: 5000 });
       const borders = ['bb', 'm'].map((key) => Buffer.from(encodeBytes(Buffer.from(key))).toString('latin1'));
       expect(startsOf(cluster).filter((start) => !before.includes(start))).toEqual(borders);
@@ -200,7 +200,7 @@ describe('splitRegions', () => {
       });
     }));
 
-  test('tells and spreads what a request has made whose answer was lost', async () =>
+  test('reports and scatters the regions created by a request whose response was lost', async () =>
     withTxn(async ({ client, cluster }) => {
       const lost = cluster.addFault({ method: 'SplitRegion', on: 'reply', action: 'drop', times: 1 });
       const made = await client.admin.splitRegions(['bb', 'm'], { scatter: false });
@@ -208,7 +208,7 @@ describe('splitRegions', () => {
       expect(made.length).toBe(2);
     }));
 
-  test('that failed while it spread the regions is finished by another call', async () =>
+  test('that failed while scattering is completed by another call', async () =>
     withTxn(async ({ client, cluster }) => {
       const broken = cluster.addFault({ method: 'ScatterRegion', on: 'request', action: 'drop' });
       const error = await failure(client.admin.splitRegions(['bb', 'm'], { timeoutMs: 2000 }));
@@ -240,7 +240,7 @@ describe('regions', () => {
   test.each([
     ['API v1', {}, {}],
     ['API v2', v2, v2],
-  ] as const)('are told by their keys, each with its stores: %s', async (_, clientOptions, clusterOptions) =>
+  ] as const)('are reported with their keys and stores: %s', async (_, clientOptions, clusterOptions) =>
     withTxn(
       async ({ client, cluster }) => {
         await client.admin.splitRegions(['x1', 'x5'], { scatter: false });
@@ -257,7 +257,7 @@ describe('regions', () => {
     ),
   );
 
-  test('are those of raw data, when they are asked for', async () =>
+  test('are reported for raw data on request', async () =>
     withTxn(
       async ({ client }) => {
         await client.admin.splitRegions(['c'], { scatter: false, data: 'raw' });
@@ -272,7 +272,7 @@ describe('regions', () => {
 });
 
 describe('findTransaction', () => {
-  test('tells what a timestamp has written, wherever that lies', async () =>
+  test('reports what a timestamp has written, in any region', async () =>
     withTxn(
       async ({ client }) => {
         await client.admin.splitRegions(['b', 'd']);

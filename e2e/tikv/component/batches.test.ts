@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { connect, startCluster } from '../hostile/on-sockets.js';
 import { Simulated, textOf } from '../hostile/simulated.js';
 
-/** Keys over the whole key space, in no order. */
+/** Unsorted keys over the whole key space. */
 function scattered(count: number): Uint8Array[] {
   return Array.from({ length: count }, (_, i) => {
     const key = Buffer.alloc(8);
@@ -46,7 +46,7 @@ describe('batches', () => {
     },
   );
 
-  test('big values: 7 MiB each, and more of them in one call than fit one message', async () => {
+  test('large values: 7 MiB each, and more of them in one call than fit into one message', async () => {
     const cluster = await startCluster({ regions: 2 });
     const client = await connect(cluster);
     const value = (i: number): Uint8Array => new Uint8Array(7 * 1024 * 1024).fill(i + 1);
@@ -58,7 +58,7 @@ describe('batches', () => {
     expect(scanned.map((pair) => pair.value.length)).toEqual([1, 1, 1, 1].map(() => 7 * 1024 * 1024));
   });
 
-  test('a store that says that it is overloaded gets requests of several turns in one frame', async () => {
+  test('a store that reports overload gets the requests of several event-loop iterations in one frame', async () => {
     const sim = await Simulated.start({ stores: 1 });
     sim.cluster.setStoreLoad(1n, 201);
     const client = await sim.client({ rpc: { maxBatchWaitMs: 20, batchWaitSize: 4 } });

@@ -30,7 +30,7 @@ test.each([
   ['esm', 'http2', ''],
   ['cjs', 'grpc-js', ''],
   ['esm', 'grpc-js', banner],
-] as const)('one file made by esbuild works by itself: %s on %s', async (format, implementation, js) => {
+] as const)('a single-file esbuild bundle works standalone: %s on %s', async (format, implementation, js) => {
   const folder = mkdtempSync(join(tmpdir(), 'bundle-'));
   try {
     const outfile = join(folder, format === 'esm' ? 'app.mjs' : 'app.cjs');

@@ -13,7 +13,7 @@ describe('closing', () => {
   test('a process that uses everything once and closes exits by itself', async () => {
     const program = join(import.meta.dirname, 'everything-once.ts');
     const conditions = process.env['TEST_BUILT_PACKAGES'] === '1' ? [] : ['--conditions=source'];
-    // The time is a guard against hanging; a process that hangs is killed, which rejects.
+    // The timeout guards against a hang: a hung process is killed, which rejects.
     const { stdout, stderr } = await promisify(execFile)(
       process.execPath,
       [...conditions, '--import', 'tsx', '--unhandled-rejections=strict', program],
@@ -34,7 +34,7 @@ describe('closing', () => {
     const sockets = (): number =>
       process.getActiveResourcesInfo().filter((name) => name.startsWith('TCPSocket')).length;
     const settled = async (): Promise<void> => {
-      // The server's ends of closed connections go a turn of the loop later.
+      // The server closes its ends of the connections one event-loop iteration later.
       const turn = (): Promise<void> => new Promise((resolve) => systemClock.nextTurn(resolve));
       for (let i = 0; i < 1000 && sockets() > 0; i++) await turn();
     };
@@ -48,11 +48,11 @@ describe('closing', () => {
     expect(process.getActiveResourcesInfo().filter((name) => name === 'Timeout').length).toBeLessThanOrEqual(
       timers + 2,
     );
-    // Without a collection in between this is a coarse bound: a kept client has 100 KiB and more.
+    // Without a forced GC this is a coarse bound. A leaked client retains at least 100 KiB.
     expect(process.memoryUsage().heapUsed - before).toBeLessThan(200 * 1024 * 1024);
   });
 
-  test('close ends what is under way with ClosedError, and everything after it too', async () => {
+  test('close fails in-flight calls and all later ones with ClosedError', async () => {
     const cluster = await startCluster({ regions: 2 });
     const client = await connect(cluster);
     await client.raw.put('key', 'value');
@@ -85,7 +85,7 @@ describe('closing', () => {
     }
   });
 
-  test('an aborted call rejects with the very reason, wherever it was', async () => {
+  test("an aborted call rejects with the signal's own reason, at any stage", async () => {
     const cluster = await startCluster({ regions: 2 });
     const client = await connect(cluster);
     await client.raw.put('key', 'value');

@@ -16,7 +16,7 @@ async function setUp() {
   return { simulated, cluster: simulated.cluster, client, cas, arrived, value };
 }
 
-describe('a compare-and-swap without a reply ends undetermined and is never sent again', () => {
+describe('a compare-and-swap without a response is undetermined and is never resent', () => {
   test.each([
     ['its reply is lost', 'reply', 'drop', 'b'],
     ['its request is lost after it left', 'request', 'drop', 'a'],
@@ -34,7 +34,7 @@ describe('a compare-and-swap without a reply ends undetermined and is never sent
     expect(await value()).toBe(left);
   });
 
-  test('the store dies under it, and others take over', async () => {
+  test('the store crashes during the call, and other stores take over', async () => {
     const { simulated, cluster, cas, arrived } = await setUp();
     cluster.addFault({ method: 'RawCompareAndSwap', on: 'reply', action: 'delay', delayMs: 500 });
     const outcome = cas();
@@ -45,7 +45,7 @@ describe('a compare-and-swap without a reply ends undetermined and is never sent
     expect(arrived()).toBe(1);
   });
 
-  test('the connection breaks under it, and the client connects anew', async () => {
+  test('the connection breaks during the call, and the client reconnects', async () => {
     const { simulated, cluster, client, cas, arrived, value } = await setUp();
     const fault = cluster.addFault({ method: 'RawCompareAndSwap', on: 'reply', action: 'delay', delayMs: 500 });
     const outcome = cas();
@@ -59,8 +59,8 @@ describe('a compare-and-swap without a reply ends undetermined and is never sent
   });
 });
 
-describe('a compare-and-swap that certainly was not carried out is sent again', () => {
-  test('refused by a store that does not lead, and by a region that has split: the next attempt swaps, once', async () => {
+describe('a compare-and-swap that was certainly not executed is resent', () => {
+  test('rejected by a follower, and by a region that has split: the next attempt swaps exactly once', async () => {
     const { simulated, cluster, cas, arrived, value } = await setUp();
     const [region] = cluster.regions();
     cluster.transferLeader(region?.id ?? 0n, region?.storeIds.find((id) => id !== region.leaderStoreId) ?? 0n);
@@ -71,10 +71,10 @@ describe('a compare-and-swap that certainly was not carried out is sent again', 
     expect(await value()).toBe('b');
   });
 
-  test('nobody there to take it: it never left, and the deadline says so', async () => {
+  test('no store is reachable: the request is never sent, and the deadline error reports that', async () => {
     const { simulated, cluster, cas, arrived } = await setUp();
     for (const { id } of cluster.stores) await simulated.run(cluster.stopStore(id));
-    // The client hears that its connections are gone.
+    // Let the client notice that its connections are closed.
     await simulated.clock.advance(10);
     const { error } = await simulated.run(cas());
     expect(error).toBeInstanceOf(DeadlineExceededError);

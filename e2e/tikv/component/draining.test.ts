@@ -4,7 +4,7 @@ import { Simulated, textOf } from '../hostile/simulated.js';
 
 const drainMs = 10_000;
 
-test('close lets calls, open transactions and what follows from them end first', async () => {
+test('close waits for calls, open transactions and their follow-up work', async () => {
   const simulated = await Simulated.start({ stores: 1 });
   const { clock, cluster } = simulated;
   const client = await simulated.client();
@@ -14,7 +14,7 @@ test('close lets calls, open transactions and what follows from them end first',
     await client.raw.put('a', '1');
     await client.raw.put('b', '2');
     txn.put('t', '3');
-    // Something else than a call of the client.
+    // Work that is not a call of the client.
     await clock.sleep(1000);
     await txn.commit();
   };
@@ -31,7 +31,7 @@ test('close lets calls, open transactions and what follows from them end first',
   expect(textOf(await simulated.run(after.runTransaction(async (one) => one.get('t'))))).toBe('3');
 });
 
-test('it waits no longer than it is told, and a second close without patience ends it at once', async () => {
+test('close waits no longer than its timeout, and a second close without draining finishes it immediately', async () => {
   const simulated = await Simulated.start({ stores: 1 });
   for (const again of [false, true]) {
     const client = await simulated.client();

@@ -5,7 +5,7 @@ import * as tikvClient from 'tikv-client';
 import { createTikvClient, TikvError } from 'tikv-client';
 import { Simulated } from '../hostile/simulated.js';
 
-describe('errors say who could not be reached', () => {
+describe('errors name the server that could not be reached', () => {
   test.each([300, 1000, 12_000])('a store that is down, within %i ms', async (timeoutMs) => {
     const simulated = await Simulated.start({ stores: 1 });
     const client = await simulated.client();
@@ -18,7 +18,7 @@ describe('errors say who could not be reached', () => {
       const { error } = await simulated.timed(call);
       const { message } = error as Error;
       expect(message).toContain(address);
-      // First in the text, with what the system said; and no server's words are made up.
+      // The system's error comes first in the text, and no server message is invented.
       expect(message.slice(0, 120)).toMatch(/connection refused/);
       expect(message).not.toMatch(/epochNotMatch/);
       const printed = inspect(error, { customInspect: false, depth: 5 });
@@ -26,7 +26,7 @@ describe('errors say who could not be reached', () => {
     }
   });
 
-  test('without a majority every store of the region is told of', async () => {
+  test('without a quorum, every store of the region is named', async () => {
     const simulated = await Simulated.start({ stores: 3 });
     const client = await simulated.client();
     await simulated.run(client.raw.put('k', 'v'));
@@ -48,7 +48,7 @@ describe('errors say who could not be reached', () => {
 });
 
 describe('a client that never reaches its PD', () => {
-  test('fails within seconds, and the logger hears of it at once', async () => {
+  test('fails within seconds, and logs the problem immediately', async () => {
     const simulated = new Simulated();
     const { clock } = simulated;
     const lines: string[] = [];
@@ -67,7 +67,7 @@ describe('a client that never reaches its PD', () => {
     expect(lines.length).toBeLessThan(5);
   });
 
-  test('waits as long as it is told to', async () => {
+  test('waits for the configured timeout', async () => {
     const simulated = new Simulated();
     const { clock, network } = simulated;
     for (const [options, callOptions] of [
@@ -83,12 +83,12 @@ describe('a client that never reaches its PD', () => {
   });
 });
 
-test('the guide to errors has every error that a caller can meet', () => {
+test('the guide to errors lists every error that a caller can get', () => {
   const guide = readFileSync(new URL('../../../docs/reference/errors.md', import.meta.url), 'utf8');
   const names = Object.entries(tikvClient as Record<string, unknown>)
     .filter(([, value]) => typeof value === 'function' && value.prototype instanceof TikvError)
     .map(([name]) => name)
-    // The root of what stores say of keys.
+    // The base class of the key errors from stores.
     .filter((name) => name !== 'KeyError');
   expect(names.length).toBeGreaterThan(25);
   expect(names.filter((name) => !guide.includes(`\`${name}\``))).toEqual([]);

@@ -1,4 +1,4 @@
-// Uses everything once, closes it, and ends. Nothing here calls process.exit: what stays open keeps the process alive.
+// Uses everything once, closes it, and exits. It never calls process.exit, so a leaked handle keeps the process alive.
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { createTikvClient } from 'tikv-client';
 
@@ -31,7 +31,7 @@ await pd.members();
 await client.health();
 client.debugSnapshot();
 
-// What is under way when the client closes, and what waits for somebody who is not there.
+// Calls that are in flight when the client closes, and calls that wait for an unreachable server.
 await cluster.splitRegion('m');
 await cluster.restartStore(1n);
 await cluster.stopStore(2n);

@@ -24,7 +24,7 @@ describe('health', () => {
     expect(ill.stores[1]?.error).toMatch(/deadline|refused/);
   });
 
-  test('a misspelt option is refused by name', async () => {
+  test('a misspelt option is rejected by name', async () => {
     const simulated = await Simulated.start({ stores: 1 });
     const client = await simulated.client();
     const wrong = { timeout: 1000 } as never;
@@ -34,13 +34,13 @@ describe('health', () => {
     await expect(createTikvClient({ pd: simulated.cluster.pdEndpoints }, {}, wrong)).rejects.toMatchObject(refusal);
   });
 
-  test('a dead store is not well because others serve its regions, and is well when it is back', async () => {
+  test('a dead store is unhealthy even though others serve its regions, and healthy once it is back', async () => {
     const simulated = await Simulated.start({ regions: 6, electionTimeoutMs: 100 });
     const { cluster } = simulated;
     const client = await simulated.client();
     await simulated.run(client.health());
     await simulated.run(cluster.stopStore(2n));
-    // At once, while PD still has it for a leader; and once PD knows better.
+    // Check immediately, while PD still lists it as a leader, and again once PD has the new leaders.
     const during = await simulated.run(client.health({ timeoutMs: 3000 }));
     expect(during.stores.map(({ ok }) => ok)).toEqual([true, false, true]);
     await simulated.clock.advance(1000);
@@ -54,7 +54,7 @@ describe('health', () => {
     expect((await simulated.run(client.health())).status).toBe('ok');
   });
 
-  test('a store that accepts and whose disk hangs is not healthy', async () => {
+  test('a store that accepts connections but whose disk hangs is not healthy', async () => {
     const simulated = await Simulated.start({ regions: 6, electionTimeoutMs: 600_000 });
     const client = await simulated.client();
     simulated.cluster.partitionStore(3n);
@@ -62,7 +62,7 @@ describe('health', () => {
     expect(ill.stores.map(({ ok }) => ok)).toEqual([true, true, false]);
   });
 
-  test('without a majority nothing can be read: that is down, whatever still answers a probe', async () => {
+  test('without a quorum nothing can be read, so the cluster is down even if a store responds to probes', async () => {
     const simulated = await Simulated.start({ stores: 3 });
     const client = await simulated.client();
     await simulated.run(client.raw.put('k', 'v'));
@@ -79,7 +79,7 @@ describe('health', () => {
     expect((await simulated.run(client.health())).status).toBe('degraded');
   });
 
-  test('whatever else a client answers with survives JSON.stringify', async () => {
+  test('all other results of a client survive JSON.stringify', async () => {
     const simulated = await Simulated.start();
     const client = await simulated.client();
     const { pd } = client;
@@ -119,7 +119,7 @@ describe('health', () => {
     );
   });
 
-  test('answers of diagnostics survive JSON.stringify', async () => {
+  test('diagnostic results survive JSON.stringify', async () => {
     const simulated = await Simulated.start({ stores: 1 });
     const client = await simulated.client();
     await simulated.run(client.raw.put('k', 'v'));
@@ -133,7 +133,7 @@ describe('health', () => {
     );
   });
 
-  test('without PD, or with PD alone, it is down and says why', async () => {
+  test('without PD, or with only PD, the cluster is down and the report gives the reason', async () => {
     const simulated = await Simulated.start();
     const { cluster } = simulated;
     const client = await simulated.client();

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { failure, put, text, values, withTxn } from '../txn/txn-setup.js';
 import type { Started, TxnSetup } from '../txn/txn-setup.js';
 
-/** What PD has learned since 6.5. */
+/** The RPCs that PD has added since 6.5. */
 const learned = [
   '/pdpb.PD/AdvanceGCSafePoint',
   '/pdpb.PD/AdvanceTxnSafePoint',
@@ -15,14 +15,14 @@ const learned = [
   '/pdpb.PD/SetGCBarrier',
 ];
 
-/** A client of a PD that answers those calls as one does that has never heard of them. */
+/** Connects a client to a PD that does not implement those RPCs. */
 async function connectToOlder({ setup, cluster }: Pick<Started, 'setup' | 'cluster'>): ReturnType<TxnSetup['connect']> {
   for (const method of learned) cluster.addFault({ method, on: 'request', action: 'error', code: 12 });
   return setup.connect('of an older PD');
 }
 
 describe('with a PD of version 6.5', () => {
-  test('transactions, reads of the past, timestamps and regions are what they are with a new one', async () =>
+  test('transactions, historical reads, timestamps and regions work as with a current PD', async () =>
     withTxn(async (started) => {
       const client = await connectToOlder(started);
       await put(client, { a: '1', b: '1', c: '1' });
@@ -42,7 +42,7 @@ describe('with a PD of version 6.5', () => {
       expect(await client.admin.regions({ start: 'b', end: 'c' })).toHaveLength(2);
     }));
 
-  test('garbage is collected as far as every service allows, and no older version can be read then', async () =>
+  test('garbage is collected as far as every service allows, and older versions can then not be read', async () =>
     withTxn(async (started) => {
       const client = await connectToOlder(started);
       await put(client, { a: 'first' });
@@ -59,7 +59,7 @@ describe('with a PD of version 6.5', () => {
       expect(await failure(first.get('a'))).toMatchObject({ code: 'TXN_ABORTED_BY_GC' });
       expect(text(await second.get('a'))).toBe('second');
 
-      // The backup has ended without a word.
+      // The backup has stopped without removing its safe point.
       expect((await collect()).safePoint).toBeGreaterThan(second.timestamp);
       expect(await values(client, 'a')).toEqual(['third']);
     }));

@@ -6,7 +6,7 @@ import { Simulated, expectSuccess, expectTypedFailure } from '../hostile/simulat
 const timeoutMs = 4000;
 const key = (text: string): Uint8Array => Buffer.from(text);
 
-/** `host:port` of the member that leads. */
+/** `host:port` of the PD leader. */
 async function leaderOf(simulated: Simulated, client: Awaited<ReturnType<Simulated['client']>>): Promise<string> {
   const leader = (await simulated.run(client.pd.members())).find(({ isLeader }) => isLeader);
   return leader?.clientUrls[0]?.replace(/^https?:\/\//, '') ?? '';
@@ -17,7 +17,7 @@ function partition(simulated: Simulated, from: string, to: string): () => void {
 }
 
 describe('a leader of the placement driver that this client cannot reach', () => {
-  test('with forwarding, its followers pass calls on, timestamps too; without, calls end with their deadline', async () => {
+  test('with forwarding, its followers relay calls and timestamps; without it, calls fail at their deadline', async () => {
     const simulated = await Simulated.start({ pds: 3 });
     const near = await simulated.client({ pdClient: { forwarding: true } }, 'near');
     const far = await simulated.client({}, 'far');
@@ -45,7 +45,7 @@ describe('a leader of the placement driver that this client cannot reach', () =>
 });
 
 describe('followers of the placement driver', () => {
-  test('answer questions about regions, and the leader those that they cannot', async () => {
+  test('serve region queries, and the leader serves those that they cannot', async () => {
     const simulated = await Simulated.start({ pds: 3, regions: 4 });
     const client = await simulated.client({ pdClient: { followerReads: true } }, 'client');
     const leader = await leaderOf(simulated, client);
@@ -58,7 +58,7 @@ describe('followers of the placement driver', () => {
     };
     const [id] = await ask();
     expect(id).toBeTypeOf('bigint');
-    // Two of three questions do not need the leader at all.
+    // Two of three queries do not need the leader.
     const heal = partition(simulated, 'client', leader);
     const first = await simulated.timed(() => client.pd.getRegion(key('k'), { timeoutMs }));
     const second = await simulated.timed(() => client.pd.getRegion(key('k'), { timeoutMs }));
@@ -71,7 +71,7 @@ describe('followers of the placement driver', () => {
   });
 });
 
-describe('what the placement driver does when it is asked', () => {
+describe('operations of the placement driver', () => {
   test.each(['v1', 'v2'] as const)('does not split encoded regions at an unencoded key: API %s', async (apiVersion) => {
     const simulated = await Simulated.start({ stores: 1, apiVersion });
     const client = await simulated.client({ apiVersion });
@@ -85,7 +85,7 @@ describe('what the placement driver does when it is asked', () => {
     expect(simulated.cluster.regions()).toHaveLength(before + 1);
   });
 
-  test('splits, scatters, and tells of it', async () => {
+  test('splits and scatters regions, and reports the results', async () => {
     const simulated = await Simulated.start({ regions: 1 });
     const client = await simulated.client();
     const { operations } = client.pd;
@@ -96,7 +96,7 @@ describe('what the placement driver does when it is asked', () => {
     for (const unknown of [[999n], [998n, 999n]]) {
       expect(await simulated.run(operations.scatter(unknown))).toEqual(unknown);
     }
-    // Regions that began with the keys before are nobody's work.
+    // Keys that were already boundaries do not count as finished.
     expect(await simulated.run(operations.split([key('g')]))).toEqual({ regionIds: [], finishedPercent: 0 });
     expect(await simulated.run(operations.operator(split.regionIds[0] ?? 0n))).toMatchObject({
       description: 'scatter-region',

@@ -25,7 +25,7 @@ test('raw data takes a prefix wherever it takes a range', async () =>
     expect(namesOf(await raw.scan({ prefix: '' }))).toEqual(around);
   }));
 
-test('so do transactions, snapshots, and what looks after locks and regions', async () =>
+test('transactions, snapshots, and lock and region administration take a prefix too', async () =>
   withTxn(async ({ client }) => {
     await client.runTransaction(async (txn) => {
       for (const key of [...within, ...around]) txn.put(latin1(key), 'v');

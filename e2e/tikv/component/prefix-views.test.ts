@@ -12,7 +12,7 @@ const users: readonly [string, User][] = ['ada', 'bob', 'cyd', 'dan', 'eve'].map
 const keysOf = (entries: readonly PrefixEntry<unknown>[]): string[] => entries.map(({ key }) => key);
 
 describe('a view of what is stored under a prefix', () => {
-  test('raw data: typed values, pages behind a cursor, both ways, counts, nested prefixes', async () => {
+  test('raw data: typed values, pages after a cursor, both directions, counts, nested prefixes', async () => {
     const simulated = await Simulated.start({ stores: 1 });
     const { raw } = await simulated.client();
     const run = <T>(promise: Promise<T>): Promise<T> => simulated.run(promise);
@@ -90,7 +90,7 @@ describe('a view of what is stored under a prefix', () => {
     expect(await run(raw.increment('n/visits'))).toBe(2n);
   });
 
-  test('transactions see their own writes in it, snapshots what is committed', async () => {
+  test('transactions see their own writes in it, and snapshots see committed data', async () => {
     const simulated = await Simulated.start({ stores: 1 });
     const client = await simulated.client();
     const run = <T>(promise: Promise<T>): Promise<T> => simulated.run(promise);
@@ -159,7 +159,7 @@ describe('a view of what is stored under a prefix', () => {
     await simulated.run(txn.rollback());
   });
 
-  test('what cannot be is refused by name, and data of another type says so', async () => {
+  test('invalid arguments are rejected by name, and data of another type gives a clear error', async () => {
     const simulated = await Simulated.start({ stores: 1 });
     const { raw } = await simulated.client();
     const view = raw.prefix('x/', json());

@@ -5,7 +5,7 @@ import { Simulated, textOf } from '../hostile/simulated.js';
 const atomic = { raw: { atomic: true } };
 
 describe('updates of a raw key', () => {
-  test('fifty callers of one client share a few swaps, and each gets a sum of its own', async () => {
+  test('fifty callers of one client share a few swaps, and each gets a distinct sum', async () => {
     const simulated = await Simulated.start();
     const { raw } = await simulated.client(atomic);
     simulated.tap.reset();
@@ -15,7 +15,7 @@ describe('updates of a raw key', () => {
     expect(await simulated.run(raw.increment('hits', -8n))).toBe(42n);
   });
 
-  test('a change that throws, or leaves the value alone, is nobody else’s business', async () => {
+  test('an update that throws or changes nothing does not affect the other callers', async () => {
     const simulated = await Simulated.start();
     const { raw } = await simulated.client(atomic);
     await simulated.run(raw.put('key', 'a'));
@@ -38,7 +38,7 @@ describe('updates of a raw key', () => {
     expect(error).toBeInstanceOf(InvalidArgumentError);
   });
 
-  test('a swap whose answer is lost ends all who took part, and nobody after them', async () => {
+  test('a swap whose response is lost fails all its callers, and no later ones', async () => {
     const simulated = await Simulated.start();
     const { raw } = await simulated.client(atomic);
     simulated.cluster.addFault({ method: 'RawCompareAndSwap', on: 'reply', action: 'drop', times: 1 });
@@ -49,7 +49,7 @@ describe('updates of a raw key', () => {
     expect(await simulated.run(raw.increment('hits', 10))).toBe(15n);
   });
 
-  test.each([1, 2, 3])('no increment counts twice while stores stop and answers are lost (%i)', async (seed) => {
+  test.each([1, 2, 3])('no increment counts twice while stores stop and responses are lost (%i)', async (seed) => {
     const simulated = await Simulated.start({ electionTimeoutMs: 100 });
     const { cluster, clock } = simulated;
     const random = simulated.random.fork(`increments ${seed}`);
@@ -90,7 +90,7 @@ describe('updates of a raw key', () => {
   });
 });
 
-test('iterators end at their limit, and ask for no more', async () => {
+test('iterators stop at their limit, and request no more', async () => {
   const simulated = await Simulated.start();
   const { raw } = await simulated.client({ raw: { scanPagePairs: 4 } });
   const keys = Array.from({ length: 20 }, (_, i) => `k${String(i).padStart(2, '0')}`);

@@ -91,7 +91,7 @@ describe('region cache', () => {
     expect([selector.noteLeaderBusy(0), selector.noteLeaderBusy(0)]).toEqual([false, true]);
   });
 
-  test('a time passed to canFastRetry is not taken for an estimate', () => {
+  test('a time passed to canFastRetry is not treated as an estimate', () => {
     const selector = new ReplicaSelector(newRegion(), { read: true, busyThresholdMs: 10 }, new SeededRandom(1));
     expect([selector.canFastRetry(0, 1234), selector.canFastRetry(0, true)]).toEqual([false, true]);
   });

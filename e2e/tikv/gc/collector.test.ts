@@ -101,7 +101,7 @@ describe('the garbage collector', () => {
         const worker = await world.start();
         const client = await world.connect();
         await put(client, '1');
-        // It was opened before its client's collector, which never gets a turn.
+        // It was opened before its client's collector, which never runs a round.
         const snapshot = await client.snapshot({ cache: false });
         const reader = await client.startGarbageCollector({ ...quick, intervalMs: 1e9 });
         await put(client, '2');
@@ -176,7 +176,7 @@ describe('the garbage collector', () => {
     });
   });
 
-  test.each(generations)('reports a retention that has already been collected, until it is whole: %j', async (kind) => {
+  test.each(generations)('reports a retention that has already been collected, until it is covered again: %j', async (kind) => {
     await simulate(kind, async (world) => {
       const other = await world.connect();
       const { safePoint } = await other.admin.collectGarbage(await other.pd.getTimestamp());
@@ -380,7 +380,7 @@ describe('the garbage collector', () => {
     });
   });
 
-  test.each(generations)('leaves a cluster to TiDB, even a stopped one, unless told otherwise: %j', async (kind) => {
+  test.each(generations)('leaves a cluster to TiDB, even a stopped one, unless configured otherwise: %j', async (kind) => {
     await simulate(kind, async (world) => {
       const etcd = world.etcd();
       await etcd.put('/tidb/ddl/global_schema_version', '58');
@@ -410,7 +410,7 @@ describe('the garbage collector', () => {
     });
   });
 
-  test('stands back when a TiDB appears later, in a keyspace that shares the safe point', async () => {
+  test('stops collecting when a TiDB appears later, in a keyspace that shares the safe point', async () => {
     await simulate({ apiVersion: 'v2' }, async (world) => {
       const etcd = world.etcd();
       await etcd.put('/keyspaces/tidb/-/other', '');

@@ -14,7 +14,7 @@ test('the API version is detected although the status ports drop packets and a s
   expect(client.apiVersion).toBe('v2');
 });
 
-/** A client that connects while the only store is down, and a write that an API v2 store would take for TiDB's. */
+/** A client that connects while the only store is down, and a write that an API v2 store would treat as TiDB's. */
 async function connectEarly(apiVersion: 'v1' | 'v2') {
   const simulated = await Simulated.start({ stores: 1, apiVersion });
   await simulated.run(simulated.cluster.stopStore(1n));

@@ -8,12 +8,12 @@ import type { Outcome } from './simulated.js';
 
 const duringMs = 300;
 const afterMs = 3000;
-/** Wall time on a busy machine. */
+/** Allowance for wall-clock delays on a busy machine. */
 const slackMs = 400;
 
 type Phase = 'connect' | 'settings' | 'reply';
 
-/** Makes everything behind the address silent from one phase of a call on. */
+/** Black-holes the address, starting at one phase of a call. */
 async function dig(listener: ProxiedListener, address: string, phase: Phase): Promise<void> {
   const proxy = listener.proxy(address);
   if (phase === 'connect') {
@@ -43,7 +43,7 @@ async function writeAll(client: TikvClient, value: string, timeoutMs?: number): 
 }
 
 describe.each<Phase>(['connect', 'settings', 'reply'])('a black hole from the phase "%s" on', (phase) => {
-  test('in front of every store: calls end in time, and the next ones after healing succeed', async () => {
+  test('in front of every store: calls fail in time, and succeed after healing', async () => {
     const { cluster, listener } = await startProxied({ regions: 4 });
     const client = await connect(cluster);
     await writeAll(client, 'before');
@@ -57,7 +57,7 @@ describe.each<Phase>(['connect', 'settings', 'reply'])('a black hole from the ph
     expect(values.map((value) => Buffer.from(value ?? []).toString())).toEqual(keys.map(() => 'after'));
   });
 
-  test('in front of PD: known regions are served, the rest ends in time, and the next calls after healing succeed', async () => {
+  test('in front of PD: cached regions are served, other calls fail in time, and all succeed after healing', async () => {
     const { cluster, listener } = await startProxied({ regions: 4 });
     const client = await connect(cluster);
     const [known = keys[0]] = keys;
@@ -83,7 +83,7 @@ describe.each<Phase>(['connect', 'settings', 'reply'])('a black hole from the ph
   });
 });
 
-test('one black-holed store of three: calls to the others go on as ever', async () => {
+test('one black-holed store of three: calls to the others are unaffected', async () => {
   const { cluster, listener } = await startProxied({ regions: 4, electionTimeoutMs: 60_000 });
   const client = await connect(cluster);
   await writeAll(client, 'before');
@@ -99,7 +99,7 @@ test('one black-holed store of three: calls to the others go on as ever', async 
   expectLate(await stuck);
 });
 
-test('health tells of a store that takes requests and gives no reply, and of its recovery', async () => {
+test('health reports a store that accepts requests without responding, and its recovery', async () => {
   const { cluster, listener } = await startProxied({ regions: 4, electionTimeoutMs: 60_000 });
   const client = await connect(cluster);
   expect((await client.health()).status).toBe('ok');

@@ -5,7 +5,7 @@ import { Simulated, expectSuccess, textOf } from './simulated.js';
 
 const timeoutMs = 30_000;
 
-test('a store that needs longer than an attempt for every request is heard all the same', async () =>
+test('a store that takes longer than the attempt timeout for every request still gets its responses through', async () =>
   withTxn(
     async ({ client, cluster, setup }) => {
       for (const method of ['RawPut', 'KvGet', 'KvPrewrite', 'KvCommit'])
@@ -15,14 +15,14 @@ test('a store that needs longer than an attempt for every request is heard all t
       for (const key of ['a', 'b', 'c']) txn.put(key, 'v');
       setup.sent.length = 0;
       await txn.commit({ timeoutMs });
-      // One of each region, and it is known already that stores are busy.
+      // One per region, because the client already knows that the stores are busy.
       expect(setup.prewrites().length).toBeLessThanOrEqual(6);
       expect(await values(client, 'a', 'b', 'c')).toEqual(['v', 'v', 'v']);
     },
     { timeoutMs },
   ));
 
-/** One region on three stores, and a client that knows who leads it. */
+/** One region on three stores, and a client that has cached its leader. */
 async function start(interceptors: readonly RpcInterceptor[] = []) {
   const sim = await Simulated.start({ stores: 3, regions: 1 });
   const { cluster } = sim;
@@ -51,9 +51,9 @@ const holding: RpcInterceptor = {
 describe.each([
   ['without interceptors', []],
   ['through an interceptor', [passing]],
-  ['through an interceptor that does not tell of attempts that are ended', [holding]],
-])('once another one leads, %s', (_, interceptors) => {
-  test('a store that was busy and is cut off costs no more than one usual attempt', async () => {
+  ['through an interceptor that does not report cancelled attempts', [holding]],
+])('after a leader change, %s', (_, interceptors) => {
+  test('a store that was busy and is partitioned costs no more than one ordinary attempt', async () => {
     const { sim, cluster, raw, storeId, slowDown } = await start(interceptors);
     slowDown(25_000);
     expectSuccess(await sim.timed(() => raw.put('k', 'slow', { timeoutMs: 120_000 })), 120_000);
@@ -61,7 +61,7 @@ describe.each([
     expectSuccess(await sim.timed(() => raw.put('k', 'next')), 5100);
   });
 
-  test('so does a store that hangs and says that it is healthy', async () => {
+  test('so does a store that hangs while it reports itself healthy', async () => {
     const { sim, cluster, raw, storeId, moveLeader } = await start(interceptors);
     cluster.addFault({ method: 'RawPut', storeId, on: 'request', action: 'drop' });
     moveLeader();
@@ -79,7 +79,7 @@ describe.each([
   });
 });
 
-test('a busy leader is heard while the placement driver takes another for the leader', async () => {
+test('a busy leader is waited for while PD reports another leader', async () => {
   const { sim, cluster, raw, moveLeader, storeId } = await start();
   cluster.freezePdHeartbeats(true);
   moveLeader();
@@ -90,7 +90,7 @@ test('a busy leader is heard while the placement driver takes another for the le
   expectSuccess(await sim.timed(() => raw.put('k', 'slow')), 12_300);
 });
 
-test('so is it by a batch, which is sent there no more often than a put', async () => {
+test('a batch waits for it too, and is sent there no more often than a put', async () => {
   const sentTo: bigint[] = [];
   const counting: RpcInterceptor = {
     name: 'counting',
@@ -107,14 +107,14 @@ test('so is it by a batch, which is sent there no more often than a put', async 
   expectSuccess(outcome, 12_300);
 });
 
-test('a busy leader is heard while the placement driver is away', async () => {
+test('a busy leader is waited for while PD is unreachable', async () => {
   const { sim, cluster, raw, slowDown } = await start();
   await sim.run(cluster.stopPd(0));
   slowDown(7000);
   expectSuccess(await sim.timed(() => raw.put('k', 'slow')), 12_200);
 });
 
-test('who waits for a busy store can be aborted', async () => {
+test('a call that waits for a busy store can be aborted', async () => {
   const { sim, raw, slowDown } = await start();
   slowDown(7000);
   const caller = new AbortController();

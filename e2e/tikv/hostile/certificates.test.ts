@@ -13,10 +13,10 @@ const calls: Readonly<Record<string, (client: TikvClient) => Promise<unknown>>> 
   'a transaction': async (client) => client.runTransaction(async (txn) => txn.put('t', 'v'), { timeoutMs }),
 };
 
-test('certificates expire: errors say so, and the first call of each kind after they are renewed works', async () => {
+test('expired certificates are named in errors, and the first call of each kind works after renewal', async () => {
   const expired = await makeCertificates(new Date(systemClock.now() - 1000));
   const [first, renewed] = [await makeCertificates(), await makeCertificates()];
-  // One place for all: a folder that some agent keeps up to date.
+  // One shared source, like a directory that an agent keeps up to date.
   let files = first;
   const cluster = await createEmbeddedCluster({
     regions: 2,
@@ -59,7 +59,7 @@ test('certificates expire: errors say so, and the first call of each kind after 
   const done = Object.fromEntries(Object.keys(calls).map((name) => [name, 'done']));
   expect(await outcomes()).toEqual(done);
   files = expired;
-  // What is connected stays so, until something restarts.
+  // Existing connections keep working until something restarts.
   expect(await outcomes()).toEqual(done);
   await cluster.stopPd(0);
   for (const { id } of cluster.stores) await cluster.stopStore(id);

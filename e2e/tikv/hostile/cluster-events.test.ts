@@ -6,11 +6,11 @@ import type { Outcome } from './simulated.js';
 
 const timeoutMs = 3000;
 
-/** What goes wrong, and how it ends. */
+/** A fault and its recovery. */
 interface Event {
   readonly begin: (cluster: EmbeddedCluster) => Promise<unknown>;
   readonly end: (cluster: EmbeddedCluster) => Promise<unknown>;
-  /** What errors meanwhile tell that they wait for. */
+  /** The cause that errors must report during the fault. */
   readonly waitsFor: RegExp;
 }
 
@@ -95,7 +95,7 @@ const calls: Readonly<Record<string, (client: TikvClient) => Promise<unknown>>> 
   'a raw write': async (client) => client.raw.put('raw', 'v', options),
 };
 
-test('while all stores are away, what a transaction leaves behind asks PD for regions at a bounded rate', async () => {
+test("while all stores are down, a transaction's background work queries PD for regions at a bounded rate", async () => {
   const on = await Simulated.start({ regions: 4 });
   const client = await on.client();
   const use = committed({ asyncCommit: false, onePhaseCommit: false });
@@ -109,7 +109,7 @@ test('while all stores are away, what a transaction leaves behind asks PD for re
 });
 
 test.each(Object.entries(events))(
-  '%s after 30 s: errors say meanwhile what they wait for, and the first call of each kind after it works',
+  '%s after 30 s: errors report what they wait for, and the first call of each kind works afterwards',
   async (_event, { begin, end, waitsFor }) => {
     const on = await Simulated.start({ pds: 3, regions: 4 });
     const client = await on.client();

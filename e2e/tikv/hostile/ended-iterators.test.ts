@@ -12,7 +12,7 @@ const kinds: readonly [string, string, Open][] = [
 ];
 
 describe.each(kinds)('an iterator: %s', (_name, method, open) => {
-  test('return ends it at once, the step under way included', async () => {
+  test('return closes it immediately, including the step in flight', async () => {
     const sim = await Simulated.start();
     const client = await sim.client();
     const iterator = await sim.run(open(client));
@@ -26,7 +26,7 @@ describe.each(kinds)('an iterator: %s', (_name, method, open) => {
     expect(await iterator.next()).toEqual({ done: true, value: undefined });
   });
 
-  test('throw ends it with the error, before it has begun too', async () => {
+  test('throw closes it with the error, even before it has started', async () => {
     const sim = await Simulated.start();
     const client = await sim.client();
     const iterator = await sim.run(open(client));
@@ -34,7 +34,7 @@ describe.each(kinds)('an iterator: %s', (_name, method, open) => {
     expect(await iterator.next()).toEqual({ done: true, value: undefined });
   });
 
-  test('a step that fails is told, not taken for the end', async () => {
+  test('a failed step rejects instead of ending the iteration', async () => {
     const sim = await Simulated.start();
     const client = await sim.client({ timeoutMs: 500 });
     const iterator = await sim.run(open(client));

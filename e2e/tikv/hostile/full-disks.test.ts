@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Simulated, expectSuccess, expectTypedFailure } from './simulated.js';
 
-test('a store without room costs a write one back-off: another store leads the region by then', async () => {
+test('a store with a full disk costs a write one backoff, by which time another store leads the region', async () => {
   const sim = await Simulated.start();
   const client = await sim.client();
   await sim.run(client.raw.put('k', 'before'));
@@ -12,7 +12,7 @@ test('a store without room costs a write one back-off: another store leads the r
   expect(sim.cluster.regions()[0]?.leaderStoreId).not.toBe(leader);
 });
 
-test('with all stores full writes wait for room, reads do not; errors say what was waited for', async () => {
+test('with all disks full, writes wait for space and reads do not; errors report the cause', async () => {
   const sim = await Simulated.start();
   const client = await sim.client();
   await sim.run(client.raw.put('k', 'before'));

@@ -55,7 +55,7 @@ describe('after healing the next call succeeds within its deadline, with no rest
     await useAll(simulated, client, '2');
   });
 
-  test('a placement driver set up anew, which knows no store before it is back', async () => {
+  test('a rebuilt PD, which knows no store until that store restarts', async () => {
     const simulated = await Simulated.start({ regions: 8 });
     const { cluster, clock, tap } = simulated;
     const client = await simulated.client();
@@ -75,8 +75,8 @@ describe('after healing the next call succeeds within its deadline, with no rest
     await useAll(simulated, client, '2');
   });
 
-  test.each([1, 10, 30])('calls that wait when a partition of %i s heals are answered at once', async (seconds) => {
-    // Elections that never come: the store keeps its regions.
+  test.each([1, 10, 30])('calls that are waiting when a partition of %i s heals complete immediately', async (seconds) => {
+    // No elections, so the store keeps its regions.
     const simulated = await Simulated.start({ regions: 8, electionTimeoutMs: 600_000 });
     const { cluster, clock } = simulated;
     const client = await simulated.client({ attemptTimeoutMs: 60_000 });
@@ -99,7 +99,7 @@ describe('after healing the next call succeeds within its deadline, with no rest
     await useAll(simulated, client, '1');
     for (const { id } of cluster.stores) await simulated.run(cluster.stopStore(id));
     await simulated.run(cluster.stopPd(0));
-    // Somebody keeps asking all the while.
+    // Keep calling during the outage.
     for (let i = 0; i < 30; i++)
       expectTypedFailure(
         await simulated.timed(() => client.raw.get('q', { timeoutMs })),
@@ -152,14 +152,14 @@ describe('after healing the next call succeeds within its deadline, with no rest
     expect(pairs.map(({ key }) => textOf(key))).toEqual(keys);
   });
 
-  test('a region without a leader for 5 s: reads and writes end in time, and the next one after succeeds', async () => {
+  test('a region without a leader for 5 s: reads and writes fail in time, and the next one afterwards succeeds', async () => {
     const simulated = await Simulated.start({ electionTimeoutMs: 100 });
     const { clock, cluster } = simulated;
     const client = await simulated.client();
     await simulated.run(client.raw.put('a', '1'));
     const [one, two, three] = cluster.stores.map(({ id }) => id);
     if (one === undefined || two === undefined || three === undefined) throw new Error('three stores');
-    // No two stores hear each other: each answers that it does not lead and knows of nobody who does.
+    // No two stores can communicate, so each responds with NotLeader and no leader hint.
     await simulated.run(cluster.stopStore(two));
     await simulated.run(cluster.stopStore(three));
     await clock.runUntil(
@@ -170,7 +170,7 @@ describe('after healing the next call succeeds within its deadline, with no rest
       simulated.outcome(() => client.raw.put('a', '2', { timeoutMs })),
       simulated.outcome(() => client.raw.get('a', { timeoutMs })),
     ];
-    // A call that has the time lives through it.
+    // A call with a long enough timeout survives the outage.
     const patient = simulated.outcome(() => client.raw.get('a', { timeoutMs: 10_000 }));
     for (const outcome of await simulated.run(Promise.all(during))) {
       expectTypedFailure(outcome, timeoutMs, 'DEADLINE_EXCEEDED');
@@ -184,7 +184,7 @@ describe('after healing the next call succeeds within its deadline, with no rest
     expect(textOf((await simulated.timed(() => client.raw.get('a', { timeoutMs }))).value)).toBe('3');
   });
 
-  test('PD without a leader for 5 s: known regions are served, what needs PD ends in time, and the next call after succeeds', async () => {
+  test('PD without a leader for 5 s: cached regions are served, calls that need PD fail in time, and the next call afterwards succeeds', async () => {
     const simulated = await Simulated.start({ pds: 3, regions: 4 });
     const { clock, cluster } = simulated;
     const client = await simulated.client();
@@ -208,7 +208,7 @@ describe('after healing the next call succeeds within its deadline, with no rest
   });
 
   test.each([false, true])(
-    'PD answers leader None for 5 s, the stores being leaderless as well: %s',
+    'PD reports no region leader for 5 s, and the stores are leaderless too: %s',
     async (really) => {
       const simulated = await Simulated.start({ electionTimeoutMs: 100 });
       const { clock, cluster, tap } = simulated;
@@ -235,7 +235,7 @@ describe('after healing the next call succeeds within its deadline, with no rest
     },
   );
 
-  test("PD older than TiKV: leaders move and regions split unheard of by PD, and the stores' word counts", async () => {
+  test("PD lags behind TiKV: leaders move and regions split without PD knowing, and the stores' hints are used", async () => {
     const simulated = await Simulated.start({ electionTimeoutMs: 100 });
     const { cluster, tap } = simulated;
     const client = await simulated.client();
@@ -249,9 +249,9 @@ describe('after healing the next call succeeds within its deadline, with no rest
     }
     tap.reset();
     await useAll(simulated, client, '3');
-    // The hints are believed without asking a PD that knows less.
+    // The hints are trusted without querying the outdated PD.
     expect(tap.regionLookups).toBe(0);
-    // A client that knows only what PD says gets there as well.
+    // A client that starts with only PD's outdated view also succeeds.
     const cold = await simulated.client({}, 'cold');
     await useAll(simulated, cold, '4');
     cluster.freezePdHeartbeats(false);

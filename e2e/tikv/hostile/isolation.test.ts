@@ -6,7 +6,7 @@ import { Simulated, expectSuccess, expectTypedFailure, textOf } from './simulate
 
 const timeoutMs = 2000;
 
-/** A key in each region, with the store that leads it; the six regions of a new cluster are led in turn. */
+/** A key in each region, with the store that leads it. A new cluster assigns its six leaders round-robin. */
 function ledBy(regions: readonly ClusterRegion[]): { readonly key: Uint8Array; readonly storeId: bigint }[] {
   return regions.map(({ startKey, leaderStoreId }) => ({
     key: startKey.length === 0 ? Uint8Array.of(1) : startKey,
@@ -36,11 +36,11 @@ describe('one bad store does not hold up calls to the others', () => {
   }
 
   test.each([
-    ['answers nothing, its disk hanging, while others wait for it', 'hang'],
+    ['hangs on its disk while calls wait for it', 'hang'],
     ['is slow by 5 s', 'slow'],
     ['is dead', 'dead'],
-  ])('a store that %s: p99 of calls to the others is what it was', async (_name, how) => {
-    // Elections that never come: the bad store keeps its regions.
+  ])('a store that %s: p99 latency of calls to the others is unchanged', async (_name, how) => {
+    // No elections, so the bad store keeps its regions.
     const simulated = await Simulated.start({ regions: 12, electionTimeoutMs: 600_000 });
     const { cluster } = simulated;
     const client = await simulated.client();
@@ -66,7 +66,7 @@ describe('one bad store does not hold up calls to the others', () => {
       expectTypedFailure(outcome, timeoutMs, 'DEADLINE_EXCEEDED');
   });
 
-  test('a store whose packets vanish (no FIN, no RST) does not hold up the others, and serves at once when they come again', async () => {
+  test('a store whose packets vanish (no FIN, no RST) does not delay the others, and serves as soon as it is reachable', async () => {
     const simulated = await Simulated.start({ regions: 12, electionTimeoutMs: 600_000 });
     const { cluster, links } = simulated;
     const client = await simulated.client();
@@ -107,7 +107,7 @@ describe('lookups', () => {
     expect(tap.count('RawGet')).toBe(10_000);
   });
 
-  test('PD down: 200 calls at a time for 30 s ask it at a bounded rate, and all end in time', async () => {
+  test('PD down: 200 concurrent calls for 30 s contact it at a bounded rate, and all fail in time', async () => {
     const simulated = await Simulated.start();
     const { clock, cluster, links } = simulated;
     const client = await simulated.client();
@@ -125,14 +125,14 @@ describe('lookups', () => {
     };
     await simulated.run(Promise.all(Array.from({ length: 200 }, (_, i) => caller(i))));
     packets = links.counts().packets - before;
-    // Dials that are refused are packets too: at most some ten a second, whatever the number of callers.
+    // Refused connection attempts count too: at most a few tens a second, whatever the number of callers.
     expect(packets).toBeGreaterThan(10);
     expect(packets).toBeLessThan(30 * 25);
     await simulated.run(cluster.startPd(0));
     expectSuccess(await simulated.timed(() => client.raw.get('key', { timeoutMs })), timeoutMs);
   });
 
-  test('PD that answers every lookup with an error is asked at a bounded rate', async () => {
+  test('a PD that fails every lookup is queried at a bounded rate', async () => {
     const simulated = await Simulated.start();
     const { clock, cluster, tap } = simulated;
     const client = await simulated.client();
@@ -159,7 +159,7 @@ describe('lookups', () => {
   });
 });
 
-test('rolling restart of PD under load: what needs PD waits through the election, what does not does not notice', async () => {
+test('rolling restart of PD under load: calls that need PD wait through the election, and others are unaffected', async () => {
   const simulated = await Simulated.start({ pds: 3, regions: 4 });
   const { clock, cluster } = simulated;
   const client = await simulated.client();
@@ -248,7 +248,7 @@ test('two clients on two clusters in one process do not influence each other', a
   const two = await left.client({ pd: right.pdEndpoints }, 'other');
   expect([one.clusterId, two.clusterId]).toEqual([111n, 222n]);
   await left.run(Promise.all([one.raw.put('key', 'left'), two.raw.put('key', 'right')]));
-  // One cluster goes down with calls waiting for it; the other's calls are as fast as ever, its client as calm.
+  // One cluster goes down with calls pending. The other's calls and client must be unaffected.
   for (const { id } of left.cluster.stores) await left.run(left.cluster.stopStore(id));
   const waiting = Array.from({ length: 50 }, () => left.outcome(() => one.raw.get('key', { timeoutMs })));
   for (let i = 0; i < 20; i++) {

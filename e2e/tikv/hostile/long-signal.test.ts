@@ -3,7 +3,7 @@ import type { TikvClient } from 'tikv-client';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { Simulated } from './simulated.js';
 
-/** Entries that `AbortSignal.any` leaves behind for good. */
+/** The number of entries that `AbortSignal.any` has permanently added to the signal. */
 function dependants(signal: AbortSignal): number {
   const name = Reflect.ownKeys(signal).find((one) => String(one).includes('kDependantSignals'));
   return name === undefined ? 0 : (Reflect.get(signal, name) as Set<unknown>).size;
@@ -56,7 +56,7 @@ const calls: readonly [string, (client: TikvClient, signal: AbortSignal, name: s
 
 describe('a signal that lives as long as the process', () => {
   test.each(calls)(
-    '%s: 30 calls at once share it, Node does not warn, and nothing stays on it',
+    '%s: 30 concurrent calls share it, Node does not warn, and no listener stays on it',
     async (_name, call) => {
       const warnings: string[] = [];
       const note = (warning: Error): void => void warnings.push(warning.name);

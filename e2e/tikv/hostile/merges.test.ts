@@ -7,7 +7,7 @@ const keys = Array.from({ length: 40 }, (_, i) => `k${String(i).padStart(2, '0')
 describe('while regions split, merge and change their leaders', () => {
   const seeds = process.env['TEST_SOAK'] === '1' ? [1, 2, 3] : [1];
 
-  test.each(seeds)('raw data is what was written last (%i)', async (seed) => {
+  test.each(seeds)('raw reads return the last write (%i)', async (seed) => {
     const simulated = await Simulated.start({ regions: 1, replicationDelay: { minMs: 0, maxMs: 5 } });
     const { cluster, clock } = simulated;
     const random = simulated.random.fork(`merges ${seed}`);
@@ -38,7 +38,7 @@ describe('while regions split, merge and change their leaders', () => {
     expect(pairs.map(({ value }) => textOf(value))).toEqual(keys.map((key) => `${key} 24`));
   });
 
-  test('no transaction loses a lock or a version, in memory or written', async () => {
+  test('no transaction loses a version or a lock, whether in memory or persisted', async () => {
     const simulated = await Simulated.start({ regions: 1, replicationDelay: { minMs: 0, maxMs: 5 } });
     const { cluster, clock } = simulated;
     const client = await simulated.client();

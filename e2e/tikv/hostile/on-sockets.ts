@@ -30,7 +30,7 @@ export async function connect(
   return client;
 }
 
-/** A cluster whose every port is behind a proxy, and a view of what arrives. */
+/** Starts a cluster with a proxy in front of every port, and a tap on the requests that arrive. */
 export async function startProxied(options: EmbeddedClusterOptions = {}) {
   const listener = new ProxiedListener(createGrpcListener());
   onTestFinished(() => listener.close());
@@ -48,7 +48,7 @@ export async function timed<T>(call: () => Promise<T>): Promise<Outcome<T>> {
   }
 }
 
-/** The same, and whether it was over before a timer that was set first: a machine that stops for a while stops both. */
+/** Like `timed`, but also reports whether the call beat a timer that was set first. A machine stall delays both. */
 export async function timedWithin<T>(
   limitMs: number,
   call: () => Promise<T>,

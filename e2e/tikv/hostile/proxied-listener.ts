@@ -4,7 +4,7 @@ import { createTcpProxy } from '@tikv-client/simulator';
 import type { TcpProxy } from '@tikv-client/simulator';
 import type { Handlers, Listener, Server, ServerOptions } from '@tikv-client/transport';
 
-/** A listener whose servers stand behind TCP proxies: the address each one has to the world is its proxy's, for good. */
+/** A listener whose servers are behind TCP proxies. Each server's public address is permanently that of its proxy. */
 export class ProxiedListener implements Listener {
   readonly proxies = new Map<string, { readonly proxy: TcpProxy; target: string }>();
   readonly #inner: Listener;
@@ -40,7 +40,7 @@ export class ProxiedListener implements Listener {
   }
 }
 
-/** A server that does the same to whoever connects. Returns its address and what closes it. */
+/** Starts a server that calls `behave` for every connection. Returns its address and a function that closes it. */
 export async function startImpostor(behave: (socket: Socket) => void): Promise<{ address: string; close: () => void }> {
   const sockets = new Set<Socket>();
   const server = createServer((socket) => {

@@ -6,7 +6,7 @@ import { Simulated, expectSuccess, expectTypedFailure, textOf } from './simulate
 const timeoutMs = 5000;
 
 describe('a leader that this client cannot reach, and the other stores can', () => {
-  test('with forwarding, calls go through them; without, they end with their deadline', async () => {
+  test('with forwarding, calls go through the other stores; without it, they fail at their deadline', async () => {
     const simulated = await Simulated.start({ regions: 1 });
     const { cluster, links } = simulated;
     const forwarding = await simulated.client({ forwarding: true }, 'near');
@@ -20,7 +20,7 @@ describe('a leader that this client cannot reach, and the other stores can', () 
     expectSuccess(await simulated.timed(() => forwarding.raw.put('k', '3', { timeoutMs })), timeoutMs);
     const known = await simulated.timed(() => forwarding.raw.get('k', { timeoutMs }));
     expect(textOf(known.value)).toBe('3');
-    // Who passes requests on is known by now.
+    // The forwarding store is now cached.
     expect(known.tookMs).toBeLessThan(100);
     const cut = await simulated.timed(() => plain.raw.get('k', { timeoutMs }));
     expectTypedFailure(cut, timeoutMs, 'DEADLINE_EXCEEDED');
@@ -32,8 +32,8 @@ describe('a leader that this client cannot reach, and the other stores can', () 
   });
 });
 
-describe('raw reads of other replicas than the leader', () => {
-  test('see all that was written, and are served where they are sent', async () => {
+describe('raw reads from followers', () => {
+  test('see all writes, and are served by the replica that they are sent to', async () => {
     const zones = { storeLabels: [{ zone: 'z1' }, { zone: 'z2' }, { zone: 'z3' }] };
     const simulated = await Simulated.start({ regions: 1, replicationDelay: { minMs: 2, maxMs: 12 }, ...zones });
     const { clock, network, cluster, random } = simulated;

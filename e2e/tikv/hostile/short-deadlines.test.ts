@@ -3,7 +3,7 @@ import { expect, describe, test } from 'vitest';
 import { Simulated } from './simulated.js';
 
 describe('a caller that gives up early', () => {
-  test('takes nothing from others on the same connection: their compare-and-swap gets its answer', async () => {
+  test('does not affect others on the same connection: their compare-and-swap gets its response', async () => {
     const sim = await Simulated.start();
     const client = await sim.client({ raw: { atomic: true } });
     await sim.run(client.raw.put('key', 'a'));
@@ -20,7 +20,7 @@ describe('a caller that gives up early', () => {
   });
 
   test.each([100, 800, 1500, 3000, 5000])(
-    'a lock call of %i ms that waits in vain says who holds the lock, in time, and breaks no connection',
+    "a lock call that times out after %i ms names the lock's holder, in time, and breaks no connection",
     async (timeoutMs) => {
       const sim = await Simulated.start();
       const client = await sim.client();

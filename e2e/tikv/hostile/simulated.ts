@@ -9,17 +9,17 @@ import type { RpcInterceptor, TikvClient, TikvClientOptions } from 'tikv-client'
 import { expect, onTestFinished } from 'vitest';
 import { TappingListener } from './tapping-listener.js';
 
-/** One call on simulated time: what it came to and how long it took. */
+/** The result and duration of one call on simulated time. */
 export interface Outcome<T> {
   readonly value?: T | undefined;
   readonly error?: unknown;
   readonly tookMs: number;
 }
 
-/** What the deadline wheel and the network's millisecond may add to a deadline. */
+/** How much the deadline wheel and the network's 1 ms latency may add to a deadline. */
 const slackMs = 60;
 
-/** A cluster and clients on a memory network and a simulated clock; all closed when the test is over. */
+/** A cluster and clients on an in-memory network and a simulated clock. All are closed when the test finishes. */
 export class Simulated {
   readonly clock = new SimulatedClock();
   readonly random = new SeededRandom(11);
@@ -63,7 +63,7 @@ export class Simulated {
     return (await this.clock.runUntil(promise, { limitMs })) as T;
   }
 
-  /** Makes a call; the clock has to be run for it to end. */
+  /** Starts a call. The caller must run the clock for it to complete. */
   async outcome<T>(call: () => Promise<T>): Promise<Outcome<T>> {
     const start = this.clock.monotonic();
     try {
@@ -73,20 +73,20 @@ export class Simulated {
     }
   }
 
-  /** Makes a call and runs the clock until it ends. */
+  /** Makes a call and runs the clock until it completes. */
   async timed<T>(call: () => Promise<T>): Promise<Outcome<T>> {
     return this.run(this.outcome(call));
   }
 }
 
-/** The call failed as it should: with a typed error of one of the codes and not after its deadline. */
+/** Asserts that the call failed by its deadline, with a typed error that has one of the codes. */
 export function expectTypedFailure({ error, tookMs }: Outcome<unknown>, timeoutMs: number, ...codes: string[]): void {
   expect(error).toBeInstanceOf(TikvError);
   expect(codes).toContain((error as TikvError).code);
   expect(tookMs).toBeLessThanOrEqual(timeoutMs + slackMs);
 }
 
-/** The call succeeded, not after its deadline. */
+/** Asserts that the call succeeded by its deadline. */
 export function expectSuccess({ error, tookMs }: Outcome<unknown>, timeoutMs: number): void {
   expect(error).toBeUndefined();
   expect(tookMs).toBeLessThanOrEqual(timeoutMs + slackMs);

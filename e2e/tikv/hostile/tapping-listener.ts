@@ -12,13 +12,13 @@ import type {
 const lookups = ['GetRegion', 'GetPrevRegion', 'GetRegionByID', 'ScanRegions', 'BatchScanRegions'];
 
 /**
- * A listener that counts what arrives at its servers, by the RPC's name (entries of BatchCommands count as their own RPC), and
- * can change what they answer.
+ * A listener that counts its servers' requests by RPC name, and can modify their responses. Entries of BatchCommands
+ * count as separate RPCs.
  */
 export class TappingListener implements Listener {
   readonly #inner: Listener;
   readonly #tls: ServerTls | undefined;
-  /** By the RPC's name: what goes out instead of a reply or a message of a stream. */
+  /** Functions that replace a response or a stream message, by RPC name. */
   readonly replies = new Map<string, (reply: Uint8Array) => Uint8Array>();
   /** Paths that each port serves, by its address. */
   readonly served = new Map<string, { readonly unary: readonly string[]; readonly stream: readonly string[] }>();
@@ -33,7 +33,7 @@ export class TappingListener implements Listener {
     return this.#counts[name] ?? 0;
   }
 
-  /** Questions about regions that reached PD. */
+  /** The number of region queries that reached PD. */
   get regionLookups(): number {
     return lookups.reduce((sum, name) => sum + this.count(name), 0);
   }

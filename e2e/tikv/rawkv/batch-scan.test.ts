@@ -19,7 +19,7 @@ test('the first pairs of each range, in the order of the ranges', async () => {
   await expect(client.raw.batchScan({ start: 'b' } as never)).rejects.toMatchObject({ field: 'ranges' });
 });
 
-test('a range that fails ends the others, and so does the caller', async () => {
+test('a failing range cancels the others, and so does an abort', async () => {
   const { cluster } = await setUpRaw({ stores: 1 });
   const asked: (string | undefined)[] = [];
   let whenAsked = (): void => undefined;

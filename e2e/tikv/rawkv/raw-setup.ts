@@ -9,7 +9,7 @@ export interface RawSetup {
   readonly client: TikvClient;
 }
 
-/** A cluster and a client on loopback gRPC, both gone when the test is over. */
+/** A cluster and a client on loopback gRPC, both closed when the test finishes. */
 export async function setUpRaw(
   options: EmbeddedClusterOptions = {},
   clientOptions: Partial<TikvClientOptions> = {},

@@ -6,7 +6,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { createCrc64Xz } from './crc64-xz.js';
 import { connect, setUpRaw, shown, text } from './raw-setup.js';
 
-/** Writes to a column family behind the client's guard, as a client without that guard would. */
+/** Writes to a column family, bypassing the client's guard as an older client would. */
 async function putAsOlderClient(cluster: EmbeddedCluster, cf: string, pairs: Record<string, string>): Promise<void> {
   const redirect: RpcInterceptor = {
     name: 'column family',
@@ -26,7 +26,7 @@ describe('client-go: rawkv/rawkv_test.go TestRawKV', () => {
     expect(text(await client.raw.get('key'))).toBe('after');
   });
 
-  test('two stores have each the address that the other one had', async () => {
+  test('two stores swap their addresses', async () => {
     const { cluster, client } = await setUpRaw();
     await client.raw.put('key', 'value');
     const before = cluster.stores.map(({ address }) => address);
@@ -80,7 +80,7 @@ describe('client-go: rawkv/rawkv_test.go TestRawKV', () => {
 
   test.each([1, 1024, 1025, 100_000])('client-go: rawkv/rawkv_test.go TestBatch with %i keys', async (count) => {
     const { client } = await setUpRaw({ regions: 4 });
-    // Over all four regions, in no order.
+    // Unsorted keys over all four regions.
     const pairs = Array.from({ length: count }, (_, i) => {
       const key = Buffer.alloc(8);
       key.writeUInt32BE(Math.imul(i, 0x9e3779b1) >>> 0);
@@ -104,7 +104,7 @@ describe('client-go: rawkv/rawkv_test.go TestRawKV', () => {
     expect(client.debugSnapshot().retries.regionErrors).toMatchObject({ epochNotMatch: expect.any(Number) as number });
   });
 
-  test('of several pairs with one key the last counts', async () => {
+  test('of several pairs with the same key, the last wins', async () => {
     const { client } = await setUpRaw({}, { raw: { batchPairs: 1 } });
     const pairs = Array.from({ length: 100 }, (_, i) => ({ key: `k${i % 3}`, value: `v${i}` }));
     await client.raw.batchPut(pairs);
@@ -168,7 +168,7 @@ describe('client-go: rawkv/rawkv_test.go TestRawKV', () => {
       code: 'INVALID_ARGUMENT',
       field: 'compareAndSwap',
     });
-    // Of many that count up at once, every increment is applied exactly once.
+    // With many concurrent callers, every increment is applied exactly once.
     const increment = async (): Promise<void> => {
       for (;;) {
         const previous = await client.raw.get('counter');
@@ -206,13 +206,13 @@ describe('the client as a whole', () => {
     expect((await connect(cluster, { apiVersion: 'v1ttl' })).apiVersion).toBe('v1ttl');
   });
 
-  test('API v1 keeps no TTL and is not asked for one', async () => {
+  test('API v1 has no TTL, and no TTL request is sent', async () => {
     const { client } = await setUpRaw();
     await expect(client.raw.put('k', 'v', { ttlSeconds: 1 })).rejects.toMatchObject({ field: 'ttlSeconds' });
     await expect(client.raw.getKeyTtl('k')).rejects.toMatchObject({ field: 'getKeyTtl' });
   });
 
-  test('two clients on two clusters know nothing of each other', async () => {
+  test('two clients on two clusters are independent', async () => {
     const one = await setUpRaw();
     const two = await setUpRaw();
     await Promise.all([one.client.raw.put('k', 'one'), two.client.raw.put('k', 'two')]);
@@ -224,7 +224,7 @@ describe('the client as a whole', () => {
     expect(one.client.clusterId).not.toBe(two.client.clusterId);
   });
 
-  test('health reads from every store and says which one fails', async () => {
+  test('health reads from every store and reports which one fails', async () => {
     const { cluster, client } = await setUpRaw({ regions: 3, electionTimeoutMs: 60_000 });
     const well = await client.health();
     expect(well.status).toBe('ok');
@@ -259,7 +259,7 @@ describe('the client as a whole', () => {
     expect(seen).toEqual(['RawPut 1', 'RawGet 1']);
   });
 
-  test('a walk through many regions looks them up together', async () => {
+  test('a scan through many regions looks them up in batches', async () => {
     const { cluster, client } = await setUpRaw();
     const keys = Array.from({ length: 60 }, (_, i) => `k${String(i).padStart(2, '0')}`);
     await client.raw.batchPut(keys.map((key) => ({ key, value: key })));

@@ -132,7 +132,7 @@ describe('admin', () => {
 });
 
 describe('transactions', () => {
-  it('never ask a store to allocate room for a huge scan limit', async () => {
+  it('never make a store allocate memory for a huge scan limit', async () => {
     const limits: number[] = [];
     const recorder: RpcInterceptor = {
       name: 'recorder',

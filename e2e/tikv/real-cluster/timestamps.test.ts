@@ -43,7 +43,7 @@ describe('no request raises max_ts above the timestamps that PD has issued', () 
     const client = await cluster.connect();
     for (let round = 0; round < rounds; round += 1) {
       const txn = await client.begin();
-      // Takes local time, while PD's physical time usually stands still.
+      // This takes local time, during which PD's physical time usually does not advance.
       for (let i = 0; i < 5; i += 1) await txn.get(cluster.key(`${round}/${i}`));
       const snapshot = await client.snapshot({ stalenessMs: 0 });
       await snapshot.get(cluster.key('other'));
@@ -154,7 +154,7 @@ test.each([
   { replicaRead: 'follower' },
   { replicaRead: 'mixed' },
   { replicaReadAdjuster: () => ({ replicaRead: 'follower' as const }) },
-] as const)('a read of the newest value is no replica read, despite %o', async (options) => {
+] as const)('a read of the newest value is not a replica read, despite %o', async (options) => {
   const cluster = await clusterUnderTest({ stores: 3 });
   const contexts: (kvrpcpb.Context | undefined)[] = [];
   const tap: RpcInterceptor = {

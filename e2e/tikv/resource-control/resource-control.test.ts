@@ -5,7 +5,7 @@ import { expectSuccess, Simulated } from '../hostile/simulated.js';
 
 const web = { name: 'web', unitsPerSecond: 100 };
 
-/** Puts until the time is up, eight at a time; the clock has to be run. Resolves to how many there were. */
+/** Runs eight concurrent put loops for `ms`, and resolves to the number of puts. The caller must run the clock. */
 async function putFor(on: Simulated, client: TikvClient, ms: number): Promise<number> {
   const end = on.clock.monotonic() + ms;
   let count = 0;
@@ -20,14 +20,14 @@ async function putFor(on: Simulated, client: TikvClient, ms: number): Promise<nu
 }
 
 describe('resource control', () => {
-  test('two clients of a group together use what the group has, and others are not held back', async () => {
+  test('two clients of a group share its rate, and other clients are not throttled', async () => {
     const on = await Simulated.start();
     const admin = await on.client();
     await on.run(admin.pd.resourceGroups.put(web));
     const metered = { resourceControl: true, resourceGroup: 'web', timeoutMs: 120_000 };
     const first = await on.client(metered, 'first');
     const second = await on.client(metered, 'second');
-    // PD grants every client a lot at first.
+    // Use up the large initial grant from PD.
     await on.run(Promise.all([first, second].map(async (client) => client.raw.put('k', 'v'))));
     await on.run(on.clock.sleep(20_000));
     const seconds = 60;
@@ -64,7 +64,7 @@ describe('resource control', () => {
     expect(backup.debugSnapshot().resourceGroups?.['web']?.writeUnits).toBe(0);
   });
 
-  test('a group that is not there is an error that names it; while PD is away the known ones go on', async () => {
+  test('an unknown group is an error that names it; known groups keep working while PD is down', async () => {
     const on = await Simulated.start();
     const admin = await on.client();
     await on.run(admin.pd.resourceGroups.put(web));
@@ -92,7 +92,7 @@ describe('resource control', () => {
     const refused = outcomes.filter(({ error }) => error !== undefined);
     expect(refused.length).toBeGreaterThan(0);
     for (const { error } of refused) expect(error).toMatchObject({ code: 'THROTTLED', resourceGroup: 'web' });
-    // No store is taken for the reason: nothing was sent.
+    // No store is blamed, because nothing was sent.
     expect(client.debugSnapshot()).toMatchObject({ retries: { regionErrors: {}, backoffs: {} } });
   });
 });

@@ -9,7 +9,7 @@ import { expectTruth, expiredLocks, truthOf, verdictOf } from './truth.js';
 
 refuseStrayRejections();
 
-/** What another client does about the same keys: from the fault on, once the locks have expired, or once everything is over. */
+/** What another client does with the same keys: from the fault on, once the locks have expired, or after everything. */
 type Rival = 'writes meanwhile' | 'reads meanwhile' | 'writes afterwards';
 
 const columns: readonly (readonly [FaultKind, Rival])[] = [
@@ -47,7 +47,7 @@ async function runCell(scenario: Scenario, kind: FaultKind, rival: Rival): Promi
   await sim.run(strike.revive());
   await sim.run(Promise.resolve(meanwhile));
   expect(strike.taken).toBe(1);
-  // Whatever is still under way arrives, and every lock that nobody renews expires.
+  // Let in-flight requests arrive, and every lock that is not renewed expire.
   await sim.clock.advance(strike.settlesMs);
   const began = sim.clock.monotonic();
   const read = await sim.run(stage.takeOver('afterwards'));
@@ -55,7 +55,7 @@ async function runCell(scenario: Scenario, kind: FaultKind, rival: Rival): Promi
   await sim.run(stage.rival.txn.backgroundIdle());
   expect(expiredLocks(cluster, sim.clock.now())).toEqual([]);
   expect(cluster.locks()).toEqual([]);
-  // All keys were always written together, but for the write that makes a conflict.
+  // All keys are always written together, except by the write that causes a conflict.
   expect(new Set(read.filter((value) => value !== 'between')).size).toBe(1);
   await sim.run(expectTruth(stage, acted));
   if (crashed !== undefined) expect(verdictOf(truthOf(cluster, crashed.startTs, keys), keys)).toMatch(crashed.mustBe);

@@ -11,8 +11,8 @@ import { expiredLocks, truthOf, verdictOf } from './truth.js';
 refuseStrayRejections();
 
 /**
- * What others may need on top of the life of a lock: questions and the write itself; and who locks waits at the store, which looks
- * up after a second, for the primary and then for the other keys.
+ * The time that a rival may need beyond a lock's TTL, for status checks and its own write. A pessimistic rival also
+ * waits at the store for up to a second, first for the primary and then for the other keys.
  */
 const marginMs = { optimistic: 300, pessimistic: 2300 } as const;
 
@@ -22,7 +22,7 @@ const after = { a: 'new', i: 'new', r: undefined, s: 'new' } as const;
 type Values = Readonly<Record<keyof typeof before, string | undefined>>;
 const names = Object.keys(before) as (keyof Values)[];
 
-/** Each victim has keys of its own. */
+/** Each victim has separate keys. */
 const keyOf = (name: string, victim: string): string => `${name} of ${victim}`;
 
 interface Victim {
@@ -52,7 +52,7 @@ async function born(sim: Simulated, name: string, endsAt: number, onDeath: () =>
   return Object.assign(victim as Victim, { life, client: await createTikvClient(settings(sim), deps) });
 }
 
-/** Its one transaction: reads, changes, deletes and inserts; a pessimistic one lives long enough for a heartbeat. */
+/** The victim's transaction, which reads, updates, deletes and inserts. A pessimistic one lasts for a heartbeat. */
 async function transact(sim: Simulated, victim: Victim, mode: TransactionMode): Promise<void> {
   const { client, name } = victim;
   const [a, i, r, s] = names.map((key) => keyOf(key, name)) as [string, string, string, string];
@@ -79,7 +79,7 @@ async function transact(sim: Simulated, victim: Victim, mode: TransactionMode): 
   }
 }
 
-/** Another client reads the keys of a victim and writes them; resolves to what it has read. */
+/** Another client reads and then writes a victim's keys. Resolves to the values that it read. */
 async function proceed(rival: TikvClient, victim: string, mode: TransactionMode): Promise<Values> {
   return rival.runTransaction(
     async (txn) => {
@@ -113,7 +113,7 @@ async function killAt(
   const victim = await born(sim, `victim ${n}`, n, () => die());
   victim.life.startCounting();
   const work = transact(sim, victim, modes.victim);
-  // One that outlives its work has not met its end: then the count was wrong.
+  // A victim that finishes its work was never killed, which means that the message count was wrong.
   await Promise.race([dead, work]);
   const { life, name, txn } = victim;
   expect({ n, points: life.points.length, dead: life.dead }).toEqual({ n, points: n, dead: true });
@@ -125,7 +125,7 @@ async function killAt(
   return { point: `${n}: ${life.points.at(-1)}`, read, tookMs, verdict, told: victim.told };
 }
 
-/** How many messages the transaction takes when nothing disturbs it. */
+/** The number of messages in an undisturbed transaction. */
 async function countPoints(sim: Simulated, mode: TransactionMode): Promise<number> {
   const victim = await born(sim, 'victim 0', Infinity, () => undefined);
   victim.life.startCounting();
@@ -138,7 +138,7 @@ async function countPoints(sim: Simulated, mode: TransactionMode): Promise<numbe
 const modes = ['optimistic', 'pessimistic'] as const;
 
 describe.each(modes)('%s: a client is killed at every message of its transaction', (victim) => {
-  test.each(modes)('%s: another client proceeds within the TTL, and all or nothing shows', async (mode) => {
+  test.each(modes)('%s: another client proceeds within the TTL, and sees all of the writes or none', async (mode) => {
     const sim = await clusterOf('h', 'q');
     const { clock, cluster, network, random } = sim;
     const deps = { clock, transport: network.from('rival'), random: random.fork('rival') };

@@ -12,8 +12,8 @@ import type {
 } from '@tikv-client/transport';
 
 /**
- * The life of a client. Every message that it sends and every reply that it gets is a point at which it can be killed: that
- * message is lost, and from then on nothing goes out, nothing comes in, and no timer fires.
+ * The lifetime of a client. It can be killed at any message that it sends or receives. That message is lost, and from
+ * then on the client sends nothing, receives nothing and fires no timer.
  */
 export class Life {
   readonly #endsAt: number;
@@ -22,7 +22,7 @@ export class Life {
   #counting = false;
   #dead = false;
 
-  /** It ends at the `endsAt`-th message that is counted, from 1. */
+  /** The client is killed at message number `endsAt`, counting from 1. */
   constructor(endsAt: number, onDeath: () => void = () => undefined) {
     this.#endsAt = endsAt;
     this.#onDeath = onDeath;
@@ -32,7 +32,7 @@ export class Life {
     return this.#dead;
   }
 
-  /** The messages so far, in words. */
+  /** Descriptions of the messages so far. */
   get points(): readonly string[] {
     return this.#points;
   }
@@ -41,7 +41,7 @@ export class Life {
     this.#counting = true;
   }
 
-  /** The client is gone all the same once its work is done. */
+  /** Kills the client after its work is done, if it is still alive. */
   end(): void {
     this.#counting = false;
     this.#dead = true;

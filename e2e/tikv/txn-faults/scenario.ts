@@ -4,42 +4,42 @@ import { put } from '../txn/txn-setup.js';
 import { keys, ttlMs } from './stage.js';
 import type { CommitWay, Stage } from './stage.js';
 
-/** What the client was told about its transaction. */
+/** The outcome that the client reported for its transaction. */
 export type Told =
   | { readonly kind: 'committed'; readonly commitTs: bigint | undefined }
   | { readonly kind: 'rolledBack'; readonly error: unknown }
   | { readonly kind: 'undetermined' };
 
-/** A transaction of the client that meets the fault, and what was told about it. */
+/** A transaction of the client that the fault hits, with its reported outcome. */
 export interface Acted {
   readonly txn: Pick<Transaction, 'startTs' | 'outcome'>;
   readonly told: Told;
 }
 
-/** A transaction that died on the way, and what is certain about it. */
+/** A transaction whose client crashed, and what is known about its outcome. */
 export interface Crashed {
   readonly startTs: bigint;
   readonly mustBe: 'committed' | 'rolledBack';
 }
 
-/** A small transaction that certainly uses one command. */
+/** A small transaction that is guaranteed to use a given command. */
 export interface Scenario {
   readonly name: string;
   readonly command: string;
-  /** Which of its requests of that command the fault strikes: the first for which this holds. */
+  /** Selects the request that the fault hits: the first of that command for which this returns true. */
   readonly aim: (request: object) => boolean;
-  /** What a client that died has left behind. */
+  /** Sets up the locks that a crashed client has left behind. */
   readonly before?: ((stage: Stage) => Promise<Crashed>) | undefined;
   readonly act: (stage: Stage) => Promise<Acted>;
-  /** How the client commits. @default in two phases */
+  /** The commit protocol. @default two-phase commit */
   readonly way?: CommitWay | undefined;
-  /** How it ends as long as nobody else interferes. */
+  /** The expected outcome if no other client interferes. */
   readonly goal: 'committed' | 'rolledBack';
 }
 
 const any = (): boolean => true;
 
-/** Keys that a request names, whatever the command calls them. */
+/** The keys in a request, from whichever fields the command has. */
 function keysOf(request: object): string[] {
   const {
     keys: plain,
@@ -51,7 +51,7 @@ function keysOf(request: object): string[] {
     readonly primaryKey?: Uint8Array;
   };
   const named = plain ?? mutations?.map(({ key }) => key) ?? (primaryKey === undefined ? [] : [primaryKey]);
-  // Requests carry keys as they are; regions alone are known by their encoded borders.
+  // Requests carry unencoded keys. Only region boundaries are encoded.
   return named.map((key) => Buffer.from(key).toString());
 }
 
@@ -88,7 +88,7 @@ export async function writeAll({ actor }: Stage, mode: TransactionMode, timeoutM
   return end(txn, timeoutMs);
 }
 
-/** Locks one key after the other, each in turn with others who want it, and writes them. */
+/** Locks the keys one by one, which takes fair locks, and writes them. */
 async function lockEach({ actor }: Stage): Promise<Acted> {
   const txn = await begin(actor, 'pessimistic');
   try {
@@ -113,7 +113,7 @@ async function pipelined({ actor }: Stage): Promise<Acted> {
   }
 }
 
-/** Another client dies when it is about to send the `nth` request of a command. */
+/** Crashes another client just before it sends the `nth` request of a command. */
 async function crash(stage: Stage, command: string, nth: number, mode: TransactionMode): Promise<Transaction> {
   const dying = await stage.dying();
   const { client } = dying;
@@ -139,7 +139,7 @@ const crashedWithLocks = async (stage: Stage): Promise<Crashed> => {
   return { startTs, mustBe: 'rolledBack' };
 };
 
-/** Locks everything and gives it back. */
+/** Locks all keys and rolls back. */
 async function lockAndRollBack({ actor }: Stage): Promise<Acted> {
   const txn = await begin(actor, 'pessimistic');
   await txn.lockKeys(keys);
@@ -148,7 +148,7 @@ async function lockAndRollBack({ actor }: Stage): Promise<Acted> {
   return { txn, told: { kind: 'rolledBack', error: undefined } };
 }
 
-/** Meets a conflict on its last key, and so has to take back what it has written before. */
+/** Gets a conflict on its last key, and so has to roll back its earlier prewrites. */
 async function conflict(stage: Stage): Promise<Acted> {
   const txn = await begin(stage.actor, 'optimistic');
   await put(stage.rival, { z: 'between' });
@@ -158,7 +158,7 @@ async function conflict(stage: Stage): Promise<Acted> {
   return acted;
 }
 
-/** Holds locks for longer than they live by themselves. */
+/** Holds locks beyond their TTL, so that they need heartbeats. */
 async function holdLocks(stage: Stage): Promise<Acted> {
   const txn = await begin(stage.actor, 'pessimistic');
   await txn.lockKeys(keys);

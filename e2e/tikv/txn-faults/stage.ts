@@ -11,19 +11,22 @@ import { put, text } from '../txn/txn-setup.js';
 /** Two in each of the two regions. */
 export const keys: readonly string[] = ['a', 'b', 'n', 'z'];
 
-/** Between the keys of a region: where a split makes its batches two. */
+/** Split keys between the two keys of a region, so that a split divides its batch. */
 export const splitPoints: readonly [from: string, at: string][] = [
   ['m', 'p'],
   ['', 'b'],
 ];
 
-/** Time to live of locks, and so of the others' patience, ms. Optimistic locks of small transactions live as long. */
+/** The TTL of locks in ms, and so the longest that others wait. Optimistic locks of small transactions have it too. */
 export const ttlMs = 3000;
 
-/** A shorter way of committing than two phases. */
+/** A commit protocol that is faster than two-phase commit. */
 export type CommitWay = 'asyncCommit' | 'onePhaseCommit';
 
-/** A cluster of two regions, where every key holds `old`, with a client that meets the fault and one that does not. */
+/**
+ * A cluster of two regions in which every key holds `old`, with one client that the fault hits and one that it does
+ * not.
+ */
 export class Stage {
   readonly sim: Simulated;
   readonly actor: TikvClient;
@@ -35,7 +38,10 @@ export class Stage {
     this.rival = rival;
   }
 
-  /** The actor commits in two phases unless `way` says otherwise; what fits into one request lies in one region. */
+  /**
+   * The actor uses two-phase commit unless `way` selects another protocol. For one-phase commit, all keys are in one
+   * region.
+   */
   static async set(fault: RpcInterceptor, way?: CommitWay): Promise<Stage> {
     const sim = await (way === 'onePhaseCommit' ? clusterOf() : clusterOf('m'));
     const connect = async (name: string, interceptors: RpcInterceptor[]): Promise<TikvClient> => {
@@ -63,7 +69,7 @@ export class Stage {
     await this.sim.clock.sleep(ms);
   }
 
-  /** The rival writes all keys; resolves to what it has read of them. */
+  /** The rival writes all keys. Resolves to the values that it read first. */
   async takeOver(value: string): Promise<(string | undefined)[]> {
     return this.rival.runTransaction(async (txn) => {
       const before = await txn.batchGet(keys);
@@ -72,22 +78,22 @@ export class Stage {
     });
   }
 
-  /** The rival reads all keys when locks of this moment have expired, and so ends their transactions. */
+  /** The rival reads all keys after the current locks have expired, which resolves their transactions. */
   async readOnceExpired(): Promise<void> {
     await this.sleep(ttlMs + 100);
     await (await this.rival.snapshot()).batchGet(keys);
     await this.rival.txn.backgroundIdle();
   }
 
-  /** A third client, which can be made to die. */
+  /** A third client, which can be crashed. */
   async dying(): Promise<DyingClient> {
     return dyingClient(this.sim, { txn: { managedLockTtlMs: ttlMs } });
   }
 }
 
-/** Three stores; regions begin at these keys, and each is led by another store than the one before. */
+/** A cluster of three stores with regions that start at these keys. Adjacent regions have different leaders. */
 export async function clusterOf(...borders: readonly string[]): Promise<Simulated> {
-  // Nothing here waits for elections but after a store's death; rare ticks make simulated seconds cheap.
+  // Elections matter only after a store crashes. Infrequent ticks make simulated seconds cheap.
   const sim = await Simulated.start({ stores: 3, tickMs: 100, electionTimeoutMs: 300 });
   const { cluster } = sim;
   for (const key of borders) await sim.run(cluster.splitRegion(border(key)));

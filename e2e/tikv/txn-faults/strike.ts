@@ -3,7 +3,7 @@ import type { RpcCall, RpcInterceptor } from 'tikv-client';
 import { border, splitPoints, ttlMs } from './stage.js';
 import type { Stage } from './stage.js';
 
-/** What happens to one request. */
+/** A fault that hits one request. */
 export type FaultKind =
   | 'request lost'
   | 'reply lost'
@@ -15,9 +15,9 @@ export type FaultKind =
   | 'store death before it'
   | 'store death after it';
 
-/** Less than the longest wait for one attempt: the request is late, and its answer is still waited for. */
+/** Less than the attempt timeout, so the client still waits for the late request's response. */
 const pastTtlMs = ttlMs + 1000;
-/** More than that: the client has repeated the request by then, and ended the transaction. */
+/** More than the attempt timeout, so the client has retried the request and finished the transaction by then. */
 const lateMs = 12_000;
 
 const wireFaults: Partial<Record<FaultKind, Pick<Fault, 'on' | 'action' | 'delayMs'>>> = {
@@ -31,7 +31,7 @@ const wireFaults: Partial<Record<FaultKind, Pick<Fault, 'on' | 'action' | 'delay
 
 type Next = (call: RpcCall) => Promise<unknown>;
 
-/** Lets one fault happen to one request of a client, and knows whether it did. */
+/** Injects one fault into one request of a client, and records whether it occurred. */
 export class Strike {
   readonly #kind: FaultKind;
   readonly #command: string;
@@ -42,7 +42,7 @@ export class Strike {
   #taken = 0;
   #onTaken: () => void = () => undefined;
 
-  /** How long after everything has ended something may still arrive, ms. */
+  /** How long a delayed message may still arrive after everything has finished, in ms. */
   get settlesMs(): number {
     return this.#kind === 'late, when all is over' ? lateMs : 2 * ttlMs;
   }
@@ -58,13 +58,13 @@ export class Strike {
     return this.#taken;
   }
 
-  /** From now on the next request that fits is struck. */
+  /** Makes the fault hit the next matching request. */
   arm(stage: Stage, onTaken: () => void): void {
     this.#stage = stage;
     this.#onTaken = onTaken;
   }
 
-  /** Stores that died come back. */
+  /** Restarts the crashed stores. */
   async revive(): Promise<void> {
     for (const id of this.#died.splice(0)) await this.#stage?.cluster.startStore(id);
   }

@@ -5,7 +5,7 @@ import type { Acted } from './scenario.js';
 import { keys as allKeys } from './stage.js';
 import type { Stage } from './stage.js';
 
-/** What the versions of the keys say about one transaction: told by no client. */
+/** The ground truth about one transaction, read from the keys' versions and not from any client. */
 export interface Truth {
   /** Commit timestamp of each key that the transaction has committed. */
   readonly committed: ReadonlyMap<string, bigint>;
@@ -26,7 +26,9 @@ export function truthOf(cluster: EmbeddedCluster, startTs: bigint, keys: readonl
   return { committed, locked };
 }
 
-/** Whether a transaction that has no locks any more shows on all of these keys (then when), or on none of them. */
+/**
+ * Whether a transaction without remaining locks is committed on all of these keys, and at which timestamp, or on none.
+ */
 export function verdictOf({ committed, locked }: Truth, keys: readonly string[]): string {
   if (locked.length > 0) return `locks left on ${locked.join()}`;
   if (committed.size === 0) return 'rolledBack';
@@ -35,7 +37,7 @@ export function verdictOf({ committed, locked }: Truth, keys: readonly string[])
   return times.size === 1 ? `committed at ${[...times].join()}` : `committed at different times: ${[...times].join()}`;
 }
 
-/** What locks older than their time to live are left, by key. */
+/** The remaining locks whose TTL has passed, by key. */
 export function expiredLocks(cluster: EmbeddedCluster, nowMs: number): string[] {
   return cluster
     .locks()
@@ -43,7 +45,7 @@ export function expiredLocks(cluster: EmbeddedCluster, nowMs: number): string[] 
     .map(({ key, lock }) => `${Buffer.from(key).toString()}: ${lock.kind} lock of ${lock.startTs}`);
 }
 
-/** What was told, against what the versions say; an unknown outcome is asked for again. */
+/** Checks the reported outcome against the stored versions. An undetermined outcome is queried again. */
 export async function expectTruth({ cluster, rival }: Stage, { txn, told }: Acted): Promise<void> {
   const outcome = await txn.outcome();
   const verdict = verdictOf(truthOf(cluster, txn.startTs, allKeys), allKeys);

@@ -12,12 +12,12 @@ type Strike = Pick<Fault, 'on' | 'action' | 'delayMs'>;
 interface Case {
   readonly name: string;
   readonly strike: Strike;
-  /** When the truth is asked for, ms after the commit was given up. */
+  /** When the outcome is queried, in ms after the commit was abandoned. */
   readonly askAfterMs: number;
   readonly truth: 'committed' | 'rolledBack';
 }
 
-/** The call's patience: shorter than the life of its locks. */
+/** The call's timeout, which is shorter than the TTL of its locks. */
 const patienceMs = 2000;
 
 const lost: Strike = { on: 'request', action: 'drop' };
@@ -26,13 +26,13 @@ const broken: Strike = { on: 'reply', action: 'error' };
 const late: Strike = { on: 'request', action: 'delay', delayMs: 3 * ttlMs };
 
 const cases: readonly Case[] = [
-  { name: 'every request was lost, asked at once', strike: lost, askAfterMs: 0, truth: 'rolledBack' },
-  { name: 'every request was lost, asked later', strike: lost, askAfterMs: 2 * ttlMs, truth: 'rolledBack' },
-  { name: 'every reply was lost, asked at once', strike: unanswered, askAfterMs: 0, truth: 'committed' },
-  { name: 'every reply was lost, asked later', strike: unanswered, askAfterMs: 2 * ttlMs, truth: 'committed' },
+  { name: 'every request was lost, queried immediately', strike: lost, askAfterMs: 0, truth: 'rolledBack' },
+  { name: 'every request was lost, queried later', strike: lost, askAfterMs: 2 * ttlMs, truth: 'rolledBack' },
+  { name: 'every reply was lost, queried immediately', strike: unanswered, askAfterMs: 0, truth: 'committed' },
+  { name: 'every reply was lost, queried later', strike: unanswered, askAfterMs: 2 * ttlMs, truth: 'committed' },
   { name: 'every stream broke before the reply', strike: broken, askAfterMs: 0, truth: 'committed' },
-  { name: 'every request was late, asked before it came', strike: late, askAfterMs: 0, truth: 'rolledBack' },
-  { name: 'every request was late, asked when it had come', strike: late, askAfterMs: 4 * ttlMs, truth: 'committed' },
+  { name: 'every request was late, queried before it arrived', strike: late, askAfterMs: 0, truth: 'rolledBack' },
+  { name: 'every request was late, queried after it arrived', strike: late, askAfterMs: 4 * ttlMs, truth: 'committed' },
 ];
 
 describe.each(['optimistic', 'pessimistic'] as const)('%s: a commit of unknown outcome', (mode) => {
@@ -46,7 +46,7 @@ describe.each(['optimistic', 'pessimistic'] as const)('%s: a commit of unknown o
     expect(acted).toMatchObject({ told: { kind: 'undetermined' }, txn: { state: 'undetermined' } });
     await sim.clock.advance(askAfterMs);
     expect(await sim.run(acted.txn.outcome())).toMatchObject({ kind: truth });
-    // Nothing that arrives later makes it untrue.
+    // No late request may change the outcome.
     await sim.clock.advance(4 * ttlMs);
     await sim.run(stage.actor.txn.backgroundIdle());
     await sim.run(expectTruth(stage, acted));

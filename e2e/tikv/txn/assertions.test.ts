@@ -8,9 +8,9 @@ const pessimistic = { mode: 'pessimistic' } as const;
 
 interface Case {
   readonly options: TransactionOptions;
-  /** Lock the keys before they are written, and find out whether they exist. */
+  /** Whether to lock the keys, with an existence check, before writing them. */
   readonly lockFirst: boolean;
-  /** What a failure tells of the version that is there. */
+  /** Whether a failure reports the existing version. */
   readonly tellsVersion: boolean;
 }
 
@@ -63,20 +63,20 @@ describe('client-go: integration_tests/assertion_test.go', () => {
   );
 
   test.each<[string, Case]>([
-    ['optimistic: the store has read the version anyhow', { options: fast, lockFirst: false, tellsVersion: true }],
+    ['optimistic: the store has read the version anyway', { options: fast, lockFirst: false, tellsVersion: true }],
     [
-      'pessimistic: the locks have told',
+      'pessimistic: the locks have checked existence',
       { options: { ...fast, ...pessimistic }, lockFirst: true, tellsVersion: false },
     ],
     [
       'pessimistic, locked by the commit',
       { options: { ...fast, ...pessimistic }, lockFirst: false, tellsVersion: false },
     ],
-  ])('TestFastAssertion: checked where it costs nothing: %s', async (_name, one) =>
+  ])('TestFastAssertion: checked only when that needs no extra read: %s', async (_name, one) =>
     withTxn(async (started) => assertions(started, one)),
   );
 
-  test('TestFastAssertion: nothing is noticed where the locks did not tell, nor without a level', async () =>
+  test('TestFastAssertion: nothing is detected if the locks did not check existence, or without an assertion level', async () =>
     withTxn(async ({ client }) => {
       await put(client, { a: 'old' });
       const silent = await client.begin({ ...fast, ...pessimistic });
@@ -91,10 +91,10 @@ describe('client-go: integration_tests/assertion_test.go', () => {
       expect(await values(client, 'a')).toEqual(['a2']);
     }));
 
-  test('TestAssertionErrorLessPriorToOtherError: a lost lock explains more than an assertion that fails for it', async () =>
+  test('TestAssertionErrorLessPriorToOtherError: a lost lock takes precedence over the assertion failure that it causes', async () =>
     withTxn(
       async ({ client, other, cluster, setup }) => {
-        // In one request; in two; in two of which the one or the other is late; and known to fail since the key was locked.
+        // In one request, in two, in two with either one delayed, and known to fail since the key was locked.
         for (const [locked, unlocked, late] of [
           ['aa', 'ab', undefined],
           ['a1', 'b1', undefined],
@@ -118,7 +118,7 @@ describe('client-go: integration_tests/assertion_test.go', () => {
             txn.put(key, 'first');
             txn.assertNotExists(key);
           }
-          // Its heart stops, and another one takes its lock and commits.
+          // Its heartbeats stop, and another transaction takes its lock and commits.
           const stopped = cluster.addFault({ method: 'KvTxnHeartBeat', on: 'request', action: 'drop' });
           await setup.sleep(4000);
           const thief = await other.begin({ ...strict, ...pessimistic });

@@ -6,7 +6,9 @@ import { put, text, values, withTxn } from './txn-setup.js';
 
 const newest = 2n ** 64n - 1n;
 
-/** Both keys hold `old`; then a transaction prewrites `new` for both, and each of the two as its client asked for or had to. */
+/**
+ * Both keys hold `old`. A transaction then prewrites `new` for both, each with async commit or with a fallback to 2PC.
+ */
 async function fallenBack(
   setup: TxnSetup,
   client: TikvClient,
@@ -15,7 +17,7 @@ async function fallenBack(
   await put(client, { a: 'old', b: 'old' });
   const txn = await ForeignTxn.begin(setup, client, 'a');
   const secondaries = [Buffer.from('b')];
-  // Below what the transaction may commit at, so that the store locks as for two phases.
+  // Below the transaction's `min_commit_ts`, so that the store falls back to two-phase locks.
   const tooLow = { maxCommitTs: 1n };
   await txn.prewrite({ a: 'new' }, { useAsyncCommit: true, secondaries, ...(which.primary ? tooLow : {}) });
   await txn.prewrite({ b: 'new' }, { useAsyncCommit: true, ...(which.secondary ? tooLow : {}) });
@@ -30,7 +32,7 @@ async function noLocksLeft(setup: TxnSetup, client: TikvClient): Promise<void> {
 }
 
 describe('client-go: integration_tests/async_commit_test.go', () => {
-  test('TestRepeatableRead: what commits after a read commits above it', async () =>
+  test('TestRepeatableRead: a transaction that commits after a read commits above it', async () =>
     withTxn(async ({ setup, client, other }) => {
       await put(client, { a: 'old' });
       const txn = await ForeignTxn.begin(setup, client, 'a');
@@ -67,7 +69,7 @@ describe('client-go: integration_tests/async_commit_test.go', () => {
     },
   );
 
-  test('TestPessimisticTxnResolveAsyncCommitLock: a prewrite that meets such a lock waits until it has expired', async () =>
+  test('TestPessimisticTxnResolveAsyncCommitLock: a prewrite blocked by an async-commit lock waits until it expires', async () =>
     withTxn(async ({ setup, client }) => {
       const foreign = await ForeignTxn.begin(setup, client, 'k');
       const commitTs = await foreign.prewriteAsync({ k: 'foreign' });
@@ -77,20 +79,20 @@ describe('client-go: integration_tests/async_commit_test.go', () => {
       const began = setup.sim.clock.monotonic();
       await txn.commit();
       expect(setup.sim.clock.monotonic() - began).toBeGreaterThan(2000);
-      // The other one has committed before it, by its own rules.
+      // The other transaction was committed first, by async commit recovery.
       expect(text(await (await client.snapshot({ timestamp: commitTs })).get('k'))).toBe('foreign');
       expect(await values(client, 'k')).toEqual(['own']);
       await noLocksLeft(setup, client);
     }));
 
-  test('TestRollbackAsyncCommitEnforcesFallback: a prewrite that comes too late is refused, or is one of two phases', async () =>
+  test('TestRollbackAsyncCommitEnforcesFallback: a late prewrite is rejected or falls back to two-phase commit', async () =>
     withTxn(async ({ setup, client }) => {
       const txn = await ForeignTxn.begin(setup, client, 'a');
       const maxCommitTs = txn.startTs + (1500n << 18n);
       const secondaries = [Buffer.from('b'), Buffer.from('c')];
       await txn.prewrite({ a: 'new' }, { useAsyncCommit: true, secondaries, lockTtl: 1000n, maxCommitTs });
       await setup.sleep(2000);
-      // This read, of somebody else's key, pushes what may still commit without asking above the limit.
+      // This read of an unrelated key raises `max_ts`, which pushes any async commit above the limit.
       expect(await values(client, 'b')).toEqual([undefined]);
       const [late] = await txn.prewrite({ b: 'new' }, { useAsyncCommit: true, maxCommitTs });
       expect(late).toMatchObject({ errors: [], minCommitTs: 0n });
@@ -103,7 +105,7 @@ describe('client-go: integration_tests/async_commit_test.go', () => {
 });
 
 describe('client-go: integration_tests/async_commit_fail_test.go', () => {
-  test('TestPointGetWithAsyncCommit: the newest read cannot ignore such a lock, and pushes nothing', async () =>
+  test('TestPointGetWithAsyncCommit: a read of the newest version cannot ignore an async-commit lock, and pushes nothing', async () =>
     withTxn(async ({ setup, client, other }) => {
       await put(client, { a: 'old', b: 'old' });
       const txn = await ForeignTxn.begin(setup, client, 'a');
@@ -124,7 +126,7 @@ describe('client-go: integration_tests/async_commit_fail_test.go', () => {
 });
 
 describe('client-go: integration_tests/1pc_test.go', () => {
-  test('Test1PCIsolation: what commits in one phase after a read commits above it', async () =>
+  test('Test1PCIsolation: a one-phase commit after a read commits above it', async () =>
     withTxn(async ({ setup, client, other }) => {
       await put(client, { a: 'old' });
       const txn = await ForeignTxn.begin(setup, client, 'a');
@@ -160,7 +162,7 @@ describe('client-go: integration_tests/lock_test.go', () => {
       expect(await values(client, 'a', 'b')).toEqual(['own', 'old']);
     }));
 
-  test('testLockSuite.TestBatchResolveLocks: collecting ends the young ones: two phases are rolled back, async commit is committed', async () =>
+  test('testLockSuite.TestBatchResolveLocks: GC resolves even unexpired locks: two-phase locks are rolled back, and async commits are committed', async () =>
     withTxn(async ({ setup, client }) => {
       const first = await ForeignTxn.begin(setup, client, 'a1');
       await first.prewrite({ a1: 'v', b2: 'v' }, { lockTtl: 20_000n });

@@ -2,7 +2,7 @@ import type { TikvClient, Transaction } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import { failure, put, text, values, withTxn } from './txn-setup.js';
 
-/** A transaction whose insert was refused because the key exists. */
+/** A transaction whose insert was rejected because the key exists. */
 async function refused(client: TikvClient): Promise<Transaction> {
   const txn = await client.begin({ mode: 'pessimistic' });
   txn.insert('k', 'mine');
@@ -10,7 +10,7 @@ async function refused(client: TikvClient): Promise<Transaction> {
   return txn;
 }
 
-describe('going back to a checkpoint', () => {
+describe('rolling back to a checkpoint', () => {
   test.each<[string, (txn: Transaction) => void]>([
     ['put', (txn) => txn.put('k', 'other')],
     ['delete', (txn) => txn.delete('k')],
@@ -21,12 +21,12 @@ describe('going back to a checkpoint', () => {
         txn.insert('k', 'again');
       },
     ],
-  ])('after a %s, an insert that was refused is one that was refused', async (_name, write) =>
+  ])('after a %s, a rejected insert is restored as rejected', async (_name, write) =>
     withTxn(async ({ client }) => {
       await put(client, { k: 'theirs' });
       const txn = await refused(client);
       const before = txn.checkpoint();
-      // The second time is as good as the first.
+      // Rolling back to the checkpoint works a second time too.
       for (let i = 0; i < 2; i += 1) {
         write(txn);
         txn.revertToCheckpoint(before);
@@ -36,7 +36,7 @@ describe('going back to a checkpoint', () => {
     }),
   );
 
-  test('what was written since is gone, locks stay, and what was asserted since is not asserted', async () =>
+  test('later writes and assertions are undone, and locks stay', async () =>
     withTxn(async ({ client, setup }) => {
       await put(client, { a: 'old', b: 'old' });
       const txn = await client.begin({ mode: 'pessimistic', assertionLevel: 'strict' });

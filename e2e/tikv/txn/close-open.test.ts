@@ -10,7 +10,7 @@ const code = async (call: () => unknown): Promise<unknown> =>
   );
 
 describe('transactions that are open when their client closes', () => {
-  test('pipelined: what was flushed is taken back, and the next call hears why', async () =>
+  test('pipelined: flushed writes are rolled back, and the next call reports why', async () =>
     withTxn(async ({ setup, client, cluster }) => {
       const txn = await client.beginPipelined(small);
       for (let at = 0; at < 30; at += 1) await txn.put(`${'abc'.charAt(at % 3)}${at}`, 'v');
@@ -22,7 +22,7 @@ describe('transactions that are open when their client closes', () => {
       await txn.rollback();
     }));
 
-  test('pipelined, with a write that waits for room', async () =>
+  test('pipelined, with a write that waits for buffer space', async () =>
     withTxn(async ({ setup, client, cluster }) => {
       cluster.addFault({ method: 'KvFlush', on: 'request', action: 'delay', delayMs: 500 });
       const txn = await client.beginPipelined(small);
@@ -35,7 +35,7 @@ describe('transactions that are open when their client closes', () => {
       expect(cluster.locks()).toEqual([]);
     }));
 
-  test('optimistic: writes are refused at once, not only by the commit', async () =>
+  test('optimistic: writes are rejected immediately, not only at commit', async () =>
     withTxn(async ({ client }) => {
       const txn = await client.begin();
       txn.put('a', 'v');
@@ -45,9 +45,9 @@ describe('transactions that are open when their client closes', () => {
       await txn.rollback();
     }));
 
-  test('one whose timestamp comes while the client closes does not begin', async () =>
+  test('a transaction whose timestamp arrives while the client closes does not begin', async () =>
     withTxn(async ({ setup, client, cluster }) => {
-      // Work in the background lets the client wait for the grace.
+      // Background work makes the client wait for the grace period.
       cluster.addFault({ method: 'KvCommit', on: 'request', action: 'delay', delayMs: 1000 });
       const busy = await client.begin();
       for (const key of ['b', 'c']) busy.put(key, '1');
@@ -59,7 +59,7 @@ describe('transactions that are open when their client closes', () => {
       for (const error of await Promise.all(beginning)) expect(error.name).toBe('ClosedError');
     }));
 
-  test('close takes two seconds at most while no store answers', async () =>
+  test('close takes at most two seconds while no store responds', async () =>
     withTxn(async ({ setup, cluster }) => {
       const { clock, network, random } = setup.sim;
       const deps = { clock, transport: network.from('hung'), random: random.fork('hung') };

@@ -7,7 +7,7 @@ import { ForeignTxn } from './foreign-txn.js';
 import type { TxnSetup } from './txn-setup.js';
 import { failure, put, text, values, withTxn } from './txn-setup.js';
 
-// Where commits that are shorter than two phases have gone wrong in TiKV, TiDB and client-go, and what else could.
+// Known and potential bugs of async and one-phase commit in TiKV, TiDB and client-go.
 
 const byLocks = { txn: { asyncCommit: true } };
 const inOnePhase = { txn: { onePhaseCommit: true } };
@@ -24,7 +24,7 @@ async function written(
   return txn;
 }
 
-/** When a key was written, each time that it was. */
+/** The commit timestamps of all writes to a key. */
 function commitsOf(cluster: EmbeddedCluster, key: string): bigint[] {
   return cluster.mvcc(key).writes.flatMap(({ record, commitTs }) => (record.kind === 'put' ? [commitTs] : []));
 }
@@ -34,12 +34,12 @@ async function nothingLeft(setup: TxnSetup, ...clients: readonly TikvClient[]): 
   expect(setup.locks()).toEqual([]);
 }
 
-describe('locks of a commit by locks that others find', () => {
+describe('async-commit locks that other transactions find', () => {
   test.each([
     ['committed', 'new'],
     ['rolled back', 'old'],
   ])(
-    'one of two neighbours is %s already, and whoever wants the other one gets it (pingcap/tidb#59494)',
+    'one of two neighbours is already %s, and a transaction that wants the other one gets it (pingcap/tidb#59494)',
     async (_, value) =>
       withTxn(async ({ setup, client, other }) => {
         await put(client, { a1: 'old', b1: 'old', b2: 'old' });
@@ -61,7 +61,7 @@ describe('locks of a commit by locks that others find', () => {
       }),
   );
 
-  test('their regions split and merge between the prewrite and the question', async () =>
+  test('their regions split and merge between the prewrite and the status check', async () =>
     withTxn(async ({ setup, cluster, client, other }) => {
       const txn = await ForeignTxn.begin(setup, client, 'a3');
       const commitTs = await txn.prewriteAsync({ a1: 'new', a3: 'new', a5: 'new', b1: 'new' });
@@ -74,12 +74,12 @@ describe('locks of a commit by locks that others find', () => {
       await nothingLeft(setup, other);
     }));
 
-  test('their client lives on: somebody who takes it for dead decides, and it is told the same (pingcap/tidb#33641)', async () => {
+  test('their client is alive: a resolver that assumes it dead decides, and the client gets the same outcome (pingcap/tidb#33641)', async () => {
     for (const isDecided of [true, false]) {
       await withTxn(async ({ setup, cluster, client, other }) => {
         await put(client, { a1: 'old', b1: 'old' });
         const txn = await written(client, 'optimistic', 'a1', 'b1');
-        // The answer takes longer than its locks live; or the request does.
+        // Either the response or the request is delayed beyond the locks' TTL.
         const on = isDecided ? 'reply' : 'request';
         const storeId = regionOf(cluster, 'b1').leaderStoreId;
         cluster.addFault({ method: 'KvPrewrite', storeId, on, action: 'delay', delayMs: 6000, times: 1 });
@@ -100,7 +100,7 @@ describe('locks of a commit by locks that others find', () => {
   });
 });
 
-describe('requests that were carried out, and are sent again', () => {
+describe('requests that were executed and are then retried', () => {
   test.each(['optimistic', 'pessimistic'] as const)(
     '%s transactions that others have committed meanwhile are not written twice (pingcap/tidb#26359, tikv/tikv#12615)',
     async (mode) => {
@@ -113,7 +113,7 @@ describe('requests that were carried out, and are sent again', () => {
           await other.txn.resolveLocks(everything, await other.pd.getTimestamp());
           expect(setup.locks()).toEqual([]);
           if (isTooLate) {
-            // Reads after the latest time that it may commit at.
+            // Reads after its `max_commit_ts` has passed.
             await setup.sleep(2500);
             expect(await values(other, 'a1', 'b1')).toEqual(['new', 'new']);
           }
@@ -129,7 +129,7 @@ describe('requests that were carried out, and are sent again', () => {
   test.each([
     ['one phase', inOnePhase],
     ['one phase or locks', usual],
-  ])('by %s: a region splits after it has committed all, and before it could say so', async (_, options) =>
+  ])('by %s: a region splits after it has committed everything but before it responds', async (_, options) =>
     withTxn(async ({ setup, cluster, client, other }) => {
       const txn = await written(client, 'optimistic', 'a1', 'a3');
       const fault = cluster.addFault({ method: 'KvPrewrite', on: 'reply', action: 'drop', times: 1 });
@@ -169,12 +169,12 @@ describe('requests that were carried out, and are sent again', () => {
   );
 });
 
-test('a transaction that failed for a key that exists stays so, also when its client dies at once (pingcap/tidb#69832)', async () => {
+test('a transaction that failed on an existing key stays failed, even if its client crashes immediately (pingcap/tidb#69832)', async () => {
   for (const options of [byLocks, usual]) {
     await withTxn(async ({ setup, cluster, client, other }) => {
       await put(client, { b1: 'there' });
       const txn = await written(client, 'optimistic', 'a1', 'c1');
-      // Leaves a check and no lock.
+      // The key is checked but not locked.
       txn.insert('b1', 'mine');
       txn.delete('b1');
       const fault = cluster.addFault({ method: 'KvBatchRollback', on: 'request', action: 'drop' });
@@ -207,7 +207,7 @@ test.each([
   }, usual),
 );
 
-test('a pipelined transaction whose commit is not answered may be committed (pingcap/tidb#69821)', async () =>
+test('a pipelined transaction whose commit gets no response may be committed (pingcap/tidb#69821)', async () =>
   withTxn(async ({ setup, cluster, client, other }) => {
     const txn = await client.beginPipelined({ flushKeys: 10, flushBytes: 1, maxBufferedBytes: 10_000 });
     for (let at = 0; at < 30; at += 1) await txn.put(`${'abc'.charAt(at % 3)}${at}`, 'new');
@@ -219,7 +219,7 @@ test('a pipelined transaction whose commit is not answered may be committed (pin
     await nothingLeft(setup, client, other);
   }));
 
-test('who was told of a commit finds it, also by the newest read, before any key is committed (tikv/tikv#8589)', async () =>
+test('an acknowledged commit is visible, also to a read of the newest version, before any key is committed (tikv/tikv#8589)', async () =>
   withTxn(async ({ cluster, client, other }) => {
     await put(client, { a1: 'old', b1: 'old' });
     const fault = cluster.addFault({ method: 'KvCommit', on: 'request', action: 'drop' });
@@ -235,7 +235,7 @@ test.each([
   ['locks', byLocks],
   ['one phase', inOnePhase],
 ])(
-  'by %s: what is too old to commit is refused before it has written anything (pingcap/tidb#69831)',
+  'by %s: a transaction that is too old to commit is rejected before it writes anything (pingcap/tidb#69831)',
   async (_, options) =>
     withTxn(async ({ setup, client, other }) => {
       const startTs = (await client.pd.getTimestamp()) - ((25n * 3_600_000n) << 18n);

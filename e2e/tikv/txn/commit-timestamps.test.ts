@@ -13,7 +13,7 @@ const asked = (setup: TxnSetup): boolean[] =>
   );
 
 describe('client-go: integration_tests/snapshot_test.go', () => {
-  test('TestGetAndBatchGetWithReturnCommitTS: values with the time of their commit, past cache and locks', async () =>
+  test('TestGetAndBatchGetWithReturnCommitTS: values come with their commit timestamp, despite the cache and locks', async () =>
     withTxn(async ({ setup, client }) => {
       const txn = await client.begin();
       for (const key of ['a', 'b', 'c']) txn.put(key, `${key}1`);
@@ -29,7 +29,7 @@ describe('client-go: integration_tests/snapshot_test.go', () => {
       await other.prewrite({ a: 'a2', b: 'b2' });
       const later = await client.pd.getTimestamp();
       await other.commit(['a'], later);
-      // A lock does not tell when it was committed: it goes first.
+      // A lock has no commit timestamp, so it is resolved first.
       const after = await client.snapshot();
       expect((await after.batchGetWithCommitTs(['b', 'c'])).map(shown)).toEqual([
         ['b2', later],
@@ -40,7 +40,7 @@ describe('client-go: integration_tests/snapshot_test.go', () => {
 });
 
 describe('client-go: integration_tests/snapshot_fail_test.go', () => {
-  test('TestCommitTSRequiredAssertion: a store that does not tell is an error, for whoever wants to know', async () =>
+  test('TestCommitTSRequiredAssertion: a store that omits the commit timestamp is an error if it was requested', async () =>
     withTxn(async ({ setup, client }) => {
       await put(client, { a: 'v' });
       setup.answer = ({ command }) =>
@@ -58,7 +58,7 @@ describe('client-go: integration_tests/snapshot_fail_test.go', () => {
 });
 
 describe('client-go: kv/kv_test.go', () => {
-  test('TestGetOptions, TestBatchGetOptions: the time of the commit is asked for by those reads alone', async () =>
+  test('TestGetOptions, TestBatchGetOptions: only those reads request the commit timestamp', async () =>
     withTxn(async ({ setup, client }) => {
       await put(client, { a: 'v' });
       setup.sent.length = 0;
@@ -76,7 +76,7 @@ describe('client-go: kv/kv_test.go', () => {
       }
     }));
 
-  test('TestValueEntry: an empty value is none, whenever it was committed', async () =>
+  test('TestValueEntry: an empty value counts as absent, whatever its commit timestamp', async () =>
     withTxn(async ({ setup, client }) => {
       const txn = await ForeignTxn.begin(setup, client, 'a');
       await txn.prewrite({ a: '', b: 'v' });

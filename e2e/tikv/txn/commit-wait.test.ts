@@ -9,7 +9,7 @@ describe('client-go: integration_tests/option_test.go', () => {
     ['a timestamp that has passed costs nothing', { aheadMs: -5, within: [0, 20] }],
     ['a short lag is waited for', { aheadMs: 200, within: [200, 330] }],
     ['up to a second', { aheadMs: 900, within: [900, 1010] }],
-    ['or longer if asked', { aheadMs: 3000, options: { waitTimeoutMs: 3500 }, within: [3000, 3510] }],
+    ['or longer if requested', { aheadMs: 3000, options: { waitTimeoutMs: 3500 }, within: [3000, 3510] }],
   ])('TestSetCommitWaitUntilTSO: %s', async (_name, { aheadMs, options, within: [least, most] }) =>
     withTxn(async ({ client, setup }) => {
       await put(client, { a: '0' });
@@ -27,8 +27,8 @@ describe('client-go: integration_tests/option_test.go', () => {
   );
 
   test.each<[string, { aheadMs: number; options?: CommitOptions }]>([
-    ['nothing is waited for if so asked', { aheadMs: 50, options: { waitTimeoutMs: 0 } }],
-    ['a lag that is too long is told at once', { aheadMs: 10_000 }],
+    ['no wait if the wait timeout is 0', { aheadMs: 50, options: { waitTimeoutMs: 0 } }],
+    ['a lag that is too long is reported immediately', { aheadMs: 10_000 }],
     ['longer than one was willing to wait', { aheadMs: 30, options: { waitTimeoutMs: 20 } }],
   ])('TestSetCommitWaitUntilTSO: %s', async (_name, { aheadMs, options }) =>
     withTxn(async ({ client, setup }) => {
@@ -48,7 +48,7 @@ describe('client-go: integration_tests/option_test.go', () => {
     }),
   );
 
-  test('TestSetCommitWaitUntilTSOTimeout: a second unless said otherwise, and a time of at least nothing', async () =>
+  test('TestSetCommitWaitUntilTSOTimeout: defaults to one second, and must not be negative', async () =>
     withTxn(async ({ client }) => {
       const late = async (waitTimeoutMs?: number): Promise<unknown> => {
         const txn = await client.begin();

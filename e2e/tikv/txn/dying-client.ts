@@ -3,7 +3,7 @@ import type { TikvClient, TikvClientOptions } from 'tikv-client';
 import { onTestFinished } from 'vitest';
 import type { Simulated } from '../hostile/simulated.js';
 
-/** A client that stops to send anything for good: as a process that was killed, seen from the stores. */
+/** A client that permanently stops sending, which the stores cannot distinguish from a killed process. */
 export interface DyingClient {
   readonly client: TikvClient;
   /** It dies before it sends the `nth` request of this command. */
@@ -18,7 +18,7 @@ export async function dyingClient(
   return simulated.run(connectDying(simulated, options, name));
 }
 
-/** As `dyingClient`, where the clock runs already. */
+/** Like `dyingClient`, for use when the clock is already running. */
 export async function connectDying(
   simulated: Simulated,
   options: Partial<TikvClientOptions> = {},
@@ -47,7 +47,7 @@ export async function connectDying(
       },
     ],
   };
-  // In two phases there is the most to leave behind.
+  // Two-phase commit leaves the most state behind.
   const txn = { asyncCommit: false, onePhaseCommit: false, ...options.txn };
   const client = await createTikvClient({ pd: cluster.pdEndpoints, ...options, txn }, deps);
   onTestFinished(async () => simulated.run(client.close()));

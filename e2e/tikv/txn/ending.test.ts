@@ -6,7 +6,7 @@ const pessimistic = { mode: 'pessimistic' } as const;
 const killed = new Error('killed');
 
 describe('client-go: integration_tests/2pc_test.go', () => {
-  test('TestKillSignal: a commit whose signal is aborted already does not begin', async () =>
+  test('TestKillSignal: a commit whose signal is already aborted does not start', async () =>
     withTxn(async ({ client, setup }) => {
       const txn = await client.begin();
       txn.put('a', 'value');
@@ -15,7 +15,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(await values(client, 'a')).toEqual([undefined]);
     }));
 
-  test('TestUninterruptibleAction, Cleanup: locks go though the caller has gone', async () =>
+  test('TestUninterruptibleAction, Cleanup: locks are removed even after the caller has aborted', async () =>
     withTxn(async ({ client, other, setup }) => {
       const txn = await client.begin();
       for (const key of ['a', 'b', 'c']) txn.put(key, '1');
@@ -29,7 +29,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect([abort.signal.aborted, setup.locks()]).toEqual([true, []]);
     }));
 
-  test('TestUninterruptibleAction, PessimisticRollback: locks go though the caller does not wait for it', async () =>
+  test('TestUninterruptibleAction, PessimisticRollback: locks are removed even though the caller does not wait', async () =>
     withTxn(async ({ client, cluster, setup }) => {
       const txn = await client.begin(pessimistic);
       await txn.lockKeys(['a', 'b']);
@@ -43,7 +43,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       await setup.until(() => setup.locks().length === 0, 1000);
     }));
 
-  test('TestUninterruptibleAction, Commit: secondaries are committed though the caller has gone', async () =>
+  test('TestUninterruptibleAction, Commit: secondaries are committed even after the caller has aborted', async () =>
     withTxn(async ({ client, setup }) => {
       const txn = await client.begin();
       for (const key of ['a', 'b', 'c']) txn.put(key, '1');
@@ -58,7 +58,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(await values(client, 'a', 'b', 'c')).toEqual(['1', '1', '1']);
     }));
 
-  test('TestResolveMixed: writes and pessimistic locks of a dead transaction go in one pass over the region each', async () =>
+  test("TestResolveMixed: a dead transaction's prewrite locks and pessimistic locks each take one pass over the region", async () =>
     withTxn(
       async ({ client, other, setup }) => {
         const keys = ['a1', 'a2', 'a3', 'a4'];
@@ -84,7 +84,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
         const writer = await other.begin(pessimistic);
         await writer.lockKeys(['a1']);
         await writer.lockKeys(['a0']);
-        // Stores do not remove locks that they hold in memory alone together with the others.
+        // A store's region-wide resolve does not remove in-memory locks.
         const named = (name: string): unknown[] => setup.requests<{ keys: unknown }>(name).map(({ keys: at }) => at);
         expect(named('KvResolveLock')).toEqual([[]]);
         expect(named('KVPessimisticRollback')).toEqual([[new Uint8Array(Buffer.from('a0'))], []]);

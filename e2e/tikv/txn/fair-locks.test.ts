@@ -9,7 +9,7 @@ const pessimistic = { mode: 'pessimistic' } as const;
 const lockRequests = (setup: TxnSetup): kvrpcpb.PessimisticLockRequest[] =>
   setup.requests<kvrpcpb.PessimisticLockRequest>('KvPessimisticLock');
 
-/** Keys with locks, once nothing goes on in the background, each with its primary. */
+/** The locked keys with their primaries, once background work has finished. */
 async function locked({ setup, client }: { setup: TxnSetup; client: TikvClient }): Promise<string[]> {
   await client.txn.backgroundIdle();
   return setup.cluster.locks().map(({ key, lock }) => `${text(key)}<${text(lock.primary)}`);
@@ -21,7 +21,7 @@ async function lockEach(txn: Transaction, ...keys: string[]): Promise<void> {
 
 describe('fair locks', () => {
   test.each([false, true])(
-    'TestPessimisticLockAllowLockWithConflict: a key that has changed is locked at once, with its newest value (asked for: %s)',
+    'TestPessimisticLockAllowLockWithConflict: a changed key is locked immediately, with its newest value (requested: %s)',
     async (returnValues) =>
       withTxn(async ({ setup, client, other }) => {
         await put(client, { a1: 'old' });
@@ -36,7 +36,7 @@ describe('fair locks', () => {
       }),
   );
 
-  test('who waits for a key gets it in turn, and asks once', async () =>
+  test('a waiter gets the key in queue order, with one request', async () =>
     withTxn(async ({ setup, client, other, cluster }) => {
       const holder = await other.begin(pessimistic);
       await holder.lockKeys(['a1']);
@@ -61,7 +61,7 @@ describe('fair locks', () => {
       expect(cluster.locks()).toEqual([]);
     }));
 
-  test('whose time is up while it waits for a key is told who has it', async () =>
+  test('a waiter that times out gets an error that names the holder', async () =>
     withTxn(async ({ client, other }) => {
       const holder = await other.begin(pessimistic);
       await holder.lockKeys(['a1']);
@@ -74,7 +74,7 @@ describe('fair locks', () => {
     }));
 
   test.each(['signal', 'timeoutMs'] as const)(
-    'who stops waiting for a key does not get it afterwards (%s)',
+    'a caller that stops waiting for a key does not get it afterwards (%s)',
     async (how) =>
       withTxn(async ({ setup, client, other, cluster }) => {
         const holder = await other.begin(pessimistic);
@@ -95,7 +95,7 @@ describe('fair locks', () => {
   );
 
   test.each(['goes on', 'commits', 'fails to commit'] as const)(
-    'who stops waiting for a key and %s does not keep it from others',
+    'a caller that stops waiting for a key and %s does not block others',
     async (how) =>
       withTxn(async ({ setup, client, other, cluster }) => {
         const holder = await other.begin(pessimistic);
@@ -119,7 +119,7 @@ describe('fair locks', () => {
       }),
   );
 
-  test('who asks for a key again and again has it refused once, or keeps it when it comes', async () =>
+  test('a caller that keeps retrying a key needs one clean-up, or keeps the lock when it is granted', async () =>
     withTxn(async ({ setup, client, other, cluster }) => {
       const holder = await other.begin(pessimistic);
       await holder.lockKeys(['a1']);
@@ -141,7 +141,7 @@ describe('fair locks', () => {
       await lucky.rollback();
     }));
 
-  test('TestPrewriteCheckForUpdateTS (lock_test.go): a lock that somebody else took meanwhile is none for the prewrite', async () =>
+  test('TestPrewriteCheckForUpdateTS (lock_test.go): a lock that another transaction took in between does not satisfy the prewrite', async () =>
     withTxn(async ({ setup, client }) => {
       const txn = await client.begin(pessimistic);
       await txn.lockKeys(['a1']);
@@ -160,9 +160,9 @@ describe('fair locks', () => {
     }));
 });
 
-describe('statements that run again', () => {
+describe('retried statements', () => {
   test.each(['end', 'cancel'] as const)(
-    'TestAggressiveLocking: the locks of a run stay for the next one, and go when it has not asked for them (%s)',
+    "TestAggressiveLocking: an attempt's locks are kept for the next one, and released if it does not request them (%s)",
     async (how) =>
       withTxn(async ({ setup, client }) => {
         const txn = await client.begin(pessimistic);
@@ -174,7 +174,7 @@ describe('statements that run again', () => {
         expect(await all()).toBe('k1,k2,k3,k4');
         const asked = lockRequests(setup).length;
         await lockEach(txn, 'k4', 'k5');
-        // The first was there already.
+        // The first lock was already held.
         expect(lockRequests(setup)).toHaveLength(asked + 1);
         statement.repeat();
         expect(await all()).toBe('k1,k2,k4,k5');
@@ -187,7 +187,7 @@ describe('statements that run again', () => {
       }),
   );
 
-  test('TestAggressiveLockingSwitchPrimary: the first key of a run is the primary of all that it locks', async () =>
+  test("TestAggressiveLockingSwitchPrimary: an attempt's first key is the primary of all its locks", async () =>
     withTxn(async ({ setup, client }) => {
       const txn = await client.begin(pessimistic);
       const statement = txn.beginStatement();
@@ -210,7 +210,7 @@ describe('statements that run again', () => {
       expect(await locked({ setup, client })).toEqual([]);
     }));
 
-  test('TestAggressiveLockingLoadValueOptionChanges: a run that asks for more than the last one is told it', async () =>
+  test('TestAggressiveLockingLoadValueOptionChanges: an attempt that requests more than the previous one gets it', async () =>
     withTxn(async ({ client }) => {
       await put(client, { k2: 'v2' });
       const txn = await client.begin(pessimistic);
@@ -230,7 +230,7 @@ describe('statements that run again', () => {
       await txn.rollback();
     }));
 
-  test('TestPessimisticLockAllowLockWithConflictError: a lock that is not had in time leaves nothing, and can be had later', async () =>
+  test('TestPessimisticLockAllowLockWithConflictError: a lock request that times out leaves nothing behind, and can succeed later', async () =>
     withTxn(async (on) => {
       const holder = await on.other.begin(pessimistic);
       await holder.lockKeys(['a1']);
@@ -244,7 +244,7 @@ describe('statements that run again', () => {
       await txn.rollback();
     }));
 
-  test('TestAggressiveLockingInsert: what has to be absent is looked for where it is newest', async () =>
+  test('TestAggressiveLockingInsert: absence is checked at the newest version', async () =>
     withTxn(async ({ client, other }) => {
       await put(client, { a1: 'there', a3: 'goes' });
       const txn = await client.begin(pessimistic);
@@ -271,7 +271,7 @@ describe('statements that run again', () => {
       expect(await values(other, 'a1', 'a2', 'a3', 'a4')).toEqual(['there', 'comes', 'mine', 'mine']);
     }));
 
-  test('TestAggressiveLockingLockOnlyIfExists: by what is newest, too', async () =>
+  test('TestAggressiveLockingLockOnlyIfExists: existence is checked at the newest version', async () =>
     withTxn(async (on) => {
       const { client, other } = on;
       await put(client, { a1: 'old', a2: 'old' });
@@ -288,7 +288,7 @@ describe('statements that run again', () => {
       await txn.rollback();
     }));
 
-  test('TestAggressiveLockingExitIfInapplicable: several keys at once belong to the run as well', async () =>
+  test('TestAggressiveLockingExitIfInapplicable: a lock call with several keys also belongs to the attempt', async () =>
     withTxn(async (on) => {
       const txn = await on.client.begin(pessimistic);
       const statement = txn.beginStatement();
@@ -301,7 +301,7 @@ describe('statements that run again', () => {
       await txn.rollback();
     }));
 
-  test('TestAggressiveLockingResetTTLManager, TestAggressiveLockingKeepAliveAfterMultiLockKeysOperation: the lock that counts is kept alive', async () =>
+  test('TestAggressiveLockingResetTTLManager, TestAggressiveLockingKeepAliveAfterMultiLockKeysOperation: the current primary lock is kept alive', async () =>
     withTxn(
       async ({ setup, client }) => {
         const beats = (): string[] =>
@@ -327,7 +327,7 @@ describe('statements that run again', () => {
       { txn: { managedLockTtlMs: 4000 } },
     ));
 
-  test('a statement is of a pessimistic transaction, one at a time, and over before the commit', async () =>
+  test('statements need a pessimistic transaction, run one at a time, and must finish before the commit', async () =>
     withTxn(async ({ client }) => {
       const optimistic = await client.begin();
       expect(() => optimistic.beginStatement()).toThrow('pessimistic');
@@ -344,7 +344,7 @@ describe('statements that run again', () => {
 describe('checks in the prewrite', () => {
   const unlocked = { mode: 'pessimistic', checkInPrewrite: true } as const;
 
-  test('what was not locked is written without a request for its lock, and refused when it has changed', async () =>
+  test('an unlocked key is written without a lock request, and rejected if it has changed', async () =>
     withTxn(async ({ setup, client, other }) => {
       const txn = await client.begin(unlocked);
       txn.put('a1', '1');

@@ -11,7 +11,7 @@ const kinds = (setup: TxnSetup): string[] =>
   setup.cluster.locks().map(({ key, lock }) => `${text(key)} ${lock.kind} of ${text(lock.primary)}`);
 
 describe('client-go: integration_tests/lock_test.go', () => {
-  test('TestCheckTxnStatusTTL: open while it lives, then rolled back for ever; a commit is told with its time', async () =>
+  test('TestCheckTxnStatusTTL: live until its TTL, then permanently rolled back; a commit is reported with its timestamp', async () =>
     withTxn(async ({ setup, client }) => {
       const open = await ForeignTxn.begin(setup, client, 'a');
       await open.prewrite({ a: 'v' }, { lockTtl: 60_000n });
@@ -32,13 +32,13 @@ describe('client-go: integration_tests/lock_test.go', () => {
       });
     }));
 
-  test('TestTxnHeartBeat: a longer life is taken, a shorter one is not, and there is none after the end', async () =>
+  test('TestTxnHeartBeat: a longer TTL is accepted, a shorter one is ignored, and a finished transaction has none', async () =>
     withTxn(async ({ setup, client }) => {
       const txn = await ForeignTxn.begin(setup, client, 'a');
       await txn.prewrite({ a: 'v' });
       expect((await txn.heartBeat(6666n)).lockTtl).toBe(6666n);
       expect((await txn.heartBeat(5555n)).lockTtl).toBe(6666n);
-      // The longer life counts: a writer waits for it.
+      // The longer TTL applies, so a writer waits for it.
       await setup.sleep(4000);
       const writer = await client.begin();
       writer.put('a', 'w');
@@ -50,7 +50,7 @@ describe('client-go: integration_tests/lock_test.go', () => {
       });
     }));
 
-  test('TestCheckTxnStatus: a read pushes what it passes, which then cannot commit below it', async () =>
+  test('TestCheckTxnStatus: a read pushes the lock that it skips, which then cannot commit below it', async () =>
     withTxn(async ({ setup, client }) => {
       const txn = await ForeignTxn.begin(setup, client, 'a');
       await txn.prewrite({ a: 'v', b: 'v' }, { lockTtl: 60_000n });
@@ -65,7 +65,7 @@ describe('client-go: integration_tests/lock_test.go', () => {
       expect(await values(client, 'a', 'b')).toEqual(['v', 'v']);
     }));
 
-  test('TestZeroMinCommitTS: a lock that cannot be pushed is waited for, but not by reads of the newest', async () =>
+  test('TestZeroMinCommitTS: a lock that cannot be pushed blocks reads, except those of the newest version', async () =>
     withTxn(async ({ setup, client }) => {
       const txn = await ForeignTxn.begin(setup, client, 'a');
       await txn.prewrite({ a: 'v', b: 'v' }, { lockTtl: 60_000n, minCommitTs: 0n });
@@ -79,7 +79,7 @@ describe('client-go: integration_tests/lock_test.go', () => {
       expect(setup.sim.clock.monotonic() - began).toBeLessThan(500);
     }));
 
-  test('testLockWithTiKVSuite.TestBatchResolveLocks: stale pessimistic locks go, a stale lock of a write is committed', async () =>
+  test('testLockWithTiKVSuite.TestBatchResolveLocks: stale pessimistic locks are removed, and a stale prewrite lock is committed', async () =>
     withTxn(async ({ setup, client }) => {
       const first = await ForeignTxn.begin(setup, client, 'b2');
       await first.lock(['a1']);
@@ -96,18 +96,18 @@ describe('client-go: integration_tests/lock_test.go', () => {
         'c5 pessimistic of c5',
       ]);
       await client.txn.resolveLocks({}, second.startTs);
-      // Whoever began later is left alone.
+      // A transaction that began later is unaffected.
       expect(kinds(setup)).toEqual(['c5 pessimistic of c5']);
       expect(await values(client, 'a1', 'b2', 'c3', 'c4')).toEqual([undefined, 'v', 'v', undefined]);
     }));
 
-  test('TestPessimisticRollbackWithRead: who meets one expired pessimistic lock gets the whole region free, writes excepted', async () =>
+  test("TestPessimisticRollbackWithRead: finding one expired pessimistic lock clears the transaction's locks in the region, except prewrite locks", async () =>
     withTxn(async ({ setup, client }) => {
       const keys = Array.from({ length: 300 }, (_, i) => `k${String(i).padStart(3, '0')}`);
       const txn = await ForeignTxn.begin(setup, client, 'k000');
       const written = ['k100', 'k200'];
       await txn.lock(keys.filter((key) => !written.includes(key)));
-      // A region of its own: who is freed there is not freed here.
+      // A separate region, which a clean-up of the other region does not affect.
       await txn.lock(['a']);
       await txn.prewrite({ k100: 'v', k200: 'v' });
       await setup.sleep(4000);
@@ -145,7 +145,7 @@ describe('client-go: integration_tests/lock_test.go', () => {
   );
 
   test.each([true, false])(
-    'TestResolveLockWithTiKVSideAsync: locks of a large transaction go region by region, the primary committed: %s',
+    "TestResolveLockWithTiKVSideAsync: a large transaction's locks are resolved region by region, primary committed: %s",
     async (committed) =>
       withTxn(
         async ({ setup, client }) => {

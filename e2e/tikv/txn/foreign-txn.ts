@@ -17,8 +17,8 @@ type PrewriteFields = DeepPartial<
 >;
 
 /**
- * A transaction of somebody else, step by step: its requests go to the stores as another client would send them, so that it can
- * stop anywhere and commit in ways that this client does not choose.
+ * Another client's transaction, driven step by step with direct store requests. It can stop at any point, and commit in
+ * ways that this client never chooses.
  */
 export class ForeignTxn {
   readonly #setup: TxnSetup;
@@ -56,7 +56,7 @@ export class ForeignTxn {
     return replies;
   }
 
-  /** As async commit does it: the primary's lock lists the other keys. Resolves to the timestamp that it commits at. */
+  /** Prewrites with async commit, so the primary's lock lists the other keys. Resolves to the commit timestamp. */
   async prewriteAsync(writes: Readonly<Record<string, string>>, fields: PrewriteFields = {}): Promise<bigint> {
     const secondaries = Object.keys(writes).filter((key) => key !== this.primary);
     let commitTs = 0n;
@@ -84,7 +84,7 @@ export class ForeignTxn {
     }
   }
 
-  /** What the first store to refuse says; undefined: all are committed. */
+  /** Returns the first key error, or undefined if all keys were committed. */
   async commit(keys: readonly string[], commitVersion: bigint): Promise<kvrpcpb.KeyError | undefined> {
     for (const [region, its] of this.#byRegion(keys)) {
       const { error } = await this.#send(commands.KvCommit, region, {
@@ -103,7 +103,7 @@ export class ForeignTxn {
     return this.#send(commands.KvTxnHeartBeat, this.#regionOf(this.primary), request);
   }
 
-  /** What KvScanLock finds on one key, of transactions that began at `maxVersion` or before. */
+  /** The locks that KvScanLock finds on one key, of transactions that began at or before `maxVersion`. */
   async scanLock(key: string, maxVersion: bigint): Promise<readonly kvrpcpb.LockInfo[]> {
     const range = { startKey: bytes(key), endKey: bytes(`${key}\0`) };
     return (await this.#send(commands.KvScanLock, this.#regionOf(key), { ...range, maxVersion })).locks;

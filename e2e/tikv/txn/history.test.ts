@@ -7,7 +7,7 @@ import { failure, put, text, withTxn } from './txn-setup.js';
 const long = 'x'.repeat(300);
 
 describe('the history of a key', () => {
-  test('has every version with its value, the newest first, and the lock that is on it', async () =>
+  test("has every version with its value, newest first, and the key's lock", async () =>
     withTxn(async ({ client, other }) => {
       expect(await client.txn.history('k')).toEqual({ lock: undefined, versions: [] });
       for (const value of ['short', long]) await put(client, { k: value });
@@ -28,7 +28,7 @@ describe('the history of a key', () => {
       await holder.rollback();
     }));
 
-  test('belongs to whoever asked, goes into JSON, and is that of a key', async () =>
+  test('is owned by the caller, can be serialized as JSON, and requires a valid key', async () =>
     withTxn(async ({ client }) => {
       await put(client, { k: 'value' });
       const { versions } = await client.txn.history('k');
@@ -42,7 +42,7 @@ describe('the history of a key', () => {
 describe('the locks of a range', () => {
   const shown = (locks: readonly HeldLock[]): string[] => locks.map(({ key, kind }) => `${text(key)} ${kind}`);
 
-  test('are those that somebody holds right now, region after region, and stay', async () =>
+  test('are those currently held, in region order, and are not resolved', async () =>
     withTxn(async ({ client, other, setup }) => {
       expect(await client.txn.locks()).toEqual([]);
       const first = await other.begin({ mode: 'pessimistic' });
@@ -60,13 +60,13 @@ describe('the locks of a range', () => {
       );
       const [lock] = await client.txn.locks();
       expect(lock).toMatchObject({ startTs: first.startTs, asyncCommit: false });
-      // The primary is the first key that was locked, in their order.
+      // The primary is the first of the locked keys in key order.
       expect([text(lock?.primary), lock?.ttlMs !== undefined && lock.ttlMs > 0n]).toEqual(['a1', true]);
       expect(setup.locks().toSorted()).toEqual(['a1', 'a2', 'b1', 'b2', 'c1']);
       await first.rollback();
     }));
 
-  test('are all told where more share a key than a store tells at a time', async () =>
+  test('are all reported if a key has more shared locks than a store returns at a time', async () =>
     withTxn(async ({ client, setup }) => {
       const key = Buffer.from('k');
       setup.answer = ({ command, request }) => {
@@ -103,7 +103,7 @@ describe('the locks of a range', () => {
       { txn: { maxScanLimit: 1_000_000 } },
     ));
 
-  test('are asked for up to now at most, or stores would commit later than that', async () =>
+  test('are scanned up to the current timestamp at most, so that later commits are not pushed into the future', async () =>
     withTxn(
       async ({ client, setup }) => {
         const ahead = (await client.pd.getTimestamp()) + (50_000n << 18n);
@@ -119,7 +119,7 @@ describe('the locks of a range', () => {
       { txn: { onePhaseCommit: true } },
     ));
 
-  test('are looked at again where a commit was under way', async () =>
+  test('are scanned again where a commit was in flight', async () =>
     withTxn(async ({ client, setup }) => {
       let asked = 0;
       setup.answer = ({ command }) => {
@@ -136,7 +136,7 @@ describe('the locks of a range', () => {
   test.each<[string, (client: TikvClient) => Promise<unknown>]>([
     ['resolved', async (client) => client.txn.resolveLocks({ start: 'k', end: 'l' }, await client.pd.getTimestamp())],
     ['collected', async (client) => client.txn.collectGarbage(client.pd, await client.pd.getTimestamp())],
-  ])('are %s although a commit is under way', async (_what, work) =>
+  ])('are %s although a commit is in flight', async (_what, work) =>
     withTxn(async ({ client, setup }) => {
       const dead = await ForeignTxn.begin(setup, client, 'k1');
       await dead.prewrite({ k1: 'never' });

@@ -4,7 +4,7 @@ import { failure, put, text, values, withTxn } from './txn-setup.js';
 const pessimistic = { mode: 'pessimistic' } as const;
 const v2 = [{ apiVersion: 'v2' }, { apiVersion: 2 }] as const;
 
-describe('under API v2, keys are the user’s wherever they come from', () => {
+describe('under API v2, all reported keys are user keys without the prefix', () => {
   test('errors', async () =>
     withTxn(
       async ({ client, other }) => {
@@ -41,7 +41,7 @@ describe('under API v2, keys are the user’s wherever they come from', () => {
       ...v2,
     ));
 
-  test('locks met, primaries, outcomes, and what ranges resolve', async () =>
+  test('blocking locks, primaries, outcomes, and resolved ranges', async () =>
     withTxn(
       async ({ client, other, setup }) => {
         const dead = await client.begin();

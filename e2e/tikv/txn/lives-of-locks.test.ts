@@ -7,7 +7,7 @@ import type { Started, TxnSetup } from './txn-setup.js';
 const pessimistic = { mode: 'pessimistic' } as const;
 const patient = { timeoutMs: 60_000 };
 
-/** Stores refuse a command for so long, as those do that have too much to write; `region`: only this one. */
+/** Makes stores reject a command as busy for `ms`. With `region`, only that region does. */
 function busy(setup: TxnSetup, command: string, ms: number, region?: bigint): void {
   const end = setup.sim.clock.monotonic() + ms;
   const serverIsBusy = { reason: 'scheduler is busy', backoffMs: 0n, estimatedWaitMs: 0 };
@@ -17,15 +17,15 @@ function busy(setup: TxnSetup, command: string, ms: number, region?: bigint): vo
       : undefined;
 }
 
-/** Somebody else wants the key at once, and must not have it. */
+/** Asserts that another client cannot lock the key immediately. */
 async function demandLocked({ other }: Started, key: string): Promise<void> {
   const rival = await other.begin(pessimistic);
   expect(await failure(rival.lockKeys([key], { noWait: true }))).toMatchObject({ code: 'KEY_LOCKED' });
   await rival.rollback();
 }
 
-describe('a lock lives from when it is written, also where the store was busy for longer than that', () => {
-  test('one that was asked for', async () =>
+describe("a lock's TTL counts from when it is written, even if the store was busy for longer than the TTL", () => {
+  test('a pessimistic lock', async () =>
     withTxn(async (started) => {
       const { setup, client } = started;
       const txn = await client.begin(pessimistic);
@@ -41,14 +41,14 @@ describe('a lock lives from when it is written, also where the store was busy fo
       const { setup, client } = started;
       const txn = await client.begin(pessimistic);
       await txn.lockKeys(['a1']);
-      // The next beat gets through when the lock is about to expire.
+      // The next heartbeat gets through when the lock is about to expire.
       busy(setup, 'KvTxnHeartBeat', 6000);
       await setup.sleep(13_000);
       await demandLocked(started, 'a1');
       await txn.rollback();
     }, patient));
 
-  test('those of a commit', async () =>
+  test('the locks of a commit', async () =>
     withTxn(async ({ setup, client, other }) => {
       const txn = await client.begin();
       txn.put('a1', 'mine');
@@ -61,7 +61,7 @@ describe('a lock lives from when it is written, also where the store was busy fo
       await txn.commit();
     }, patient));
 
-  test('those of a large transaction', async () =>
+  test('the locks of a large transaction', async () =>
     withTxn(async ({ setup, client, other }) => {
       const txn = await client.beginPipelined({ flushKeys: 1, flushBytes: 1 });
       busy(setup, 'KvFlush', 25_000);
@@ -94,7 +94,7 @@ describe('while a call waits for one of its keys', () => {
     }, patient),
   );
 
-  test('it is given back when the wait is in vain, and nothing keeps it alive', async () =>
+  test('it is released when the wait fails, and its heartbeat stops', async () =>
     withTxn(async ({ setup, client, other }) => {
       const holder = await other.begin(pessimistic);
       await holder.lockKeys(['b1']);
@@ -109,8 +109,8 @@ describe('while a call waits for one of its keys', () => {
     }, patient));
 });
 
-describe('a commit that takes longer than its locks live', () => {
-  /** Reads and writes of others while it is under way: all that might take its locks away. */
+describe('a commit that takes longer than the TTL of its locks', () => {
+  /** Reads and writes by another client during the commit, any of which could roll back its locks. */
   async function meddle({ setup, other }: Started, key: string): Promise<void> {
     const rival = await other.begin(pessimistic);
     expect(await values(other, key)).toEqual([undefined]);
@@ -122,7 +122,7 @@ describe('a commit that takes longer than its locks live', () => {
   test.each([
     ['a store is busy with other keys of it', 'KvPrewrite'],
     ['the store of its primary is busy', 'KvCommit'],
-  ])('as %s', async (_why, command) =>
+  ])('because %s', async (_why, command) =>
     withTxn(async (started) => {
       const { setup, client, cluster } = started;
       const txn = await client.begin();
@@ -139,7 +139,7 @@ describe('a commit that takes longer than its locks live', () => {
     }, patient),
   );
 
-  test('as the placement driver has no leader', async () =>
+  test('because the placement driver has no leader', async () =>
     withTxn(async (started) => {
       const { setup, client, cluster } = started;
       const txn = await client.begin();
@@ -158,7 +158,7 @@ describe('a commit that takes longer than its locks live', () => {
     }, patient));
 
   test.each([false, true])(
-    'keeps them no longer than its own time, whatever it waits for (in one phase: %s)',
+    'keeps them no longer than its own timeout, whatever it waits for (one-phase: %s)',
     async (onePhaseCommit) =>
       withTxn(
         async ({ client, other }) => {
@@ -177,7 +177,7 @@ describe('a commit that takes longer than its locks live', () => {
       ),
   );
 
-  test('holds nobody up for whom it waits', async () =>
+  test('does not block a transaction that it waits for', async () =>
     withTxn(async ({ setup, client, other }) => {
       const older = await other.begin(pessimistic);
       await older.lockKeys(['b1']);
@@ -193,7 +193,7 @@ describe('a commit that takes longer than its locks live', () => {
     }, patient));
 });
 
-test('locks of a process that was killed cost a wait for each region, not for each key', async () =>
+test('locks of a killed process cost one wait per region, not per key', async () =>
   withTxn(async ({ setup, client }) => {
     const dead = await ForeignTxn.begin(setup, client, 'a1');
     const keys = ['a', 'b', 'c'].flatMap((letter) => Array.from({ length: 10 }, (_, i) => `${letter}${i}`));
@@ -202,7 +202,7 @@ test('locks of a process that was killed cost a wait for each region, not for ea
     const before = setup.sim.clock.monotonic();
     const txn = await client.begin(pessimistic);
     for (const key of keys.toReversed()) await txn.lockKeys([key]);
-    // Stores wait for a second before they tell who holds a key.
+    // Stores wait for a second before they report a key's holder.
     expect(setup.sim.clock.monotonic() - before).toBeLessThan(4000);
     await txn.rollback();
   }));

@@ -16,7 +16,7 @@ async function sentDuring(setup: TxnSetup, work: Promise<unknown>): Promise<Map<
 }
 
 describe('waiting for a lock', () => {
-  test('of 50 s costs a few requests a second, and as few steps of the process', async () =>
+  test('of 50 s costs a few requests and event-loop iterations per second', async () =>
     withTxn(
       async ({ client, other, setup }) => {
         const holder = await other.begin(pessimistic);
@@ -34,7 +34,7 @@ describe('waiting for a lock', () => {
       { stores: 1 },
     ));
 
-  test('a lock on the very millisecond of its expiry is asked after once, not over and over', async () =>
+  test('a lock in the exact millisecond of its expiry is checked once, not repeatedly', async () =>
     withTxn(async ({ client, other, setup }) => {
       const dead = await other.begin();
       dead.put('a', 'never');
@@ -50,7 +50,7 @@ describe('waiting for a lock', () => {
       const expiry = Number(lock.lock.startTs >> 18n) + Number(lock.lock.ttlMs);
       const txn = await client.begin();
       txn.put('a', 'mine');
-      // The newest timestamp that the client knows is of that millisecond.
+      // The client's newest timestamp is in that millisecond.
       let now = 0;
       while (now < expiry) {
         await setup.sleep(10);
@@ -61,7 +61,7 @@ describe('waiting for a lock', () => {
       expect(sent.get('KvPrewrite')).toBeLessThan(6);
     }));
 
-  test('reads in parallel that meet the same lock of an ended transaction do not sleep', async () =>
+  test('concurrent reads that find the same lock of a finished transaction do not back off', async () =>
     withTxn(async ({ client, other, setup }) => {
       await put(client, { a1: 'old', a2: 'old', a3: 'old' });
       const dead = await other.begin();
@@ -69,7 +69,7 @@ describe('waiting for a lock', () => {
       await setup.dieAfterPrewrite(dead);
       await setup.sleep(5000);
       const snapshot = await client.snapshot();
-      // Finds the way to the store.
+      // Caches the route to the store.
       await snapshot.get('a0');
       const now = (): number => setup.sim.clock.monotonic();
       const start = now();
@@ -87,7 +87,7 @@ describe('waiting for a lock', () => {
 });
 
 describe('the safe point', () => {
-  test('is asked for once by reads that begin together', async () =>
+  test('is fetched once by reads that start together', async () =>
     withTxn(
       async ({ client, setup }) => {
         let asked = 0;
@@ -111,7 +111,7 @@ describe('the safe point', () => {
 describe('timestamps ahead of the placement driver', () => {
   const ahead = (ms: number, ts: bigint): bigint => ts + (BigInt(ms) << 18n);
 
-  test('a conflict with one is waited out, not tried over and over', async () =>
+  test('a conflict with one is waited out, not retried repeatedly', async () =>
     withTxn(async ({ client, setup }) => {
       const txn = await client.begin(pessimistic);
       const conflictCommitTs = ahead(2000, txn.startTs);
@@ -127,7 +127,7 @@ describe('timestamps ahead of the placement driver', () => {
       await txn.rollback();
     }));
 
-  test('one that a reader has demanded of a commit is waited for', async () =>
+  test('one to which a reader has pushed a commit is waited for', async () =>
     withTxn(async ({ client, setup }) => {
       const txn = await client.begin();
       txn.put('a', '1');
@@ -145,27 +145,27 @@ describe('timestamps ahead of the placement driver', () => {
     }));
 });
 
-describe('a lock that nobody keeps alive', () => {
-  /** Physical time of a lock's end. */
+describe('a lock without heartbeats', () => {
+  /** The physical time at which a lock expires. */
   const expiryOf = (setup: TxnSetup, key: string): number => {
     const found = setup.cluster.locks().find((one) => text(one.key) === key);
     if (found === undefined) throw new Error(`no lock of ${key}`);
     return Number(found.lock.startTs >> 18n) + Number(found.lock.ttlMs);
   };
   const physical = async (client: TikvClient): Promise<number> => Number((await client.pd.getTimestamp()) >> 18n);
-  /** What a few requests take. */
+  /** The duration of a few requests. */
   const soonMs = 100;
 
   test.each([
     ['the primary', 'a', 0],
     ['a key whose primary was kept alive longer', 'c', 35_000],
-  ])('%s is taken over when it expires, not a wait of the store later', async (_name, key, aliveMs) =>
+  ])('%s is taken over when it expires, not one store wait later', async (_name, key, aliveMs) =>
     withTxn(async ({ client, other, setup }) => {
       const holder = await other.begin(pessimistic);
       await holder.lockKeys(['a']);
       await holder.lockKeys(['c']);
       await setup.sleep(aliveMs);
-      // As a process that is killed: what it would give back at the end does not arrive.
+      // As with a killed process, its final rollback never arrives.
       setup.onSend = ({ command }) => {
         if (command.name === 'KVPessimisticRollback') throw new Error('killed');
       };
@@ -181,7 +181,7 @@ describe('a lock that nobody keeps alive', () => {
     }),
   );
 
-  test('its outcome is told when it expires', async () =>
+  test('its outcome is reported when it expires', async () =>
     withTxn(async ({ client, other, setup }) => {
       const dead = await other.begin();
       dead.put('a', 'never');

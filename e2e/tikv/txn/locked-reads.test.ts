@@ -7,7 +7,7 @@ import { failure, put, text, values, withTxn } from './txn-setup.js';
 const newest = 2n ** 64n - 1n;
 
 describe('client-go: integration_tests/snapshot_fail_test.go', () => {
-  /** Puts a lock into the next answer of this command in the place of everything else. */
+  /** Replaces the next response to this command with a lock error. */
   async function lockedOnce(setup: TxnSetup, lock: ForeignTxn, command: string): Promise<void> {
     let times = 1;
     setup.answer = (call) => {
@@ -20,7 +20,7 @@ describe('client-go: integration_tests/snapshot_fail_test.go', () => {
     await setup.sleep(1);
   }
 
-  test('TestBatchGetResponseKeyError: a lock in the place of all values: they are asked for again', async () =>
+  test('TestBatchGetResponseKeyError: a lock error instead of all values makes the client request them again', async () =>
     withTxn(async ({ setup, client }) => {
       await put(client, { k1: 'v1', k2: 'v2' });
       await lockedOnce(setup, await ForeignTxn.begin(setup, client, 'k1'), 'KvBatchGet');
@@ -30,7 +30,7 @@ describe('client-go: integration_tests/snapshot_fail_test.go', () => {
       expect(setup.requests('KvCheckTxnStatus')).toHaveLength(2);
     }));
 
-  test('TestScanResponseKeyError: a lock in the place of all pairs: the range is asked for again', async () =>
+  test('TestScanResponseKeyError: a lock error instead of all pairs makes the client request the range again', async () =>
     withTxn(async ({ setup, client }) => {
       await put(client, { k1: 'v1', k2: 'v2', k3: 'v3' });
       for (const [start, wanted] of [
@@ -46,7 +46,7 @@ describe('client-go: integration_tests/snapshot_fail_test.go', () => {
       }
     }));
 
-  test('TestRetryMaxTsPointGetSkipLock: a read of the newest that was held up ignores what was locked since', async () =>
+  test('TestRetryMaxTsPointGetSkipLock: a blocked read of the newest version ignores locks written since', async () =>
     withTxn(async ({ setup, client }) => {
       const first = await ForeignTxn.begin(setup, client, 'k1');
       await first.prewriteAsync({ k1: 'v1', k2: 'v2' });
@@ -56,7 +56,7 @@ describe('client-go: integration_tests/snapshot_fail_test.go', () => {
         if (command.name !== 'KvGet') return;
         gets += 1;
         if (gets !== 2) return;
-        // By now the first one is known to be committed; its locks go before a second one comes.
+        // The first transaction is now known to be committed. Resolve its locks before a second one starts.
         await client.txn.resolveLocks({}, first.startTs);
         const second = await ForeignTxn.begin(setup, client, 'k1');
         await second.prewriteAsync({ k1: 'v3', k2: 'v4' }, { lockTtl: 60_000n });
@@ -69,7 +69,7 @@ describe('client-go: integration_tests/snapshot_fail_test.go', () => {
       expect(setup.locks()).toEqual(['k1', 'k2']);
     }));
 
-  test('TestRetryPointGetResolveTS: a read of the newest pushes no commit', async () =>
+  test('TestRetryPointGetResolveTS: a read of the newest version pushes no commit', async () =>
     withTxn(async ({ setup, client }) => {
       const txn = await ForeignTxn.begin(setup, client, 'k1');
       await txn.prewrite({ k1: 'v1', k2: 'v2' });
@@ -80,7 +80,7 @@ describe('client-go: integration_tests/snapshot_fail_test.go', () => {
       expect(text(await (await client.snapshot({ timestamp: commitTs })).get('k2'))).toBe('v2');
     }));
 
-  test('TestResetSnapshotTS: what one snapshot may ignore, a later one looks at anew', async () =>
+  test('TestResetSnapshotTS: a lock that one snapshot may ignore is checked again by a later one', async () =>
     withTxn(async ({ setup, client }) => {
       await put(client, { a: 'old', b: 'old' });
       const txn = await ForeignTxn.begin(setup, client, 'a');
@@ -120,7 +120,7 @@ describe('client-go: integration_tests/snapshot_fail_test.go', () => {
 });
 
 describe('client-go: integration_tests/snapshot_test.go', () => {
-  test('TestSnapshotThreadSafe: many reads of one snapshot at once', async () =>
+  test('TestSnapshotThreadSafe: many concurrent reads of one snapshot', async () =>
     withTxn(async ({ client }) => {
       await put(client, { a: 'v' });
       for (const timestamp of [newest, await client.pd.getTimestamp()]) {
@@ -132,7 +132,7 @@ describe('client-go: integration_tests/snapshot_test.go', () => {
       }
     }));
 
-  test('TestSnapshotRuntimeStats: an interceptor of the snapshot sees how often it asked, how long it took, and the answers', async () =>
+  test("TestSnapshotRuntimeStats: a snapshot's interceptor sees the number of requests, their duration and the responses", async () =>
     withTxn(async ({ setup, client, cluster }) => {
       await put(client, { a: 'v', b: 'w' });
       const stats = new Map<string, { count: number; totalMs: number }>();
@@ -170,7 +170,7 @@ describe('client-go: integration_tests/snapshot_test.go', () => {
 });
 
 describe('client-go: oracle/oracles/pd_test.go', () => {
-  test('TestValidateReadTSFromDifferentSource: a time that another client was given is one to read at', async () =>
+  test('TestValidateReadTSFromDifferentSource: a timestamp issued to another client is valid for reads', async () =>
     withTxn(async ({ client, other }) => {
       await put(client, { a: 'v' });
       await values(client, 'a');

@@ -52,7 +52,7 @@ async function noLocksLeft({ on, client }: Setup): Promise<void> {
 }
 
 describe('locks of a client that died before it committed', () => {
-  test('client-go: integration_tests/lock_test.go TestScanLockResolveWithGet: reads at once get past them, since their commit is pushed above', async () => {
+  test('client-go: integration_tests/lock_test.go TestScanLockResolveWithGet: reads skip them immediately, by pushing their commit above the read', async () => {
     const setup = await setUp();
     const { on, client } = setup;
     await abandoned(setup, 'KvCommit');
@@ -93,7 +93,7 @@ describe('locks of a client that died before it committed', () => {
     await noLocksLeft(setup);
   });
 
-  test('pessimistic locks alone hinder no reader, and a locker only until they expire', async () => {
+  test('pessimistic locks block no reader, and block a locker only until they expire', async () => {
     const setup = await setUp();
     const { on, client, dying } = setup;
     const txn = await on.run(dying.client.begin({ mode: 'pessimistic' }));
@@ -110,7 +110,7 @@ describe('locks of a client that died before it committed', () => {
 });
 
 describe('locks of a client that died after its primary', () => {
-  test('client-go: integration_tests/lock_test.go TestScanLockResolveWithSeek: scans both ways read what was committed', async () => {
+  test('client-go: integration_tests/lock_test.go TestScanLockResolveWithSeek: scans in both directions read the committed values', async () => {
     const setup = await setUp();
     const { on, client } = setup;
     await abandoned(setup, 'KvCommit', 2);
@@ -131,7 +131,7 @@ describe('locks of a client that died after its primary', () => {
     await noLocksLeft(setup);
   });
 
-  test('a snapshot from before the commit does not see it, whoever resolves the locks', async () => {
+  test('a snapshot from before the commit does not see it, whichever client resolves the locks', async () => {
     const setup = await setUp();
     const { on, client } = setup;
     const before = await on.run(client.snapshot());
@@ -141,7 +141,7 @@ describe('locks of a client that died after its primary', () => {
     await noLocksLeft(setup);
   });
 
-  test('client-go: integration_tests/lock_test.go TestGetTxnStatus: the outcome can be asked for by anybody', async () => {
+  test('client-go: integration_tests/lock_test.go TestGetTxnStatus: any client can query the outcome', async () => {
     const setup = await setUp();
     const { on, client } = setup;
     const committed = await abandoned(setup, 'KvCommit', 2);
@@ -152,7 +152,7 @@ describe('locks of a client that died after its primary', () => {
 });
 
 describe('garbage collection', () => {
-  test('client-go: integration_tests/lock_test.go TestBatchResolveLocks: locks below the safe point go, however young; older snapshots are refused', async () => {
+  test('client-go: integration_tests/lock_test.go TestBatchResolveLocks: locks below the safe point are resolved even if unexpired; older snapshots are rejected', async () => {
     const setup = await setUp();
     const { on, client } = setup;
     const old = await on.run(client.snapshot());
@@ -168,7 +168,7 @@ describe('garbage collection', () => {
     expect(await on.run(scanned(await on.run(client.snapshot())))).toBe(allOld);
   });
 
-  test('client-go: integration_tests/delete_range_test.go TestDeleteRange: over regions, beyond all transactions', async () => {
+  test('client-go: integration_tests/delete_range_test.go TestDeleteRange: across regions, bypassing transactions', async () => {
     const { on, client } = await setUp();
     expect(await on.run(client.txn.deleteRange({ start: 'b', end: 'o' }))).toBe(2);
     expect(await on.run(scanned(await on.run(client.snapshot())))).toBe('a=old z=old');

@@ -7,7 +7,7 @@ import { failure, put, text, withTxn } from './txn-setup.js';
 const newest = 2n ** 64n - 1n;
 
 interface Paused {
-  /** Lets the primary be committed; resolves when the commit has been acknowledged. The secondary stays locked. */
+  /** Lets the primary commit, and resolves once the commit is acknowledged. The secondary stays locked. */
   readonly commit: () => Promise<void>;
   readonly end: () => Promise<void>;
 }
@@ -41,7 +41,7 @@ async function paused(client: TikvClient, setup: TxnSetup): Promise<Paused> {
   };
 }
 
-describe('a snapshot of what is newest', () => {
+describe('a snapshot of the newest versions', () => {
   const reads: readonly [name: string, read: (client: TikvClient) => Promise<() => Promise<unknown>>][] = [
     [
       'get',
@@ -66,7 +66,7 @@ describe('a snapshot of what is newest', () => {
     ],
   ];
 
-  test.each(reads)('%s: what was committed since it met its lock is read the next time', async (_name, start) =>
+  test.each(reads)('%s: a commit of a lock that it skipped is visible to the next read', async (_name, start) =>
     withTxn(async ({ client, other, setup }) => {
       await put(client, { a: 'old', c: 'old' });
       const read = await start(other);
@@ -79,11 +79,11 @@ describe('a snapshot of what is newest', () => {
   );
 });
 
-describe('a snapshot that checks its time (RCCheckTS)', () => {
-  test('refuses what has changed since, or is about to, and reads the rest without asking PD', async () =>
+describe('a snapshot that checks its timestamp (RCCheckTS)', () => {
+  test('rejects keys that have changed or are locked, and reads the rest without contacting PD', async () =>
     withTxn(async ({ client, other, setup }) => {
       await put(client, { a1: '1', a2: '1', b1: '1' });
-      // Keeps a timestamp at hand.
+      // Caches a timestamp.
       await client.snapshot({ maxAgeMs: 60_000 });
       await put(other, { a1: '2' });
       const locking = await other.begin();
@@ -103,7 +103,7 @@ describe('a snapshot that checks its time (RCCheckTS)', () => {
       expect(text(await snapshot.get('a2'))).toBe('1');
     }));
 
-  test('looks again at what it has read before', async () =>
+  test('checks keys again that it has read before', async () =>
     withTxn(async ({ client, other }) => {
       await put(client, { a1: '1' });
       const snapshot = await other.snapshot({ isolation: 'RCCheckTS' });
@@ -112,7 +112,7 @@ describe('a snapshot that checks its time (RCCheckTS)', () => {
       expect(await failure(snapshot.get('a1'))).toMatchObject({ reason: 'rcCheckTs' });
     }));
 
-  test('is read of leaders: others would let half of a commit under way be seen', async () =>
+  test('reads from leaders, because followers could expose half of an in-flight commit', async () =>
     withTxn(async ({ client }) => {
       for (const [field, options] of Object.entries({
         replicaRead: { replicaRead: 'mixed' },

@@ -22,7 +22,7 @@ describe('client-go: integration_tests/ticlient_test.go', () => {
       expect(await values(client, 'key')).toEqual([undefined]);
     }));
 
-  test('TestMultiKeys: a hundred keys are there together and gone together', async () =>
+  test('TestMultiKeys: a hundred keys appear together and are deleted together', async () =>
     withTxn(async ({ client, other }) => {
       await put(client, Object.fromEntries(keys.map((key) => [key, `value of ${key}`])));
       const reader = await other.begin();
@@ -34,10 +34,10 @@ describe('client-go: integration_tests/ticlient_test.go', () => {
       expect((await reader.scan({ start: 'a', end: 'd' })).length).toBe(100);
     }));
 
-  test('TestNotExist: what was never written is absent', async () =>
+  test('TestNotExist: a key that was never written is absent', async () =>
     withTxn(async ({ client }) => expect(await values(client, 'none')).toEqual([undefined])));
 
-  test('TestLargeRequest: an entry over the limit is refused when it is written', async () =>
+  test('TestLargeRequest: an entry over the limit is rejected when it is written', async () =>
     withTxn(async ({ client }) => {
       const txn = await client.begin();
       expect(() => txn.put('key', new Uint8Array(9 * 1024 * 1024))).toThrow(
@@ -64,7 +64,7 @@ describe('client-go: integration_tests/ticlient_test.go', () => {
     }));
 
   test.each(['optimistic', 'pessimistic'] as const)(
-    'TestSplitRegionIn2PC: a commit of very many keys splits their region first, and spreads the parts (%s)',
+    'TestSplitRegionIn2PC: a commit of very many keys first splits their region and scatters the parts (%s)',
     async (mode) =>
       withTxn(
         async ({ client, cluster, setup }) => {
@@ -78,7 +78,7 @@ describe('client-go: integration_tests/ticlient_test.go', () => {
             return cluster.regions().length - before;
           };
           expect(await write(keys.slice(1))).toBe(0);
-          // Ten bytes each, and a border behind every hundred.
+          // Ten bytes each, with a split after every hundred.
           expect(await write(keys)).toBe(5);
           const { startTs } = await client.begin();
           expect((await (await client.snapshot({ timestamp: startTs })).batchGet(keys)).map(text)).toEqual(
@@ -88,14 +88,14 @@ describe('client-go: integration_tests/ticlient_test.go', () => {
             .requests<{ splitKeys: Uint8Array[] }>('SplitRegion')
             .flatMap(({ splitKeys }) => splitKeys);
           expect(asked.map(text)).toEqual([99, 199, 299, 399, 499].map((i) => keys[i]));
-          // The parts are there: nothing is split again.
+          // The parts exist, so nothing is split again.
           expect(await write(keys)).toBe(0);
         },
         { txn: { splitFromKeys: 500, splitBytes: 1000 } },
       ),
   );
 
-  test('a commit goes on where its region cannot be split', async () =>
+  test('a commit continues if its region cannot be split', async () =>
     withTxn(
       async ({ client, setup }) => {
         setup.answer = ({ command }) => {
@@ -109,7 +109,7 @@ describe('client-go: integration_tests/ticlient_test.go', () => {
       { txn: { splitFromKeys: 3, splitBytes: 1 } },
     ));
 
-  test.each(['SplitRegion', 'ScatterRegion'])('a commit has time left where nobody answers to %s', async (method) =>
+  test.each(['SplitRegion', 'ScatterRegion'])('a commit has time left if %s gets no response', async (method) =>
     withTxn(
       async ({ client, cluster }) => {
         const fault = cluster.addFault({ method, on: 'request', action: 'drop' });
@@ -125,7 +125,7 @@ describe('client-go: integration_tests/ticlient_test.go', () => {
 });
 
 describe('client-go: integration_tests/isolation_test.go', () => {
-  test('TestWriteWriteConflict: nothing that was counted is lost', async () =>
+  test('TestWriteWriteConflict: no increment is lost', async () =>
     withTxn(async ({ client, other }) => {
       const results = await Promise.all(
         Array.from({ length: 4 }, async (_, i) => {
@@ -173,7 +173,7 @@ describe('client-go: integration_tests/isolation_test.go', () => {
 });
 
 describe('client-go: integration_tests/prewrite_test.go', () => {
-  test('TestIsRetryRequestFlagWithRegionError: a prewrite that is sent again says so', async () =>
+  test('TestIsRetryRequestFlagWithRegionError: a retried prewrite sets the retry flag', async () =>
     withTxn(async ({ client, setup }) => {
       let refused = false;
       setup.answer = ({ command, target: { regionId } }) => {
@@ -189,7 +189,7 @@ describe('client-go: integration_tests/prewrite_test.go', () => {
 });
 
 describe('client-go: integration_tests/lock_test.go', () => {
-  test('TestPrewriteEncountersLargerTsLock: an optimistic transaction gives way to one that began later', async () =>
+  test('TestPrewriteEncountersLargerTsLock: an optimistic transaction yields to one that began later', async () =>
     withTxn(async ({ client, other, setup }) => {
       const early = await client.begin();
       const late = await other.begin();
@@ -202,7 +202,7 @@ describe('client-go: integration_tests/lock_test.go', () => {
       expect(setup.sim.clock.monotonic() - start).toBeLessThan(100);
     }));
 
-  test('TestDeadlockReportWaitChain: the chain leads back to who asked', async () =>
+  test('TestDeadlockReportWaitChain: the chain leads back to the requester', async () =>
     withTxn(async ({ client, setup }) => {
       const txns = await Promise.all([0, 1, 2].map(async () => client.begin(pessimistic)));
       for (const [i, txn] of txns.entries()) await txn.lockKeys([`key${i}`]);
@@ -228,7 +228,7 @@ describe('client-go: integration_tests/lock_test.go', () => {
       await setup.until(() => setup.locks().length === 0);
     }));
 
-  test('TestStartHeartBeatAfterLockingPrimary: it beats from the first lock on, while others are waited for', async () =>
+  test('TestStartHeartBeatAfterLockingPrimary: heartbeats start with the first lock, while other locks are awaited', async () =>
     withTxn(
       async ({ client, other, setup }) => {
         const holder = await other.begin(pessimistic);
@@ -247,7 +247,7 @@ describe('client-go: integration_tests/lock_test.go', () => {
       { txn: { managedLockTtlMs: 1500 } },
     ));
 
-  test('TestLockTTL: small transactions get the least, larger ones more', async () =>
+  test('TestLockTTL: small transactions get the minimum TTL, and larger ones more', async () =>
     withTxn(async ({ client, setup }) => {
       await put(client, { a: '1' });
       const large = await client.begin();
@@ -259,7 +259,7 @@ describe('client-go: integration_tests/lock_test.go', () => {
       for (const ttl of others) expect(ttl).toBeGreaterThanOrEqual(6000n);
     }));
 
-  test('TestLockWaitTimeLimit: no wait, a wait of nothing, and a wait that ends differ in their words', async () =>
+  test('TestLockWaitTimeLimit: no wait, a zero wait and an expired wait have different error messages', async () =>
     withTxn(async ({ client, other, setup }) => {
       const holder = await client.begin(pessimistic);
       await holder.lockKeys(['a']);
@@ -291,7 +291,7 @@ describe('client-go: integration_tests/lock_test.go', () => {
 });
 
 describe('client-go: txnkv/transaction/batch_getter_test.go', () => {
-  test('TestBufferBatchGetter: own writes first, deletions hide what is below', async () =>
+  test('TestBufferBatchGetter: own writes come first, and deletes hide stored values', async () =>
     withTxn(async ({ client }) => {
       await put(client, { a: 'a', b: 'b', c: 'c', d: 'd' });
       const txn = await client.begin();
@@ -328,7 +328,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       { txn: { managedLockTtlMs: 2000 } },
     ));
 
-  test('TestCommitBeforePrewrite: what was rolled back cannot be prewritten any more', async () =>
+  test('TestCommitBeforePrewrite: a rolled-back key cannot be prewritten', async () =>
     withTxn(async ({ client, setup, cluster }) => {
       const txn = await client.begin();
       txn.put('a', '1');

@@ -4,18 +4,18 @@ import { describe, expect, test } from 'vitest';
 import { ForeignTxn } from './foreign-txn.js';
 import { failure, put, text, values, withTxn } from './txn-setup.js';
 
-// What users of other clients of TiKV ran into, each played again here.
+// Situations from the bug reports of other TiKV clients.
 
 const border = (key: string): Uint8Array => encodeBytes(Buffer.from(key));
 const namesOf = (pairs: readonly { readonly key: Uint8Array }[]): string[] =>
   pairs.map(({ key }) => Buffer.from(key).toString());
 
-describe('locks of those who have died', () => {
-  test('one whose primary was never written is read past, and written over (tikv/client-rust#543)', async () =>
+describe('locks of crashed clients', () => {
+  test('a lock whose primary was never written is skipped by reads and overwritten (tikv/client-rust#543)', async () =>
     withTxn(async ({ setup, client, other }) => {
       await put(client, { a1: 'old', c1: 'old' });
       const dead = await ForeignTxn.begin(setup, client, 'a1');
-      // The request for the primary was lost, that for the other region was not.
+      // The primary's prewrite was lost, and the other region's was not.
       await dead.prewrite({ c1: 'new' });
       await setup.sleep(4000);
       const before = setup.sim.clock.monotonic();
@@ -25,7 +25,7 @@ describe('locks of those who have died', () => {
       expect(setup.locks()).toEqual([]);
     }));
 
-  test('pessimistic ones do not survive a garbage collection, the primary neither (tikv/client-go#866)', async () =>
+  test('pessimistic locks, including the primary, do not survive a garbage collection (tikv/client-go#866)', async () =>
     withTxn(async ({ setup, client }) => {
       const dead = await ForeignTxn.begin(setup, client, 'a1');
       await dead.lock(['a1', 'b1', 'c1']);
@@ -34,7 +34,7 @@ describe('locks of those who have died', () => {
       expect(setup.locks()).toEqual([]);
     }));
 
-  test('a program that runs again after it was killed gets its own keys back (tikv/client-rust#366)', async () =>
+  test('a program that restarts after being killed can lock its keys again (tikv/client-rust#366)', async () =>
     withTxn(async ({ setup, client }) => {
       const dead = await ForeignTxn.begin(setup, client, 'a1');
       await dead.lock(['a1', 'b1']);
@@ -51,8 +51,8 @@ describe('locks of those who have died', () => {
     }));
 });
 
-describe('locks of those who live', () => {
-  test('one that was waited for is not taken for expired (tikv/client-go#420, tikv/client-rust#328)', async () =>
+describe('locks of live clients', () => {
+  test('a lock acquired after a wait is not treated as expired (tikv/client-go#420, tikv/client-rust#328)', async () =>
     withTxn(
       async ({ setup, client, other }) => {
         const first = await client.begin({ mode: 'pessimistic' });
@@ -88,12 +88,12 @@ describe('locks of those who live', () => {
       await txn.commit();
     }));
 
-  test('two optimistic writers of the same keys do not wait for each other’s end (tikv/tikv#11148)', async () =>
+  test('two optimistic writers of the same keys do not wait for each other to expire (tikv/tikv#11148)', async () =>
     withTxn(async ({ setup, client, other }) => {
       const one = await client.begin();
       const two = await other.begin();
       for (const txn of [one, two]) for (const key of ['a1', 'b1']) txn.put(key, `of ${txn.startTs}`);
-      // Each has locked a key when it asks for the other.
+      // Each has locked one key when it requests the other.
       let waiting = 0;
       let go = (): void => undefined;
       const both = new Promise<void>((resolve) => (go = resolve));
@@ -112,7 +112,7 @@ describe('locks of those who live', () => {
       expect(setup.sim.clock.monotonic() - before).toBeLessThan(1000);
     }));
 
-  test('those of a large transaction hold no reader up (tikv/tikv#16880)', async () =>
+  test("a large transaction's locks block no reader (tikv/tikv#16880)", async () =>
     withTxn(async ({ setup, client, other }) => {
       await put(client, { a1: 'old', b1: 'old' });
       const large = await client.beginPipelined({ flushKeys: 1, flushBytes: 1 });
@@ -140,7 +140,7 @@ describe('locks of those who live', () => {
 });
 
 describe('scans', () => {
-  test('have all pairs while regions split and merge, both ways (tikv/client-rust#455, #436, tikv/client-java#600, #623, tikv/client-go#747)', async () =>
+  test('return all pairs in both directions while regions split and merge (tikv/client-rust#455, #436, tikv/client-java#600, #623, tikv/client-go#747)', async () =>
     withTxn(async ({ setup, cluster, client }) => {
       const keys = Array.from({ length: 50 }, (_, i) => `b${String(i).padStart(2, '0')}`);
       await client.runTransaction(async (txn) => {
@@ -168,16 +168,16 @@ describe('scans', () => {
       await stirring;
     }));
 
-  test('begin at the last key when they go down without an end (tikv/client-go#1781)', async () =>
+  test('start at the last key when reversed without an upper bound (tikv/client-go#1781)', async () =>
     withTxn(async ({ client }) => {
       await put(client, { a1: 'v', z9: 'v' });
       expect(namesOf(await (await client.snapshot()).reverseScan({}))).toEqual(['z9', 'a1']);
     }));
 });
 
-describe('transactions that are run again', () => {
+describe('retried transactions', () => {
   test.each(['optimistic', 'pessimistic'] as const)(
-    'get through though many want one key: %s (juicedata/juicefs#2089)',
+    'succeed although many contend for one key: %s (juicedata/juicefs#2089)',
     async (mode) =>
       withTxn(async ({ client, other }) => {
         const callers = Array.from({ length: 40 }, async (_, i) =>
@@ -194,7 +194,7 @@ describe('transactions that are run again', () => {
       }),
   );
 
-  test('commit though their only store goes away while regions split (milvus-io/milvus#51425)', async () =>
+  test('commit although their only store restarts while regions split (milvus-io/milvus#51425)', async () =>
     withTxn(
       async ({ setup, cluster, client }) => {
         let over = false;
@@ -222,7 +222,7 @@ describe('transactions that are run again', () => {
 });
 
 describe('raw data', () => {
-  test('keeps the time to live of each pair of a batch, wherever it lies (tikv/client-rust#457)', async () =>
+  test('keeps the TTL of each pair of a batch, in any region (tikv/client-rust#457)', async () =>
     withTxn(
       async ({ cluster, client }) => {
         for (const key of ['k2', 'k4', 'k6']) await cluster.splitRegion(key);
@@ -235,7 +235,7 @@ describe('raw data', () => {
       { apiVersion: 'v1ttl' },
     ));
 
-  test('is written behind its own new borders (tikv/client-java#738)', async () =>
+  test("is written across the client's own new splits (tikv/client-java#738)", async () =>
     withTxn(async ({ client }) => {
       const key = (n: number): Uint8Array => {
         const bytes = Buffer.alloc(14);
@@ -248,7 +248,7 @@ describe('raw data', () => {
       expect(text(await client.raw.get(key(611_224)))).toBe('hello');
     }));
 
-  test('a swap whose outcome the store does not know is told as that, and not sent again (tikv/client-rust#555)', async () =>
+  test('a swap whose outcome the store does not know is undetermined, and not resent (tikv/client-rust#555)', async () =>
     withTxn(
       async ({ setup, client }) => {
         const regionError = { message: '', undeterminedResult: { message: 'who knows' } };
@@ -263,7 +263,7 @@ describe('raw data', () => {
 });
 
 describe('stores', () => {
-  test('one that comes back serves reads of followers again (tikv/client-go#841)', async () =>
+  test('a store that restarts serves follower reads again (tikv/client-go#841)', async () =>
     withTxn(async ({ setup, cluster, client }) => {
       await put(client, { b1: 'v' });
       const region = cluster.regions().find(({ startKey }) => Buffer.from(startKey).equals(Buffer.from(border('b'))));
@@ -285,13 +285,13 @@ describe('stores', () => {
       expect((await readers()).has(down)).toBe(false);
       await cluster.startStore(down);
       await setup.sleep(5000);
-      // Who sees first that it is back has the region looked up again, behind everybody's back.
+      // The first read that notices the restart triggers a background lookup of the region.
       await readers();
       await setup.sleep(2000);
       expect(await readers()).toEqual(new Set(followers));
     }));
 
-  test('one without an address yet is asked for again (tikv/client-go#1746)', async () =>
+  test('a store that has no address yet is looked up again (tikv/client-go#1746)', async () =>
     withTxn(async ({ setup, client }) => {
       const { tap } = setup.sim;
       tap.replies.set('GetStore', (reply) => {
@@ -306,7 +306,7 @@ describe('stores', () => {
       await client.raw.put('k', 'v');
     }));
 
-  test('calls that are given up cost the others on their stream nothing (tikv/client-go#2033)', async () =>
+  test('cancelled calls do not affect the others on their stream (tikv/client-go#2033)', async () =>
     withTxn(async ({ setup, client }) => {
       await client.raw.put('k', 'v');
       const random = setup.sim.random.fork('aborts');

@@ -8,7 +8,7 @@ const shown = (found: Awaited<ReturnType<Transaction['lockKeys']>>): unknown[] =
   found.map(({ key, locked, exists, value }) => [text(key), locked, exists, text(value)]);
 
 describe('client-go: integration_tests/2pc_test.go', () => {
-  test('TestPessimisticPrewriteRequest: prewrite tells which keys are locked, and at which timestamp', async () =>
+  test('TestPessimisticPrewriteRequest: prewrite specifies which keys are locked, and at which timestamp', async () =>
     withTxn(async ({ client, other, setup }) => {
       const txn = await client.begin(pessimistic);
       await put(other, { a: 'newer' });
@@ -28,7 +28,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(await values(client, 'a', 'b', 'c')).toEqual(['a1', undefined, 'c1']);
     }));
 
-  test('TestUnsetPrimaryKey: a key whose lock was refused is no primary, and the transaction goes on', async () =>
+  test('TestUnsetPrimaryKey: a key whose lock was rejected is not the primary, and the transaction continues', async () =>
     withTxn(async ({ client, setup }) => {
       await put(client, { key: 'key' });
       const txn = await client.begin(pessimistic);
@@ -43,7 +43,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(setup.locks()).toEqual([]);
     }));
 
-  test('TestPessimisticLockedKeysDedup: locks that are held are not asked for again', async () =>
+  test('TestPessimisticLockedKeysDedup: locks that are held are not requested again', async () =>
     withTxn(async ({ client, setup }) => {
       const txn = await client.begin(pessimistic);
       await txn.lockKeys(['abc', 'def', 'abc']);
@@ -55,7 +55,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(setup.locks()).toEqual([]);
     }));
 
-  test('TestPessimisticTTL: the primary is kept alive as long as the transaction goes on', async () =>
+  test('TestPessimisticTTL: the primary is kept alive while the transaction is open', async () =>
     withTxn(
       async ({ client, other, setup, cluster }) => {
         const txn = await client.begin(pessimistic);
@@ -113,14 +113,14 @@ describe('client-go: integration_tests/2pc_test.go', () => {
         await txn.commit();
         await client.txn.backgroundIdle();
       }
-      // Without a primary the first key that exists becomes it.
+      // Without a primary, the first key that exists becomes the primary.
       const none = await client.begin(pessimistic);
       await none.lockKeys(['key2'], only);
       expect([none.primaryKey, setup.locks()]).toEqual([undefined, []]);
       await none.lockKeys(['key0', 'key2', 'key3'], only);
       expect([text(none.primaryKey), setup.locks()]).toEqual(['key3', ['key3']]);
       await none.commit();
-      // Values are read though nobody asked to see them.
+      // Values are read even though the caller did not request them.
       const quiet = await client.begin(pessimistic);
       expect(shown(await quiet.lockKeys(['key', 'key2'], { lockOnlyIfExists: true }))).toEqual([
         ['key', true, true, undefined],
@@ -130,7 +130,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(await (await client.begin(pessimistic)).lockKeys([], { lockOnlyIfExists: true })).toEqual([]);
     }));
 
-  test('TestPessimisticLockCheckExistence: existence alone, or with the values', async () =>
+  test('TestPessimisticLockCheckExistence: returns existence only, or with the values', async () =>
     withTxn(async ({ client }) => {
       await put(client, { key: 'v' });
       const txn = await client.begin(pessimistic);
@@ -151,7 +151,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
         const txn = await client.begin(pessimistic);
         await txn.lockKeys(['k1']);
         await txn.lockKeys(['k2']);
-        // The lock on k2 has expired by its own time; the heartbeat renews k1 alone.
+        // The lock on k2 has outlived its own TTL, because the heartbeat renews only k1.
         await setup.sleep(4000);
         const rival = await other.begin(pessimistic);
         expect(await failure(rival.lockKeys(['k2'], { noWait: true }))).toMatchObject({
@@ -185,7 +185,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       { txn: { managedLockTtlMs: 2000 } },
     ));
 
-  test('TestPessimisticLockPrimary: one that waits does not keep others from keys that are free', async () =>
+  test('TestPessimisticLockPrimary: a waiting transaction does not block others from free keys', async () =>
     withTxn(async ({ client, other }) => {
       const first = await client.begin(pessimistic);
       const second = await other.begin(pessimistic);
@@ -197,7 +197,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       await Promise.all([first.rollback(), second.rollback(), third.rollback()]);
     }));
 
-  test('TestResolvePessimisticLock: a pessimistic lock that is left behind does not block a writer for ever', async () =>
+  test('TestResolvePessimisticLock: an abandoned pessimistic lock does not block a writer forever', async () =>
     withTxn(
       async ({ client, other, cluster }) => {
         const dead = await client.begin(pessimistic);
@@ -219,7 +219,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       await txn.rollback();
     }));
 
-  test('TestRetryPushTTL: who has waited long gets a lock that lives as long as any', async () =>
+  test('TestRetryPushTTL: a lock acquired after a long wait gets a full TTL', async () =>
     withTxn(
       async ({ client, other, setup }) => {
         const first = await client.begin(pessimistic);
@@ -240,7 +240,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
 });
 
 describe('client-go: txnkv/transaction/txn_test.go', () => {
-  test('TestLockKeys: an optimistic transaction locks without asking, and finds conflicts at commit', async () =>
+  test('TestLockKeys: an optimistic transaction locks without a request, and finds conflicts at commit', async () =>
     withTxn(async ({ client, other, setup }) => {
       await put(client, { a: 'a0' });
       const txn = await client.begin();
@@ -255,8 +255,8 @@ describe('client-go: txnkv/transaction/txn_test.go', () => {
     }));
 });
 
-describe('locks of others', () => {
-  test('waiting ends with the newest value, through a conflict', async () =>
+describe('locks of other transactions', () => {
+  test('a wait ends with the newest value, after a conflict', async () =>
     withTxn(async ({ client, other, setup }) => {
       const first = await client.begin(pessimistic);
       const second = await other.begin(pessimistic);
@@ -273,7 +273,7 @@ describe('locks of others', () => {
       await setup.until(() => setup.locks().length === 0);
     }));
 
-  test('a deadlock is found, and what the call had locked is given back', async () =>
+  test("a deadlock is detected, and the call's locks are released", async () =>
     withTxn(async ({ client, other, setup }) => {
       const first = await client.begin(pessimistic);
       const second = await other.begin(pessimistic);
@@ -290,7 +290,7 @@ describe('locks of others', () => {
       await first.rollback();
     }));
 
-  test('a refused key cannot be written unseen; once it is locked it can', async () =>
+  test('a key whose lock was rejected cannot be written until it is locked', async () =>
     withTxn(async ({ client, other }) => {
       const first = await client.begin(pessimistic);
       const second = await other.begin(pessimistic);
@@ -307,7 +307,7 @@ describe('locks of others', () => {
       expect(await values(client, 'a', 'b')).toEqual(['x', 'b']);
     }));
 
-  test('what was not locked is locked at commit, and a change since the start is a conflict', async () =>
+  test('unlocked keys are locked at commit, and a change since the start is a conflict', async () =>
     withTxn(async ({ client, other, setup }) => {
       const txn = await client.begin(pessimistic);
       await txn.lockKeys(['b']);
@@ -320,7 +320,7 @@ describe('locks of others', () => {
       expect(await values(client, 'a', 'b')).toEqual(['theirs', undefined]);
     }));
 
-  test('an insert of a key that was locked before is checked all the same', async () =>
+  test('an insert of a previously locked key is still checked', async () =>
     withTxn(async ({ client }) => {
       await put(client, { a: 'there' });
       const blind = await client.begin(pessimistic);
@@ -335,7 +335,7 @@ describe('locks of others', () => {
       expect(await values(client, 'a', 'b')).toEqual(['there', 'y']);
     }));
 
-  test('a rollback while a lock is waited for ends the wait and leaves no lock', async () =>
+  test('a rollback during a lock wait cancels the wait and leaves no lock', async () =>
     withTxn(async ({ client, other, setup }) => {
       const first = await client.begin(pessimistic);
       const second = await other.begin(pessimistic);

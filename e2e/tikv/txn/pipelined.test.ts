@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { failure, put, text, values, withTxn } from './txn-setup.js';
 import type { TxnSetup } from './txn-setup.js';
 
-/** Ten keys of any size make a flush, and some thirty are too many. */
+/** Ten keys of any size trigger a flush, and about thirty fill the buffer. */
 const small = { flushKeys: 10, flushBytes: 1, maxBufferedBytes: 10_000 };
 
 const flushes = (setup: TxnSetup): kvrpcpb.FlushRequest[] => setup.requests<kvrpcpb.FlushRequest>('KvFlush');
@@ -24,7 +24,7 @@ async function quiet(client: TikvClient): Promise<void> {
 }
 
 describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
-  test('TestPipelinedAndFlush, TestPipelinedCommit: writes go to the stores in generations, and show all at once', async () =>
+  test('TestPipelinedAndFlush, TestPipelinedCommit: writes are flushed in generations, and become visible atomically', async () =>
     withTxn(async ({ setup, client, other, cluster }) => {
       const told = cluster.addFault({ method: 'BroadcastTxnStatus', on: 'request', action: 'delay', delayMs: 1 });
       const txn = await client.beginPipelined(small);
@@ -36,14 +36,14 @@ describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
       const generations = new Set(flushes(setup).map(({ generation }) => generation));
       expect([...generations]).toEqual(Array.from({ length: txn.flushes }, (_, at) => BigInt(at + 1)));
       const [first] = flushes(setup);
-      // Alone, before any lock that names it.
+      // The primary is flushed alone, before any lock that names it.
       expect([first?.mutations.length, text(first?.primaryKey)]).toEqual([1, text(txn.primaryKey)]);
       const snapshot = await other.snapshot({ timestamp: commitTs });
       expect(await snapshot.scan({ start: 'a', end: 'd' }, { limit: 1000 })).toHaveLength(295);
       await quiet(client);
       await quiet(other);
       expect(cluster.locks()).toEqual([]);
-      // That it has committed, and that none of its locks is left.
+      // Two broadcasts per store: that it has committed, and that none of its locks is left.
       expect(told.taken).toBe(2 * cluster.stores.length);
     }));
 
@@ -63,7 +63,7 @@ describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
       expect(await flushesAfter(1, { flushKeys: 10, flushBytes: many, maxBufferedBytes: 1 })).toBe(1);
     }));
 
-  test('TestPipelinedFlushSkip: what gathers while a flush is under way goes with the next one', async () =>
+  test('TestPipelinedFlushSkip: writes that accumulate during a flush go with the next one', async () =>
     withTxn(async ({ setup, client, cluster }) => {
       const slow = cluster.addFault({ method: 'KvFlush', on: 'request', action: 'delay', delayMs: 50 });
       const txn = await client.beginPipelined({ flushKeys: 10, flushBytes: 1, maxBufferedBytes: 2 ** 30 });
@@ -74,7 +74,7 @@ describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
       await txn.rollback();
     }));
 
-  test('TestPipelinedMemDBBufferGet, TestPipelinedPrefetch: it reads what it has written, wherever that is by now', async () =>
+  test('TestPipelinedMemDBBufferGet, TestPipelinedPrefetch: it reads its own writes, whether buffered, in flight or flushed', async () =>
     withTxn(async ({ setup, client }) => {
       await put(client, { a0000: 'before', c9999: 'stored', b0001: 'before' });
       const txn = await client.beginPipelined(small);
@@ -92,7 +92,7 @@ describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
       expect(await values(client, ...wanted)).toEqual(expected);
     }));
 
-  test('TestPipelinedFlushSize: it tells how much was written, flushed or not', async () =>
+  test('TestPipelinedFlushSize: it reports the size of all writes, flushed or not', async () =>
     withTxn(async ({ setup, client }) => {
       const txn = await client.beginPipelined(small);
       await fill(txn, 0, 10);
@@ -104,7 +104,7 @@ describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
       await txn.rollback();
     }));
 
-  test('TestMemBufferBatchGetCache: a flushed value that was read and is written anew is the new one', async () =>
+  test('TestMemBufferBatchGetCache: a flushed value that was read and then overwritten returns the new value', async () =>
     withTxn(async ({ setup, client }) => {
       const txn = await client.beginPipelined(small);
       await fill(txn, 0, 10);
@@ -119,7 +119,7 @@ describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
       await txn.rollback();
     }));
 
-  test('TestResolveLockRace: readers that meet its locks together, while it commits, all see one time', async () =>
+  test('TestResolveLockRace: concurrent readers that find its locks while it commits all see one consistent state', async () =>
     withTxn(async ({ client, other }) => {
       const txn = await client.beginPipelined(small);
       await fill(txn, 0, 120);
@@ -136,7 +136,7 @@ describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
       expect(await read()).toBe(120);
     }));
 
-  test('TestPipelinedFlushBlock: writes wait when too much has gathered behind a flush', async () =>
+  test('TestPipelinedFlushBlock: writes wait when too much has accumulated during a flush', async () =>
     withTxn(async ({ setup, client, cluster }) => {
       const txn = await client.beginPipelined(small);
       const fault = cluster.addFault({ method: 'KvFlush', on: 'request', action: 'delay', delayMs: 500 });
@@ -167,7 +167,7 @@ describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
       expect(client.txn.debugSnapshot()).toMatchObject({ heartbeats: 0, openTransactions: 0 });
     }));
 
-  test('TestPipelinedDMLFailedByPKRollback: somebody who takes it for dead ends it', async () =>
+  test('TestPipelinedDMLFailedByPKRollback: a resolver that assumes it dead rolls it back', async () =>
     withTxn(async ({ setup, client, other, cluster }) => {
       const txn = await client.beginPipelined(small);
       await fill(txn, 0, 20);
@@ -182,7 +182,7 @@ describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
 });
 
 describe('pipelined transactions', () => {
-  test('client-go: txnkv/transaction/2pc_test.go > TestMinCommitTsManager: while it goes on it promises to commit later and later, and keeps that', async () =>
+  test('client-go: txnkv/transaction/2pc_test.go > TestMinCommitTsManager: it keeps raising its min_commit_ts while it runs, and commits above it', async () =>
     withTxn(
       async ({ setup, client, other }) => {
         const txn = await client.beginPipelined(small);
@@ -198,7 +198,7 @@ describe('pipelined transactions', () => {
       { txn: { managedLockTtlMs: 1000 } },
     ));
 
-  test('one that others have ended hears of it by its heartbeat, and writes no more', async () =>
+  test('one that another client has rolled back finds out by its heartbeat, and writes no more', async () =>
     withTxn(
       async ({ setup, client, other, cluster }) => {
         const txn = await client.beginPipelined(small);
@@ -213,7 +213,7 @@ describe('pipelined transactions', () => {
       { txn: { managedLockTtlMs: 1000 } },
     ));
 
-  test('a key that was to be absent is found by whoever writes next, and ends the transaction', async () =>
+  test('an insert of an existing key is reported by a later write, and fails the transaction', async () =>
     withTxn(async ({ setup, client }) => {
       await put(client, { [nameOf(3)]: 'there' });
       const txn = await client.beginPipelined(small);
@@ -228,7 +228,7 @@ describe('pipelined transactions', () => {
       const again = await client.beginPipelined(small);
       await fill(again, 10, 30);
       await setup.until(() => again.bufferedBytes < 50);
-      // Its own, flushed long ago.
+      // Its own key, flushed long ago.
       await again.insert(nameOf(10), 'twice');
       expect(await failure(again.commit())).toBeInstanceOf(KeyExistsError);
     }));
@@ -256,7 +256,7 @@ describe('pipelined transactions', () => {
       }),
   );
 
-  test('a conflict with a transaction that was faster ends it', async () =>
+  test('a conflict with a faster transaction fails it', async () =>
     withTxn(async ({ client, other }) => {
       const txn = await client.beginPipelined();
       await txn.put('a1', 'mine');
@@ -266,7 +266,7 @@ describe('pipelined transactions', () => {
       expect(await txn.outcome()).toEqual({ kind: 'rolledBack' });
     }));
 
-  test('many writes in a row leave the event loop its turns', async () =>
+  test('many consecutive writes yield to the event loop', async () =>
     withTxn(async ({ setup, client }) => {
       const txn = await client.beginPipelined();
       let turns = 0;
@@ -280,7 +280,7 @@ describe('pipelined transactions', () => {
       await txn.rollback();
     }));
 
-  test('a commit may wait for a timestamp, and refuse one', async () =>
+  test('a commit can wait for a timestamp, and reject one', async () =>
     withTxn(async ({ client, cluster }) => {
       const waiting = await client.beginPipelined(small);
       const later = waiting.startTs + (100n << 18n);
@@ -304,7 +304,7 @@ describe('pipelined transactions', () => {
     }));
 
   test.each(['put', 'insert', 'delete'] as const)(
-    'the wait of %s for room ends with its time or its signal, and the write is kept',
+    'the wait of %s for buffer space ends at its timeout or abort, and the write is kept',
     async (method) =>
       withTxn(
         async ({ setup, client, cluster }) => {
@@ -334,7 +334,7 @@ describe('pipelined transactions', () => {
       ),
   );
 
-  test('a write whose signal is aborted already, or whose options are wrong, is not made', async () =>
+  test('a write with an aborted signal or invalid options is not made', async () =>
     withTxn(async ({ client }) => {
       const txn = await client.beginPipelined();
       const reason = new Error('enough');
@@ -344,7 +344,7 @@ describe('pipelined transactions', () => {
       expect([txn.state, txn.written.keys]).toEqual(['active', 0]);
     }));
 
-  test('the wait for what goes on after its commit ends with its time or its signal, and that goes on', async () =>
+  test('the wait for its post-commit work ends at its timeout or abort, and the work continues', async () =>
     withTxn(async ({ setup, client, cluster }) => {
       cluster.addFault({ method: 'KvResolveLock', on: 'request', action: 'delay', delayMs: 2000 });
       const txn = await client.beginPipelined(small);
@@ -359,7 +359,7 @@ describe('pipelined transactions', () => {
       expect(setup.locks()).toEqual([]);
     }));
 
-  test('what it does not go with is refused by name', async () =>
+  test('incompatible options are rejected by name', async () =>
     withTxn(async ({ client }) => {
       for (const name of ['mode', 'asyncCommit', 'onePhaseCommit', 'startTs', 'assertionLevel']) {
         const options = { [name]: 'pessimistic' } as object;

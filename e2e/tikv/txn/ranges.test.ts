@@ -9,7 +9,7 @@ interface Asked {
 }
 
 const letters = Array.from('abcdefghij');
-/** All regions, as pairs of borders. */
+/** All regions, as pairs of boundaries. */
 const regions: readonly (readonly [string, string])[] = ['', ...letters].map((start, i) => [start, letters[i] ?? '']);
 const ranges: readonly (readonly [start: string, end: string, parts: readonly (readonly [string, string])[]])[] = [
   ['', '', regions],
@@ -33,7 +33,7 @@ const ranges: readonly (readonly [start: string, end: string, parts: readonly (r
 ];
 
 describe('client-go: integration_tests/delete_range_test.go', () => {
-  test('TestDeleteRange: what lies in the range is gone, the rest is there, and the regions are counted', async () =>
+  test('TestDeleteRange: keys in the range are deleted, the rest stay, and the regions are counted', async () =>
     withTxn(async ({ client, cluster }) => {
       await cluster.splitRegion(encodeBytes(Buffer.from('d')));
       const keys = Array.from('abcd').flatMap((letter) => Array.from('0123456789', (digit) => `${letter}${digit}`));
@@ -57,7 +57,7 @@ describe('client-go: integration_tests/delete_range_test.go', () => {
 });
 
 describe('client-go: integration_tests/range_task_test.go', () => {
-  test('TestRangeTask: a range is worked off region by region, cut at their borders', async () =>
+  test('TestRangeTask: a range is processed region by region, cut at their boundaries', async () =>
     withTxn(async ({ client, cluster, setup }) => {
       for (const letter of letters.slice(3)) await cluster.splitRegion(encodeBytes(Buffer.from(letter)));
       for (const [start, end, parts] of ranges) {
@@ -74,7 +74,7 @@ describe('client-go: integration_tests/range_task_test.go', () => {
       }
     }));
 
-  test('TestRangeTaskError: the first region that fails ends it, and those after it are left alone', async () =>
+  test('TestRangeTaskError: the first region that fails stops it, and later regions are untouched', async () =>
     withTxn(async ({ client, cluster, setup }) => {
       for (const letter of letters.slice(3)) await cluster.splitRegion(encodeBytes(Buffer.from(letter)));
       expect(await client.txn.deleteRange({ start: '', end: '' })).toBe(11);
@@ -93,7 +93,7 @@ describe('client-go: integration_tests/range_task_test.go', () => {
 });
 
 describe('client-go: integration_tests/safepoint_test.go', () => {
-  test('TestSafePoint: a transaction that the safe point has passed reads nothing any more', async () =>
+  test('TestSafePoint: a transaction that the safe point has passed can no longer read', async () =>
     withTxn(async ({ client, other, setup }) => {
       const keys = Array.from({ length: 10 }, (_, i) => `abc${i}`);
       await put(client, Object.fromEntries(keys.map((key) => [key, 'value'])));
@@ -102,7 +102,7 @@ describe('client-go: integration_tests/safepoint_test.go', () => {
       expect(text(await txn.get('abc0'))).toBe('value');
       const safePoint = await other.pd.getTimestamp();
       expect((await other.pd.advanceTxnSafePoint(safePoint)).newTxnSafePoint).toBe(safePoint);
-      // Clients look at the safe point every ten seconds, beside what they do.
+      // Clients poll the safe point in the background every ten seconds.
       await setup.sleep(11_000);
       await client.begin().then(async (fresh) => fresh.get('abc1'));
       await client.txn.backgroundIdle();
@@ -117,7 +117,7 @@ describe('client-go: integration_tests/safepoint_test.go', () => {
 });
 
 describe('garbage collection up to a timestamp', () => {
-  test('takes the locks of those who began before it, and of none who began at it or after it', async () =>
+  test('resolves the locks of transactions that began before it, and of none that began at or after it', async () =>
     withTxn(async ({ client, other, setup }) => {
       const keys = ['a', 'b', 'c'];
       await put(client, Object.fromEntries(keys.map((key) => [key, 'old'])));
@@ -130,7 +130,7 @@ describe('garbage collection up to a timestamp', () => {
         await txn.lockKeys([keys[index] ?? '']);
         txn.put(keys[index] ?? '', 'new');
       }
-      // Also where it is somebody else who keeps the safe point back: what he protects is the timestamp that he names.
+      // The same holds when a service holds the safe point back: it protects exactly the timestamp that it names.
       await other.pd.updateServiceGcSafePoint({ serviceId: 'backup', safePoint: at.startTs, ttlSeconds: 600n });
       const { safePoint, locks } = await other.txn.collectGarbage(other.pd, after.startTs);
       expect({ safePoint, locks }).toEqual({ safePoint: at.startTs, locks: 1 });
@@ -142,7 +142,7 @@ describe('garbage collection up to a timestamp', () => {
     }));
 
   test.each(['optimistic', 'pessimistic'] as const)(
-    'a transaction (%s) from before it ends: its conflict with a delete, no store remembers',
+    'an older transaction (%s) fails, because no store remembers the delete that it conflicts with',
     async (mode) =>
       withTxn(async ({ client, other, setup }) => {
         await put(other, { a: '1' });
@@ -161,7 +161,7 @@ describe('garbage collection up to a timestamp', () => {
       }),
   );
 
-  test('takes from a snapshot also what a refused batch get has read too late', async () =>
+  test('fails a batch get of a collected version, and does not cache what it read', async () =>
     withTxn(async ({ client, other, setup }) => {
       await put(client, { a: 'old' });
       const snapshot = await client.snapshot();
@@ -169,17 +169,17 @@ describe('garbage collection up to a timestamp', () => {
       await put(other, { a: 'new' });
       await other.txn.collectGarbage(other.pd, await other.pd.getTimestamp());
       await other.admin.compact();
-      // Its version is gone, which this client hears only when it asks for the safe point.
+      // Its version is gone, which this client learns only when it fetches the safe point.
       await setup.sleep(100_000);
       for (const read of [async () => snapshot.batchGet(['a']), async () => snapshot.get('a')]) {
         expect(await failure(read())).toMatchObject({ code: 'TXN_ABORTED_BY_GC' });
       }
     }));
 
-  test('takes the time that its regions need, and no more than usual for a placement driver that is silent', async () =>
+  test('takes as long as its regions need, but keeps the usual timeout for an unresponsive PD', async () =>
     withTxn(async ({ client, cluster, setup }) => {
       const target = await client.pd.getTimestamp();
-      // Calls of this client have 10 s.
+      // This client's calls have a timeout of 10 s.
       setup.hold = async (call) => (call.command.name === 'KvScanLock' ? setup.sleep(8000) : undefined);
       expect(await client.txn.collectGarbage(client.pd, target)).toMatchObject({ safePoint: target, regions: 4 });
 
@@ -190,7 +190,7 @@ describe('garbage collection up to a timestamp', () => {
       expect(setup.sim.clock.monotonic() - startedAt).toBeLessThan(31_000);
     }));
 
-  test('is refused up to a time that has not come: no safe point goes back, and nothing could be read', async () =>
+  test('is rejected for a future timestamp, because a safe point never moves back and nothing could be read', async () =>
     withTxn(async ({ client, other }) => {
       await put(client, { a: '1' });
       const target = (await client.pd.getTimestamp()) + (60_000n << 18n);
@@ -201,6 +201,6 @@ describe('garbage collection up to a timestamp', () => {
 });
 
 function bordersOf({ startKey, endKey }: Asked): [string | undefined, string | undefined] {
-  // Where a range has no end, stores are given one behind all keys.
+  // For an unbounded range, stores get an end that sorts after all keys.
   return [text(startKey), endKey[0] === 0xff ? '' : text(endKey)];
 }

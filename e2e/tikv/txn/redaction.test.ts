@@ -3,7 +3,7 @@ import { failure, withTxn } from './txn-setup.js';
 
 const words = 'default not found: key:736563726574';
 
-describe('what stores say in words is redacted', () => {
+describe('error texts from stores are redacted', () => {
   test.each([
     ['nowhere', {}, words, words],
     ['everywhere', { redactKeys: 'on' }, '?', '?'],

@@ -54,8 +54,8 @@ function followerZone(setup: TxnSetup): Record<string, string> {
   return { zone: leaderOfA(setup) === 1n ? 'z2' : 'z1' };
 }
 
-describe('a leader whose queue is long', () => {
-  test('is left alone by reads that would wait there longer than they may', async () =>
+describe('a leader with a long queue', () => {
+  test('is avoided by reads that would exceed their busy threshold there', async () =>
     withTxn(async ({ setup, client, cluster }) => {
       await put(client, { a1: '1', b1: '1', c1: '1' });
       const leader = cluster.regions().find(({ startKey }) => text(startKey)?.startsWith('a') === true)?.leaderStoreId;
@@ -77,12 +77,12 @@ describe('a leader whose queue is long', () => {
     }));
 });
 
-describe('a leader that does not answer', () => {
+describe('an unresponsive leader', () => {
   test.each<[string, (snapshot: Snapshot) => Promise<Uint8Array | undefined>]>([
     ['KvGet', async (snapshot) => snapshot.get('a1')],
     ['KvBatchGet', async (snapshot) => (await snapshot.batchGet(['a1']))[0]],
     ['KvScan', async (snapshot) => (await snapshot.scan({ start: 'a1' }, { limit: 1 }))[0]?.value],
-  ])('costs a read as long as an attempt may take, and no more: %s', async (method, read) =>
+  ])('costs a read no more than one attempt timeout: %s', async (method, read) =>
     withTxn(async ({ setup, client, cluster }) => {
       await put(client, { a1: '1' });
       cluster.addFault({ method, on: 'request', action: 'drop', times: 1 });
@@ -96,7 +96,7 @@ describe('a leader that does not answer', () => {
   );
 });
 
-describe('reads of followers', () => {
+describe('follower reads', () => {
   test.each(['follower', 'mixed', 'preferLeader'] as const)(
     '%s: gets, batches and scans see all that was committed',
     async (replicaRead) => {
@@ -123,7 +123,7 @@ describe('reads of followers', () => {
     },
   );
 
-  test('while leaders move and a store is down, and past locks that others left', async () => {
+  test('work while leaders move and a store is down, and past abandoned locks', async () => {
     await withTxn(
       async ({ setup, cluster, client, other }) => {
         await put(client, { a1: '0', b1: '0', c1: '0' });
@@ -152,7 +152,7 @@ describe('reads of followers', () => {
     );
   });
 
-  test('client-go: integration_tests/snapshot_test.go > TestReplicaReadAdjuster: each request for keys asks who may serve it', async () => {
+  test('client-go: integration_tests/snapshot_test.go > TestReplicaReadAdjuster: the adjuster selects the replica for each request for keys', async () => {
     await withTxn(
       async ({ setup, client }) => {
         await put(client, { a1: 'x', b1: 'y', b2: 'z' });
@@ -177,7 +177,7 @@ describe('reads of followers', () => {
             expect(context?.replicaRead).toBe(hit && !isLeader);
           }
         }
-        // Nothing to say leaves it to the snapshot; scans do not ask.
+        // Returning undefined keeps the snapshot's setting. Scans do not call the adjuster.
         const silent = await open(client, { replicaRead: 'follower', replicaReadAdjuster: () => undefined });
         const { sent } = await readsOf(setup, () => everything(silent));
         expect(sent.every(({ isLeader }) => !isLeader)).toBe(true);
@@ -193,7 +193,7 @@ describe('reads of followers', () => {
     [{ replicaRead: 'nearest' }, 'replicaReadAdjuster().replicaRead'],
     [{ matchLabels: 'z1' }, 'replicaReadAdjuster().matchLabels'],
     [{ busyThresholdMs: 0 }, 'replicaReadAdjuster().busyThresholdMs'],
-  ])('an adjuster that answers %j fails the read, and says why', async (answer, field) =>
+  ])('an adjuster that returns %j fails the read with a clear error', async (answer, field) =>
     withTxn(async ({ client }) => {
       const snapshot = await open(client, { replicaReadAdjuster: () => answer as undefined });
       for (const read of [async () => snapshot.get('a1'), async () => snapshot.batchGet(['a1', 'b1'])]) {
@@ -203,7 +203,7 @@ describe('reads of followers', () => {
   );
 });
 
-/** Waits until what was committed before is final on all stores, and says up to when. */
+/** Waits until the safe timestamp of all stores covers earlier commits, and returns that timestamp. */
 async function settled({ setup, client }: Started): Promise<bigint> {
   const { timestamp } = await client.snapshot();
   await setup.sleep(500);
@@ -215,7 +215,7 @@ async function settled({ setup, client }: Started): Promise<bigint> {
 describe('stale reads', () => {
   const fast = { safeTsIntervalMs: 200, ...zones } as const;
 
-  test('what is final everywhere is read of the zone named, in one attempt each', async () => {
+  test('below the safe timestamp are served in the named zone, in one attempt each', async () => {
     await withTxn(
       async (started) => {
         const { setup, client, other } = started;
@@ -237,7 +237,7 @@ describe('stale reads', () => {
     );
   });
 
-  test('what is not final there yet is read of the leader', async () => {
+  test("above the replica's safe timestamp are served by the leader", async () => {
     await withTxn(
       async ({ setup, client, other }) => {
         await put(client, { a1: '1', b1: '1', c1: '1' });
@@ -290,14 +290,14 @@ describe('stale reads', () => {
     );
   });
 
-  test('a lock that is met there is asked about at the leader', async () => {
+  test('that find a lock check it at the leader', async () => {
     await withTxn(
       async (started) => {
         const { setup, client, other } = started;
         const writer = await other.begin();
         await put(client, { a1: '1', b1: '1', c1: '1' });
         const timestamp = await settled(started);
-        // It began before, and locks only now.
+        // The transaction began earlier, and locks only now.
         writer.put('a2', 'never');
         await setup.dieAfterPrewrite(writer);
         // Followers apply the lock after the next heartbeat.
@@ -314,7 +314,7 @@ describe('stale reads', () => {
     );
   });
 
-  test('need nothing of the placement driver, once it has told the safe point', async () => {
+  test('do not need the placement driver once the safe point is known', async () => {
     await withTxn(
       async ({ setup, client }) => {
         await put(client, { a1: '1' });
@@ -336,7 +336,7 @@ describe('stale reads', () => {
     );
   });
 
-  test('so many milliseconds ago; times that are none are refused', async () => {
+  test('accept a staleness in milliseconds, and reject invalid times', async () => {
     await withTxn(
       async ({ setup, client }) => {
         await put(client, { a1: '1' });
@@ -367,7 +367,7 @@ describe('stale reads', () => {
 
 describe('safe timestamps of stores', () => {
   test.each(['over HTTP', 'of the stores'])(
-    '%s: of all, of a zone, held back by the oldest lock, and followed',
+    '%s: for all stores and for a zone, held back by the oldest lock, and kept up to date',
     async (way) => {
       await withTxn(
         async ({ setup, cluster, other }) => {

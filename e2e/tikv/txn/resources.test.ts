@@ -9,7 +9,7 @@ import { failure, put, values, withTxn } from './txn-setup.js';
 
 const pessimistic = { mode: 'pessimistic' } as const;
 
-/** A clock that knows which of its timers have neither fired nor been cancelled. */
+/** A clock that tracks its pending timers. */
 class CountingClock implements Clock {
   readonly #clock: Clock;
   readonly timers = new Set<object>();
@@ -86,7 +86,7 @@ describe('close', () => {
     return txn.commit();
   };
 
-  test.each(stages)('while %s has no answer: the call ends, and no timer stays', async (method, run) =>
+  test.each(stages)('while %s has no response: the call fails, and no timer stays', async (method, run) =>
     withTxn(async ({ setup, cluster }) => {
       const { client, clock } = await connectCounting(setup);
       const fault = cluster.addFault({ method, on: 'request', action: 'drop' });
@@ -108,7 +108,7 @@ describe('close', () => {
     }),
   );
 
-  test('open pessimistic transactions give back what they hold, and what they wait for', async () =>
+  test('open pessimistic transactions release the locks that they hold or wait for', async () =>
     withTxn(async ({ setup, cluster, other }) => {
       const { client } = await connectCounting(setup);
       const old = await locked(await client.begin(pessimistic));
@@ -134,7 +134,7 @@ describe('close', () => {
       await client.close();
       finish();
       expect([await waiting, await run, await late, await code(old.get('a'))]).toEqual(Array(4).fill('CLOSED'));
-      // Nobody has to know that the client is closed.
+      // The caller need not know that the client is closed.
       await old.rollback();
       await setup.sleep(100);
       expect(cluster.locks()).toEqual([]);
@@ -143,12 +143,12 @@ describe('close', () => {
       await next.rollback();
     }));
 
-  test('a lock that is taken while it closes starts no heartbeat that stays', async () =>
+  test('a lock acquired during close leaves no heartbeat running', async () =>
     withTxn(async ({ setup, cluster }) => {
       const { client, clock } = await connectCounting(setup);
       const txn = await client.begin(pessimistic);
       cluster.addFault({ method: 'KvPessimisticLock', on: 'reply', action: 'delay', delayMs: 500, times: 1 });
-      // Work in the background lets it wait for the grace.
+      // Background work makes it wait for the grace period.
       cluster.addFault({ method: 'KvCommit', on: 'request', action: 'delay', delayMs: 3000 });
       const other = await client.begin();
       for (const key of ['b', 'c']) other.put(key, '1');
@@ -167,7 +167,7 @@ describe('signals', () => {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
 
-  test('one that outlives many runs of transactions keeps nothing of them', async () =>
+  test('a signal that outlives many transactions retains nothing of them', async () =>
     withTxn(async ({ client, setup }) => {
       const abort = new AbortController();
       const seen: WeakRef<AbortSignal>[] = [];
@@ -190,7 +190,7 @@ describe('signals', () => {
 });
 
 describe('a large transaction', () => {
-  test('is sent in bounded batches, a bounded number at a time, and with no request for each key', async () =>
+  test('is sent in bounded batches, with bounded concurrency, and not one request per key', async () =>
     withTxn(
       async ({ client, setup }) => {
         let running = 0;
@@ -217,7 +217,7 @@ describe('a large transaction', () => {
       { stores: 1 },
     ));
 
-  test('a failure ends what is under way and rolls back what was written', async () =>
+  test('a failure cancels in-flight requests and rolls back the prewrites', async () =>
     withTxn(
       async ({ client, other, setup }) => {
         const txn = await client.begin();

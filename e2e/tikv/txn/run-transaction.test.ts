@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { failure, put, text, values, withTxn } from './txn-setup.js';
 
 describe('runTransaction', () => {
-  test('a commit that was sent when the caller gave up is told as undetermined, not as ended', async () =>
+  test('a commit that was already sent when the caller aborted is reported as undetermined, not as aborted', async () =>
     withTxn(async ({ client, setup, cluster }) => {
       const abort = new AbortController();
       cluster.addFault({ method: 'KvCommit', on: 'reply', action: 'drop' });
@@ -28,7 +28,7 @@ describe('runTransaction', () => {
       expect(await values(client, 'a')).toEqual(['1']);
     }));
 
-  test('an error of the caller passes untouched, and nothing is left locked', async () =>
+  test("the caller's error is passed through unchanged, and nothing is left locked", async () =>
     withTxn(async ({ client, setup }) => {
       const own = new Error('own');
       let runs = 0;
@@ -46,7 +46,7 @@ describe('runTransaction', () => {
       expect([runs, setup.locks()]).toEqual([1, []]);
     }));
 
-  test('runs inside one another, and a transaction kept afterwards takes no more calls', async () =>
+  test('can be nested, and a transaction kept after its run rejects further calls', async () =>
     withTxn(async ({ client }) => {
       let kept: Transaction | undefined;
       await client.runTransaction(async (outer) => {
@@ -78,7 +78,7 @@ describe('insert', () => {
       { txn: { fairLocking: false } },
     ));
 
-  test('a fair lock of a key that has changed tells that it exists', async () =>
+  test('a fair lock on a changed key reports that the key exists', async () =>
     withTxn(async ({ client, other }) => {
       const txn = await client.begin({ mode: 'pessimistic' });
       await put(other, { a: 'theirs' });
@@ -101,7 +101,7 @@ describe('insert', () => {
 });
 
 describe('own writes', () => {
-  test('what reads return is the caller’s: changing it changes nothing that is going to be committed', async () =>
+  test('the caller owns read results: modifying them does not change what is committed', async () =>
     withTxn(async ({ client }) => {
       const txn = await client.begin();
       for (const key of ['a', 'b', 'c']) txn.put(key, `${key}1`);
@@ -116,7 +116,7 @@ describe('own writes', () => {
       expect(await values(client, 'a', 'b', 'c')).toEqual(['a1', 'b1', 'c1']);
     }));
 
-  test('a checkpoint that is none is refused', async () =>
+  test('an invalid checkpoint is rejected', async () =>
     withTxn(async ({ client }) => {
       const txn = await client.begin();
       txn.put('a', '1');
@@ -128,14 +128,14 @@ describe('own writes', () => {
 });
 
 describe('begin', () => {
-  test('at the largest number, which reads what is newest, no transaction can begin', async () =>
+  test('a transaction cannot begin at the maximum timestamp, which reads the newest versions', async () =>
     withTxn(async ({ client }) => {
       expect(await failure(client.begin({ startTs: 2n ** 64n - 1n }))).toMatchObject({ code: 'INVALID_ARGUMENT' });
     }));
 });
 
-describe('asking for an outcome', () => {
-  test('by a key that is not the primary spoils nothing for those who meet the locks', async () =>
+describe('querying an outcome', () => {
+  test('with a key that is not the primary does not mislead readers that find the locks', async () =>
     withTxn(async ({ client, other, setup }) => {
       let open = (): void => undefined;
       const gate = new Promise<void>((resolve) => (open = resolve));

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { put, text, withTxn } from './txn-setup.js';
 
 describe('scans of a transaction', () => {
-  test('equal those of a model: own writes, leftover locks, page and region borders, limits, both ways', async () =>
+  test('match a model: own writes, leftover locks, page and region boundaries, limits, both directions', async () =>
     withTxn(
       async ({ client, other, setup }) => {
         const random = new SeededRandom(5);
@@ -11,7 +11,7 @@ describe('scans of a transaction', () => {
         const model = new Map<string, string>();
         for (let i = 0; i < 14; i += 1) model.set(some(), `old${i}`);
         await put(client, Object.fromEntries(model));
-        // A dead transaction leaves locks on every border of a region and in between.
+        // A dead transaction leaves locks on every region boundary and in between.
         const dead = await other.begin();
         for (const key of ['`5', 'a0', 'a5', 'b0', 'b3', 'c0', some(), some()]) dead.put(key, 'never');
         await setup.dieAfterPrewrite(dead);

@@ -6,7 +6,7 @@ import { failure, put, text, values, withTxn } from './txn-setup.js';
 
 const pessimistic = { mode: 'pessimistic' } as const;
 
-/** Contexts of everything that was sent, as `pick` sees them, by command. */
+/** The contexts of all sent requests, mapped by `pick`, with their command. */
 function sentWith<T>(setup: TxnSetup, pick: (context: kvrpcpb.Context | undefined) => T): [string, T][] {
   return setup.sent.map(({ command, request }) => [
     command.name,
@@ -14,7 +14,7 @@ function sentWith<T>(setup: TxnSetup, pick: (context: kvrpcpb.Context | undefine
   ]);
 }
 
-/** An interceptor that writes down what passes it. */
+/** An interceptor that records the calls that pass through it. */
 function recorder(name: string): RpcInterceptor & { readonly log: string[] } {
   const log: string[] = [];
   return {
@@ -30,7 +30,7 @@ function recorder(name: string): RpcInterceptor & { readonly log: string[] } {
 }
 
 describe('client-go: integration_tests/interceptor_test.go', () => {
-  test('TestInterceptor: a transaction has its own, around each of its requests and no other', async () =>
+  test("TestInterceptor: a transaction's interceptor wraps each of its requests and no others", async () =>
     withTxn(async ({ client }) => {
       const first = recorder('INTERCEPTOR-1');
       const txn = await client.begin({ interceptors: [first] });
@@ -52,7 +52,7 @@ describe('client-go: integration_tests/interceptor_test.go', () => {
 describe('client-go: integration_tests/resource_tag_test.go', () => {
   const own = Buffer.from('TEST-TAG-1');
   const byRequest = Buffer.from('TEST-TAG-2');
-  /** Tags what has no tag yet, by what it is. */
+  /** Tags every untagged request according to its type. */
   const tagger: RpcInterceptor = {
     name: 'tagger',
     intercept: async (call, next) => {
@@ -64,7 +64,7 @@ describe('client-go: integration_tests/resource_tag_test.go', () => {
   test.each<[string, RequestSettings, Buffer]>([
     ['a tag', { resourceGroupTag: own }, own],
     ['a tagger', { interceptors: [tagger] }, byRequest],
-    ['both, and the tag goes before', { resourceGroupTag: own, interceptors: [tagger] }, own],
+    ['both, and the tag takes precedence', { resourceGroupTag: own, interceptors: [tagger] }, own],
   ])('TestResourceGroupTag: get, batch get and scan carry %s', async (_name, settings, tag) =>
     withTxn(async ({ client, setup }) => {
       const seen: [string, string][] = [];
@@ -134,7 +134,7 @@ describe('client-go: integration_tests/store_test.go', () => {
 });
 
 describe('client-go: integration_tests/2pc_test.go', () => {
-  test('TestCommitOnTiKVDiskFullOpt: on a disk that is almost full only who says so may write', async () =>
+  test('TestCommitOnTiKVDiskFullOpt: on an almost full disk, only a transaction that allows it may write', async () =>
     withTxn(async ({ client, cluster }) => {
       for (const { id } of cluster.stores) cluster.setStoreDisk(id, 'almostFull');
       const txn = await client.begin({ diskFullOpt: 'allowedOnAlmostFull' });
@@ -149,7 +149,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(await values(client, 'a', 'c')).toEqual(['a1', undefined]);
     }));
 
-  test('Test2PCLifecycleHooks: called around the commit of the secondaries, after the answer', async () =>
+  test('Test2PCLifecycleHooks: called around the commit of the secondaries, after commit has resolved', async () =>
     withTxn(async ({ client, setup }) => {
       const log: string[] = [];
       const hook = (name: string) => () => void log.push(`${name} with ${setup.locks().length}`);
@@ -186,7 +186,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
     }));
 });
 
-test('a wrong setting is refused by name, and nothing is sent', async () =>
+test('an invalid setting is rejected by name, and nothing is sent', async () =>
   withTxn(async ({ client, setup }) => {
     for (const [field, wrong] of [
       ['priority', 'urgent'],

@@ -10,7 +10,7 @@ const pessimistic = { mode: 'pessimistic' } as const;
 const shared = { shared: true } as const;
 const invalid = (field: string): object => ({ code: 'INVALID_ARGUMENT', field });
 
-/** A transaction that has `primary` for itself and shares `key` with others. */
+/** A transaction with an exclusive lock on `primary` and a shared lock on `key`. */
 async function sharing(client: TikvClient, primary: string, key = 'k'): Promise<Transaction> {
   const txn = await client.begin(pessimistic);
   await txn.lockKeys([primary]);
@@ -22,7 +22,7 @@ async function end(how: 'commit' | 'rollback', ...txns: Transaction[]): Promise<
   for (const txn of txns) await txn[how]();
 }
 
-/** Whose locks there are on a key, in the order in which they began. */
+/** The start timestamps of a key's lock holders, in order. */
 const holders = (setup: TxnSetup, key = 'k'): bigint[] =>
   setup.cluster.locks().flatMap((one) => (text(one.key) === key ? [one.lock.startTs] : []));
 
@@ -31,7 +31,7 @@ const kinds = (setup: TxnSetup, key = 'k'): string[] =>
     .locks()
     .flatMap(({ key: at, lock, isShared }) => (text(at) === key ? [`${lock.kind} ${isShared}`] : []));
 
-/** Whether work is still under way after so long. */
+/** Whether `work` is still pending after `ms`. */
 async function isWaiting(setup: TxnSetup, work: Promise<unknown>, ms = 500): Promise<boolean> {
   let isOver = false;
   const watching = work.finally(() => {
@@ -44,7 +44,7 @@ async function isWaiting(setup: TxnSetup, work: Promise<unknown>, ms = 500): Pro
 
 describe('client-go: integration_tests/shared_lock_test.go', () => {
   test.each(['commit', 'rollback'] as const)(
-    'TestSharedLockBlockExclusiveLock: an exclusive lock waits for all who share the key (%s)',
+    'TestSharedLockBlockExclusiveLock: an exclusive lock waits for all holders of the shared lock (%s)',
     async (how) =>
       withTxn(async ({ client, other, setup }) => {
         const first = await sharing(client, 'a1');
@@ -64,7 +64,7 @@ describe('client-go: integration_tests/shared_lock_test.go', () => {
   );
 
   test.each(['commit', 'rollback'] as const)(
-    'TestExclusiveLockBlockSharedLock: who wants to share a key waits for the exclusive lock (%s)',
+    'TestExclusiveLockBlockSharedLock: a shared lock waits for the exclusive lock (%s)',
     async (how) =>
       withTxn(async ({ client, other, setup }) => {
         const first = await client.begin(pessimistic);
@@ -81,7 +81,7 @@ describe('client-go: integration_tests/shared_lock_test.go', () => {
       }),
   );
 
-  test('TestResolveSharedLock: a shared lock that its committed transaction has left is finished by who meets it', async () =>
+  test('TestResolveSharedLock: a shared lock left by a committed transaction is resolved by the one that finds it', async () =>
     withTxn(async ({ other, setup }) => {
       const dying = await connectDying(setup.sim);
       const txn = await sharing(dying.client, 'a');
@@ -97,7 +97,7 @@ describe('client-go: integration_tests/shared_lock_test.go', () => {
       expect(setup.locks()).toEqual([]);
     }));
 
-  test('TestScanSharedLock: a scan shows those who share a key, up to a time', async () =>
+  test('TestScanSharedLock: a scan lists the holders of a shared lock, up to a timestamp', async () =>
     withTxn(async ({ client, setup }) => {
       const foreign = await ForeignTxn.begin(setup, client, 'x');
       const txns = [await sharing(client, 'a1'), await sharing(client, 'a2'), await sharing(client, 'a3')];
@@ -113,7 +113,7 @@ describe('client-go: integration_tests/shared_lock_test.go', () => {
       expect(await found(started.at(-1) ?? 0n)).toEqual([]);
     }));
 
-  test('TestGCSharedLock: who lives keeps the shared lock, the others lose theirs', async () =>
+  test('TestGCSharedLock: a live holder keeps its shared lock, and the others lose theirs', async () =>
     withTxn(
       async ({ client, other, setup }) => {
         const dead = await Promise.all([connectDying(setup.sim, {}, 'dead1'), connectDying(setup.sim, {}, 'dead2')]);
@@ -137,13 +137,13 @@ describe('client-go: integration_tests/shared_lock_test.go', () => {
       { txn: { managedLockTtlMs: 3000 } },
     ));
 
-  test('TestGCSharedLock: garbage collection ends all who began before its time', async () =>
+  test('TestGCSharedLock: garbage collection resolves all holders that began before its timestamp', async () =>
     withTxn(async ({ client, other, setup }) => {
       await setup.dieAfterPrewrite(await sharing(client, 'a'));
       await sharing(client, 'b');
       const late = await sharing(client, 'c');
       expect(kinds(setup)).toEqual(['lock true', 'pessimistic true', 'pessimistic true']);
-      // Two of their own, and two that they shared.
+      // Two exclusive locks and two shared ones.
       expect(await other.txn.resolveLocks({}, late.startTs - 1n)).toMatchObject({ locks: 4 });
       expect(holders(setup)).toEqual([late.startTs]);
       await late.commit();
@@ -151,7 +151,7 @@ describe('client-go: integration_tests/shared_lock_test.go', () => {
     }));
 
   test.each(['commit', 'rollback'] as const)(
-    'TestSharedLockCommitAndRollback: each takes its own lock along (%s)',
+    'TestSharedLockCommitAndRollback: each holder removes only its own lock (%s)',
     async (how) =>
       withTxn(async ({ client, other, setup }) => {
         const txns = [await sharing(client, 'a1'), await sharing(other, 'a2'), await sharing(client, 'a3')];
@@ -165,7 +165,7 @@ describe('client-go: integration_tests/shared_lock_test.go', () => {
       }),
   );
 
-  test('TestPrewriteResolveExpiredSharedLock: an optimistic writer ends who has died', async () =>
+  test('TestPrewriteResolveExpiredSharedLock: an optimistic writer rolls back a dead holder', async () =>
     withTxn(
       async ({ other, setup }) => {
         const dying = await connectDying(setup.sim);
@@ -180,7 +180,7 @@ describe('client-go: integration_tests/shared_lock_test.go', () => {
       { txn: { managedLockTtlMs: 3000 } },
     ));
 
-  test('TestPrewriteResolveExpiredSharedLock: it waits for who lives, and gives way to who began later', async () =>
+  test('TestPrewriteResolveExpiredSharedLock: it waits for a live holder, and yields to one that began later', async () =>
     withTxn(async ({ client, other, setup }) => {
       const early = await other.begin();
       early.put('k', 'early');
@@ -193,7 +193,7 @@ describe('client-go: integration_tests/shared_lock_test.go', () => {
       expect(await values(client, 'k')).toEqual(['late']);
     }));
 
-  test('TestForceLockRetryOnSharedLock: an exclusive lock has the key as soon as nobody shares it any more', async () =>
+  test('TestForceLockRetryOnSharedLock: an exclusive lock is granted as soon as the last shared lock is gone', async () =>
     withTxn(async ({ client, other, setup }) => {
       const first = await sharing(client, 'a');
       const second = await other.begin(pessimistic);
@@ -210,7 +210,7 @@ describe('client-go: integration_tests/shared_lock_test.go', () => {
 });
 
 describe('shared locks', () => {
-  test('readers pass them, before and after prewrite', async () =>
+  test('readers ignore them, before and after prewrite', async () =>
     withTxn(async ({ client, other, setup }) => {
       await put(client, { k: 'v' });
       const txn = await sharing(client, 'a');
@@ -223,7 +223,7 @@ describe('shared locks', () => {
       expect(setup.sim.clock.monotonic() - began).toBeLessThan(100);
     }));
 
-  test('what is shared is prewritten as such, and is never the primary', async () =>
+  test('a shared key is prewritten as a shared lock, and is never the primary', async () =>
     withTxn(async ({ client, setup }) => {
       const txn = await client.begin(pessimistic);
       await txn.lockKeys(['z']);
@@ -245,7 +245,7 @@ describe('shared locks', () => {
       expect(setup.locks()).toEqual([]);
     }));
 
-  test('misuse is refused with a typed error, and leaves the transaction as it was', async () =>
+  test('misuse is rejected with a typed error, and leaves the transaction unchanged', async () =>
     withTxn(async ({ client, setup }) => {
       const txn = await client.begin(pessimistic);
       expect(await failure(txn.lockKeys(['k'], shared))).toMatchObject(invalid('options.shared'));
@@ -267,7 +267,7 @@ describe('shared locks', () => {
       expect(await values(client, 'w')).toEqual(['v']);
     }));
 
-  test('a cluster with a store from before shared locks is not asked for any: it would end its process', async () =>
+  test('are not requested from a cluster with a store that predates them, which would crash', async () =>
     withTxn(async ({ client, setup }) => {
       const [first, ...newer] = await client.pd.getAllStores();
       const stores = [{ ...(first ?? metapb.Store.fromPartial({})), version: '8.5.0' }, ...newer];
@@ -282,7 +282,7 @@ describe('shared locks', () => {
       expect(await values(client, 'a')).toEqual(['1']);
     }));
 
-  test('a key that the transaction has for itself stays so, and is not asked for again', async () =>
+  test('an exclusive lock stays exclusive, and is not requested again', async () =>
     withTxn(async ({ client, setup }) => {
       await put(client, { k: 'v' });
       const txn = await client.begin(pessimistic);
@@ -299,7 +299,7 @@ describe('shared locks', () => {
       expect(await values(client, 'k')).toEqual(['w']);
     }));
 
-  test('the newest values come with the locks, also when the answer to the request was lost', async () =>
+  test('the newest values come with the locks, even if the response was lost', async () =>
     withTxn(async ({ client, other, setup, cluster }) => {
       const txn = await client.begin(pessimistic);
       await put(other, { k: 'newer' });
@@ -322,7 +322,7 @@ describe('shared locks', () => {
       await txn.rollback();
     }));
 
-  test('values that cannot be read cost the locks', async () =>
+  test('if the values cannot be read, the locks are released', async () =>
     withTxn(async ({ client, setup, cluster }) => {
       const txn = await client.begin(pessimistic);
       await txn.lockKeys(['a']);
@@ -338,7 +338,7 @@ describe('shared locks', () => {
       await txn.rollback();
     }));
 
-  test('two who share a key and want each other’s: a deadlock', async () =>
+  test("two holders of a shared key that request each other's keys deadlock", async () =>
     withTxn(async ({ client, other, setup }) => {
       const first = await sharing(client, 'a');
       const second = await sharing(other, 'b');
@@ -352,7 +352,7 @@ describe('shared locks', () => {
       await third.rollback();
     }));
 
-  test('in a keyspace: keys of shared locks are as the client knows them', async () =>
+  test('in a keyspace, the keys of shared locks are reported without the prefix', async () =>
     withTxn(
       async ({ client, other, setup }) => {
         const dying = await connectDying(setup.sim, { apiVersion: 'v2' });
@@ -375,7 +375,7 @@ describe('shared locks', () => {
     ));
 });
 
-test('what is read under a shared lock is still so at the commit, whatever is lost on the way', async () =>
+test('a value read under a shared lock is unchanged at commit, despite lost messages', async () =>
   withTxn(async ({ client, other, setup, cluster }) => {
     await put(client, { config: '0' });
     const random = setup.sim.random.fork('losses');

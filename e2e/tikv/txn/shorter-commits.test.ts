@@ -25,7 +25,7 @@ async function valueAt(client: TikvClient, key: string, timestamp: bigint): Prom
 }
 
 describe('client-go: integration_tests/1pc_test.go', () => {
-  test('Test1PC: one request writes all keys and commits them, at one time', async () =>
+  test('Test1PC: one request writes and commits all keys, at one timestamp', async () =>
     withTxn(async (on) => {
       const { client } = on;
       const txn = await written(client, 'a1', 'a2', 'a3');
@@ -44,7 +44,7 @@ describe('client-go: integration_tests/1pc_test.go', () => {
       expect(writes(on)).toEqual(['KvPrewrite', 'KvPrewrite', 'KvCommit']);
     }, inOnePhase));
 
-  test('TestTxnCommitCounter: a commit tells which way it went', async () =>
+  test('TestTxnCommitCounter: a commit reports which protocol it used', async () =>
     withTxn(async ({ client, cluster }) => {
       await cluster.splitRegion(encodeBytes(Buffer.from('a2')));
       const modes: (string | undefined)[] = [];
@@ -62,7 +62,7 @@ describe('client-go: integration_tests/1pc_test.go', () => {
       expect(modes).toEqual(['1pc', 'async', '2pc', '2pc', undefined]);
     }));
 
-  test('Test1PCDisallowMultiRegion: keys of two regions take two phases, also when that shows late', async () =>
+  test('Test1PCDisallowMultiRegion: keys in two regions use two-phase commit, even if that is discovered late', async () =>
     withTxn(async (on) => {
       const { client, cluster, setup } = on;
       await (await written(client, 'a1', 'a3')).commit();
@@ -84,7 +84,7 @@ describe('client-go: integration_tests/1pc_test.go', () => {
   test.each([
     ['Test1PCLinearizability', inOnePhase],
     ['TestAsyncCommitLinearizability (async_commit_test.go)', byLocks],
-  ])('%s: who commits later is later, whoever began first', async (_, options) =>
+  ])('%s: the later commit gets the later timestamp, whichever began first', async (_, options) =>
     withTxn(async ({ client, other }) => {
       const first = await written(client, 'a1');
       const second = await written(other, 'b1');
@@ -96,9 +96,9 @@ describe('client-go: integration_tests/1pc_test.go', () => {
   test.each([
     ['TestFailWithUndeterminedResult', inOnePhase],
     ['TestPrewriteFailWithUndeterminedResult (async_commit_fail_test.go)', byLocks],
-  ])('%s: a store that does not know the result leaves it open', async (_, options) =>
+  ])('%s: if the store does not know the result, the outcome is undetermined', async (_, options) =>
     withTxn(async ({ client, cluster, other }) => {
-      // It has done what it was asked for, every time.
+      // The store executes the request every time.
       const unsure: RpcInterceptor = {
         name: 'unsure',
         intercept: async (call, next) => {
@@ -117,7 +117,7 @@ describe('client-go: integration_tests/1pc_test.go', () => {
 });
 
 describe('client-go: integration_tests/async_commit_fail_test.go', () => {
-  test('TestFailAsyncCommitPrewriteRpcErrors: locks that were written without an answer may have committed it', async () =>
+  test('TestFailAsyncCommitPrewriteRpcErrors: prewrites that got no response may have committed the transaction', async () =>
     withTxn(async ({ client, other, cluster }) => {
       const txn = await written(client, 'a1', 'b1');
       const fault = cluster.addFault({ method: 'KvPrewrite', on: 'reply', action: 'drop' });
@@ -128,7 +128,7 @@ describe('client-go: integration_tests/async_commit_fail_test.go', () => {
       expect(await txn.outcome()).toMatchObject({ kind: 'committed' });
     }, byLocks));
 
-  test('TestAsyncCommitPrewriteCancelled: one region refuses, and what the other did decides nothing', async () =>
+  test("TestAsyncCommitPrewriteCancelled: if one region rejects, the other region's result does not matter", async () =>
     withTxn(async ({ client, other, cluster }) => {
       const txn = await written(client, 'a1', 'b1');
       await (await written(other, 'a1')).commit();
@@ -139,7 +139,7 @@ describe('client-go: integration_tests/async_commit_fail_test.go', () => {
       expect(await values(other, 'b1')).toEqual([undefined]);
     }, byLocks));
 
-  test('TestSecondaryListInPrimaryLock, TestPrewriteSecondaryKeys (2pc_test.go): the primary lists all others, and it alone', async () =>
+  test('TestSecondaryListInPrimaryLock, TestPrewriteSecondaryKeys (2pc_test.go): only the primary lists all other keys', async () =>
     withTxn(async ({ client, cluster, setup }) => {
       const all = ['a1', 'a2', 'b1', 'b2', 'c1'];
       const fault = cluster.addFault({ method: 'KvCommit', on: 'request', action: 'drop' });
@@ -152,7 +152,7 @@ describe('client-go: integration_tests/async_commit_fail_test.go', () => {
       fault.remove();
     }, byLocks));
 
-  test('TestAsyncCommitContextCancelCausingUndetermined: whoever gives up while locks are on their way is told so', async () =>
+  test('TestAsyncCommitContextCancelCausingUndetermined: an abort while prewrites are in flight is reported as undetermined', async () =>
     withTxn(async ({ client, cluster, setup }) => {
       const txn = await written(client, 'a1');
       const fault = cluster.addFault({ method: 'KvPrewrite', on: 'request', action: 'drop' });
@@ -166,8 +166,8 @@ describe('client-go: integration_tests/async_commit_fail_test.go', () => {
     }, byLocks));
 });
 
-describe('commits by locks', () => {
-  test('client-go: integration_tests/2pc_test.go TestAsyncCommit: are told before any key is committed, and come to the same', async () =>
+describe('async commits', () => {
+  test('client-go: integration_tests/2pc_test.go TestAsyncCommit: are acknowledged before any key is committed, with the same result', async () =>
     withTxn(async (on) => {
       const { client, other, setup, cluster } = on;
       const fault = cluster.addFault({ method: 'KvCommit', on: 'request', action: 'delay', delayMs: 200 });
@@ -184,7 +184,7 @@ describe('commits by locks', () => {
       expect(await values(other, 'a1', 'b1')).toEqual(['a11', 'b11']);
     }, byLocks));
 
-  test('client-go: integration_tests/async_commit_test.go TestAsyncCommitLifecycleHooks: around what goes on in the background', async () =>
+  test('client-go: integration_tests/async_commit_test.go TestAsyncCommitLifecycleHooks: the hooks are called around the background work', async () =>
     withTxn(async ({ client }) => {
       const told: string[] = [];
       const lifecycleHooks = { pre: () => told.push('pre'), post: () => told.push('post') };
@@ -200,7 +200,7 @@ describe('commits by locks', () => {
   test.each([
     ['one phase', inOnePhase, ['a1']],
     ['locks', byLocks, ['a1', 'b1']],
-  ])('by %s: a store that could only commit too late leaves it to two phases', async (_, options, keys) =>
+  ])('by %s: a store that cannot commit by max_commit_ts falls back to two-phase commit', async (_, options, keys) =>
     withTxn(async (on) => {
       const { client, setup } = on;
       setup.onSend = ({ command, request }) => {
@@ -215,7 +215,7 @@ describe('commits by locks', () => {
   );
 
   test.each(['commit', 'rollback'] as const)(
-    'after a lost answer a younger lock is waited for, and then the store knows (it ends by %s)',
+    'after a lost response, a newer lock is waited for until the store can report the outcome (it ends by %s)',
     async (how) =>
       withTxn(async ({ setup, cluster, client, other }) => {
         cluster.addFault({ method: 'KvPrewrite', on: 'request', action: 'drop', times: 1 });
@@ -234,7 +234,7 @@ describe('commits by locks', () => {
       }, inOnePhase),
   );
 
-  test('a caller who wants to see the timestamp sees it, and may refuse it', async () =>
+  test('a caller can inspect the commit timestamp, and reject it', async () =>
     withTxn(
       async (on) => {
         const seen: bigint[] = [];
@@ -248,7 +248,7 @@ describe('commits by locks', () => {
       { txn: { asyncCommit: true, onePhaseCommit: true } },
     ));
 
-  test('what the writes rely on is checked before anything is written, and bounds the commit', async () =>
+  test('the schema check runs before anything is written, and bounds the commit timestamp', async () =>
     withTxn(async ({ client, setup }) => {
       const checked: bigint[] = [];
       const { commitTs = 0n } = await (
@@ -264,7 +264,7 @@ describe('commits by locks', () => {
       expect([refused.state, setup.prewrites().length]).toEqual(['rolledBack', 1]);
     }, inOnePhase));
 
-  test('who keeps only the order of what was seen asks for no timestamp', async () =>
+  test('a commit with causal consistency requests no timestamp', async () =>
     withTxn(async ({ client, other, setup }) => {
       const txn = await client.begin({ causalConsistency: true });
       txn.put('a1', '1');

@@ -34,7 +34,7 @@ async function collect(iterator: AsyncIterable<TxnPair>): Promise<TxnPair[]> {
 }
 
 describe('snapshots', () => {
-  test('client-go: integration_tests/scan_test.go TestScan: any number of pairs around the size of a page, both ways, through splits', async () => {
+  test('client-go: integration_tests/scan_test.go TestScan: any number of pairs around the page size, in both directions, across splits', async () => {
     const { on, client } = await setUp(40, [7, 16, 31], { scanPagePairs: 5 });
     const all = Array.from({ length: 40 }, (_, i) => `${name(i)}=v${i}`);
     const snapshot = await on.run(client.snapshot());
@@ -59,7 +59,7 @@ describe('snapshots', () => {
     expect(values.map(textOf)).toEqual(keys.map((_, i) => (i < 20 ? undefined : `v${319 - i}`)));
   });
 
-  test('are not moved by later writes, read what is theirs, and agree with a cache-less one', async () => {
+  test('are unaffected by later writes, read their own version, and agree with an uncached snapshot', async () => {
     const { on, client } = await setUp(3, [1]);
     const before = await on.run(client.snapshot());
     expect(textOf(await on.run(before.get(name(0))))).toBe('v0');
@@ -83,7 +83,7 @@ describe('snapshots', () => {
     expect(textOf(await on.run(newest.get(name(0))))).toBe('later');
   });
 
-  test('client-go: integration_tests/snapshot_test.go TestRCRead: read committed does not look at locks', async () => {
+  test('client-go: integration_tests/snapshot_test.go TestRCRead: read committed ignores locks', async () => {
     const { on, client } = await setUp(1, []);
     const fault = on.cluster.addFault({ method: 'KvCommit', on: 'request', action: 'drop' });
     const writer = await on.run(client.begin({ asyncCommit: false, onePhaseCommit: false }));
@@ -98,7 +98,7 @@ describe('snapshots', () => {
     await on.run(committing);
   });
 
-  test('client-go: oracle/oracles/pd_test.go TestValidateReadTS: the future is refused', async () => {
+  test('client-go: oracle/oracles/pd_test.go TestValidateReadTS: a future timestamp is rejected', async () => {
     const { on, client } = await setUp(1, []);
     const { timestamp } = await on.run(client.snapshot());
     await expect(on.run(client.snapshot({ timestamp: timestamp + (1_000_000n << 18n) }))).rejects.toMatchObject({
@@ -108,7 +108,7 @@ describe('snapshots', () => {
 });
 
 describe('a transaction over its snapshot', () => {
-  test('client-go: internal/unionstore/union_store_test.go TestUnionStoreSeek, TestUnionStoreIterReverse: its writes lie over what is stored, and deletions hide it, both ways', async () => {
+  test('client-go: internal/unionstore/union_store_test.go TestUnionStoreSeek, TestUnionStoreIterReverse: its writes and deletes override stored values, in both directions', async () => {
     const { on, client } = await setUp(6, [2, 4], { scanPagePairs: 2 });
     const txn = await on.run(client.begin());
     txn.put(name(1), 'own');

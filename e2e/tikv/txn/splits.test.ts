@@ -5,19 +5,19 @@ import { failure, put, text, values, withTxn } from './txn-setup.js';
 const lookUps = ['GetRegion', 'GetPrevRegion', 'GetRegionByID', 'ScanRegions', 'BatchScanRegions'];
 
 describe('client-go: integration_tests/split_test.go', () => {
-  test('TestSplitBatchGet: keys that were grouped for one region are read though it has been split', async () =>
+  test('TestSplitBatchGet: keys that were grouped for one region are read even though it has split', async () =>
     withTxn(async ({ client, cluster, setup }) => {
       await put(client, { aa: '1', ab: '2', ac: '3' });
       const txn = await client.begin();
       setup.sent.length = 0;
       await cluster.splitRegion(encodeBytes(Buffer.from('ab')));
       expect((await txn.batchGet(['aa', 'ab', 'ac'])).map(text)).toEqual(['1', '2', '3']);
-      // The first attempt went to what the client took for the region of all three.
+      // The first attempt went to the cached region for all three keys.
       const asked = setup.requests<{ keys: Uint8Array[] }>('KvBatchGet').map(({ keys }) => keys.map(text));
       expect(asked).toEqual([['aa', 'ab', 'ac'], ['aa'], ['ab', 'ac']]);
     }));
 
-  test('TestBatchGetUsingAsyncAPI: several regions, a split under way, a lock and a lost answer', async () =>
+  test('TestBatchGetUsingAsyncAPI: several regions, a split in progress, a lock and a lost response', async () =>
     withTxn(async ({ client, other, cluster, setup }) => {
       const read = async (): Promise<(string | undefined)[]> => values(client, 'aa', 'ab', 'ac');
       await put(client, { aa: 'a', ac: 'c' });
@@ -44,7 +44,7 @@ describe('client-go: integration_tests/split_test.go', () => {
       expect(lost.taken).toBe(1);
     }));
 
-  test('TestStaleEpoch: a store tells what became of a region, and the placement driver is not asked', async () =>
+  test('TestStaleEpoch: a store reports the new regions, and the placement driver is not queried', async () =>
     withTxn(async ({ client, other, cluster }) => {
       await put(client, { aa: 'a', ac: 'c' });
       await cluster.splitRegion(encodeBytes(Buffer.from('ab')));
@@ -53,7 +53,7 @@ describe('client-go: integration_tests/split_test.go', () => {
       expect(text(await txn.get('aa', { timeoutMs: 1000 }))).toBe('a');
       expect(text(await txn.get('ac', { timeoutMs: 1000 }))).toBe('c');
       expect(faults.map(({ taken }) => taken)).toEqual(lookUps.map(() => 0));
-      // One that has no regions yet has to ask.
+      // A client without cached regions has to query PD.
       const stranger = await other.begin();
       expect(await failure(stranger.get('aa', { timeoutMs: 500 }))).toMatchObject({ code: 'DEADLINE_EXCEEDED' });
     }));

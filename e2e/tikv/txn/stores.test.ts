@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { put, text, withTxn } from './txn-setup.js';
 
 describe('client-go: integration_tests/store_test.go', () => {
-  test('TestOracle: timestamps rise, and a placement driver without a leader is waited for', async () =>
+  test('TestOracle: timestamps increase, and a placement driver without a leader is waited for', async () =>
     withTxn(async ({ client, cluster, setup }) => {
       const first = await client.begin();
       const second = await client.begin();
@@ -18,7 +18,7 @@ describe('client-go: integration_tests/store_test.go', () => {
       expect(third.startTs - second.startTs).toBeGreaterThanOrEqual(400n << 18n);
     }));
 
-  test('TestFailBusyServerKV: a store that is busy once is asked again', async () =>
+  test('TestFailBusyServerKV: a store that is busy once is retried', async () =>
     withTxn(async ({ client, setup }) => {
       await put(client, { a: 'value' });
       let busy = 0;

@@ -5,7 +5,7 @@ import { failure, put, values, withTxn } from './txn-setup.js';
 const never = async (): Promise<void> => new Promise(() => undefined);
 
 describe('an interceptor that never settles', () => {
-  test('ends its raw call at the deadline, with its name', async () =>
+  test('fails its raw call at the deadline, and the error names it', async () =>
     withTxn(async ({ client, setup }) => {
       await client.raw.put('r', 'v');
       setup.hold = never;
@@ -16,7 +16,7 @@ describe('an interceptor that never settles', () => {
       expect(setup.sim.clock.monotonic() - start).toBeLessThanOrEqual(720);
     }));
 
-  test('does not keep the client from closing; what it holds up is told so', async () =>
+  test('does not keep the client from closing, and the calls that it blocks are failed', async () =>
     withTxn(async ({ client, setup }) => {
       await client.raw.put('r', 'v');
       const open = await client.begin();
@@ -25,7 +25,7 @@ describe('an interceptor that never settles', () => {
       let commits = 0;
       setup.hold = ({ command }) => {
         if (command.name === 'KvCommit') commits += 1;
-        // The primary's, and then the others in the background.
+        // The primary's commit, and then the others in the background.
         return commits > 1 ? never() : undefined;
       };
       await txn.commit();
@@ -38,7 +38,7 @@ describe('an interceptor that never settles', () => {
       expect(setup.warnings).toEqual([]);
     }));
 
-  test('holds no commit back until after its outcome has been told', async () =>
+  test('cannot send a held commit after its failure has been reported', async () =>
     withTxn(async ({ client, other, setup }) => {
       await put(other, { a: 'old' });
       let release = (): void => undefined;

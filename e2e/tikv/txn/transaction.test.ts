@@ -16,7 +16,7 @@ const thrown = (call: () => unknown): unknown => {
   throw new Error('the call has not failed');
 };
 
-describe.each(modes)('%s: calls on a transaction that does not take them', (mode) => {
+describe.each(modes)('%s: calls on a transaction that is not active', (mode) => {
   const everyCall: readonly [string, (txn: Transaction) => unknown][] = [
     ['get', async (txn) => txn.get('a')],
     ['batchGet', async (txn) => txn.batchGet(['a'])],
@@ -64,7 +64,7 @@ describe.each(modes)('%s: calls on a transaction that does not take them', (mode
       expect(await values(client, 'a')).toEqual(['1']);
     }));
 
-  test('an iteration ends with an error when the transaction does', async () =>
+  test('an iteration fails when the transaction finishes', async () =>
     withTxn(async ({ client }) => {
       const txn = await client.begin({ mode });
       for (const key of ['a', 'b', 'c']) txn.put(key, key);
@@ -81,7 +81,7 @@ describe.each(modes)('%s: calls on a transaction that does not take them', (mode
       expect(seen).toEqual(['a', 'b']);
     }));
 
-  test('the end of a block rolls back', async () =>
+  test('leaving a using block rolls back', async () =>
     withTxn(async ({ client, setup }) => {
       let outer: Transaction | undefined;
       {
@@ -97,7 +97,7 @@ describe.each(modes)('%s: calls on a transaction that does not take them', (mode
 });
 
 describe('limits', () => {
-  test('keys, entries and transactions over them are refused and leave the transaction as it was', async () =>
+  test('keys, entries and transactions over the limits are rejected and leave the transaction unchanged', async () =>
     withTxn(
       async ({ client }) => {
         const txn = await client.begin();
@@ -128,7 +128,7 @@ describe('limits', () => {
       { txn: { maxKeyBytes: 10, maxEntryBytes: 100, maxTxnBytes: 200 } },
     ));
 
-  test('arguments that are none', async () =>
+  test('invalid arguments', async () =>
     withTxn(async ({ client }) => {
       expect(await failure(client.begin({ mode: 'hopeful' as TransactionMode }))).toMatchObject({ field: 'mode' });
       expect(await failure(client.begin({ startTs: 5 as unknown as bigint }))).toMatchObject({ field: 'startTs' });
@@ -143,7 +143,7 @@ describe('limits', () => {
       await txn.rollback();
     }));
 
-  test('what was put is not changed by its owner afterwards', async () =>
+  test('modifying an argument after put does not change the write', async () =>
     withTxn(async ({ client }) => {
       const key = Buffer.from('a');
       const value = Buffer.from('v');
@@ -183,7 +183,7 @@ describe('runTransaction', () => {
       expect(await values(client, 'a')).toEqual(['22']);
     }));
 
-  test("the function's own error ends it, and nothing is written", async () =>
+  test("the function's own error fails it, and nothing is written", async () =>
     withTxn(async ({ client, setup }) => {
       const mine = new Error('mine');
       let runs = 0;
@@ -200,7 +200,7 @@ describe('runTransaction', () => {
       expect([runs, setup.locks(), await values(client, 'a')]).toEqual([1, [], [undefined]]);
     }));
 
-  test('an unknown outcome is never tried again', async () =>
+  test('an undetermined outcome is never retried', async () =>
     withTxn(async ({ client, cluster }) => {
       let runs = 0;
       const fault = cluster.addFault({ method: 'KvCommit', on: 'reply', action: 'drop' });
@@ -217,7 +217,7 @@ describe('runTransaction', () => {
       expect([runs, await values(client, 'a')]).toEqual([1, ['1']]);
     }));
 
-  test('it gives up after so many repeats, with the last failure', async () =>
+  test('it gives up after the maximum number of retries, with the last failure', async () =>
     withTxn(async ({ client, other }) => {
       let runs = 0;
       const run = client.runTransaction(
@@ -232,7 +232,7 @@ describe('runTransaction', () => {
       expect([runs, await values(client, 'a')]).toEqual([3, ['theirs 3']]);
     }));
 
-  test('the deadline ends a function that does not listen, and its transaction takes no more calls', async () =>
+  test('the deadline ends a function that ignores its signal, and its transaction rejects further calls', async () =>
     withTxn(async ({ client, setup }) => {
       let late: unknown;
       const heard: unknown[] = [];
@@ -254,7 +254,7 @@ describe('runTransaction', () => {
       expect(late).toMatchObject(notActive);
     }));
 
-  test('the deadline names the lock that was waited for, and none that was got', async () =>
+  test('the deadline error names the lock that was awaited, and none that was acquired', async () =>
     withTxn(async ({ client, setup }) => {
       const holder = await client.begin({ mode: 'pessimistic' });
       await holder.lockKeys(['a']);
@@ -278,7 +278,7 @@ describe('runTransaction', () => {
       expect((await slow).message).toBe('deadline exceeded: runTransaction');
     }));
 
-  test('locks that cannot be given back do not keep the caller beyond the deadline', async () =>
+  test('locks that cannot be released do not block the caller beyond the deadline', async () =>
     withTxn(async ({ client, cluster, setup }) => {
       const fault = cluster.addFault({ method: 'KVPessimisticRollback', on: 'request', action: 'drop' });
       const from = setup.sim.clock.monotonic();
@@ -293,7 +293,7 @@ describe('runTransaction', () => {
       fault.remove();
     }));
 
-  test("the caller's signal comes through untouched", async () =>
+  test("the reason of the caller's signal is passed through unchanged", async () =>
     withTxn(async ({ client, setup }) => {
       const abort = new AbortController();
       const reason = new Error('enough');
@@ -313,7 +313,7 @@ describe('runTransaction', () => {
       expect(setup.locks()).toEqual([]);
     }));
 
-  test('trouble of stores before the commit is tried again', async () =>
+  test('a store failure before the commit is retried', async () =>
     withTxn(async ({ client, cluster }) => {
       await put(client, { a: '0' });
       cluster.addFault({ method: 'KvPrewrite', on: 'request', action: 'error', times: 3 });
@@ -323,8 +323,8 @@ describe('runTransaction', () => {
     }));
 });
 
-describe('the truth later', () => {
-  test('another process asks by primary and start timestamp', async () =>
+describe('querying the outcome later', () => {
+  test('another process queries it by primary key and start timestamp', async () =>
     withTxn(async ({ client, other, setup }) => {
       const txn = await client.begin();
       txn.put('a', '1');
@@ -343,7 +343,7 @@ describe('the truth later', () => {
       });
     }));
 
-  test('a client that closes under a commit says what it knows', async () =>
+  test('a client that closes during a commit reports what it knows', async () =>
     withTxn(async ({ setup, other }) => {
       const closing = await setup.connect('closing');
       const txn = await closing.begin();
@@ -366,7 +366,7 @@ describe('the truth later', () => {
     }));
 });
 
-describe('transactions that nobody ends', () => {
+describe('abandoned transactions', () => {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
   const forget = async (client: TikvClient): Promise<void> => {
@@ -374,11 +374,11 @@ describe('transactions that nobody ends', () => {
     await txn.lockKeys(['a']);
   };
 
-  test('a warning, and their locks are given back', async () =>
+  test('log a warning, and their locks are released', async () =>
     withTxn(async ({ client, setup }) => {
       await forget(client);
       expect(setup.locks()).toEqual(['a']);
-      // The client itself holds what has begun within the last second.
+      // The client itself retains transactions that began within the last second.
       await setup.sleep(1000);
       for (let i = 0; i < 50 && setup.warnings.length === 0; i += 1) {
         await setup.sleep(1);

@@ -7,7 +7,7 @@ import { failure, put, text, values, withTxn } from './txn-setup.js';
 const { Op } = kvrpcpb;
 
 describe('client-go: integration_tests/2pc_test.go', () => {
-  test('TestCommitRollback: a conflict on one key takes back all', async () =>
+  test('TestCommitRollback: a conflict on one key rolls back all keys', async () =>
     withTxn(async ({ client, other, setup }) => {
       await put(client, { a: 'a', b: 'b', c: 'c' });
       const txn = await client.begin();
@@ -34,7 +34,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(await values(client, 'a', 'b')).toEqual(['a2', 'b2']);
     }));
 
-  test('TestContextCancel: the reason of the abort comes through untouched', async () =>
+  test('TestContextCancel: the abort reason is passed through unchanged', async () =>
     withTxn(async ({ client, setup }) => {
       const txn = await client.begin();
       txn.put('a', 'a1');
@@ -62,7 +62,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(await values(client, 'a', 'b')).toEqual(['a', 'b']);
     }));
 
-  test('TestContextCancelRetryable: a conflict in a local latch is told before anything is sent', async () =>
+  test('TestContextCancelRetryable: a conflict in a local latch is reported before anything is sent', async () =>
     withTxn(
       async ({ client, setup }) => {
         const first = await client.begin();
@@ -78,7 +78,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       { txn: { localLatches: true } },
     ));
 
-  test('TestContextCancelCausingUndetermined: an abort while the commit is on its way leaves the outcome open', async () =>
+  test('TestContextCancelCausingUndetermined: an abort while the commit is in flight leaves the outcome undetermined', async () =>
     withTxn(async ({ client, setup }) => {
       const txn = await client.begin();
       txn.put('a', 'va');
@@ -87,7 +87,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(setup.requests('KvBatchRollback')).toEqual([]);
     }));
 
-  test('TestPrewriteCancel: one refused region ends the others, and their locks go', async () =>
+  test('TestPrewriteCancel: a rejection in one region cancels the others, and their locks are removed', async () =>
     withTxn(async ({ client, other, setup, cluster }) => {
       const txn = await client.begin();
       await put(other, { b: 'b2' });
@@ -98,7 +98,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(await values(client, 'a', 'b', 'c')).toEqual([undefined, 'b2', undefined]);
     }));
 
-  test('TestIllegalTso: a start timestamp from the future is refused', async () =>
+  test('TestIllegalTso: a future start timestamp is rejected', async () =>
     withTxn(async ({ client }) => {
       const now = (await client.begin()).startTs;
       const error = await failure(client.begin({ startTs: now + (3_600_000n << 18n) }));
@@ -106,7 +106,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(await failure(client.begin({ startTs: 2n ** 64n - 2n }))).toMatchObject({ code: 'INVALID_ARGUMENT' });
     }));
 
-  test('TestPrewritePrimaryKeyFailed: what was rolled back stays so, and the key can be written again', async () =>
+  test('TestPrewritePrimaryKeyFailed: a rolled-back transaction stays rolled back, and the key can be written again', async () =>
     withTxn(async ({ client, other }) => {
       const late = await client.begin();
       await put(other, { a: 'a1' });
@@ -119,7 +119,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(await values(other, 'a', 'b')).toEqual(['a3', undefined]);
     }));
 
-  test('TestWrittenKeysOnConflict: after a conflict others find nothing to wait for', async () =>
+  test('TestWrittenKeysOnConflict: after a conflict, no locks remain for others to wait on', async () =>
     withTxn(async ({ client, other, setup }) => {
       for (let i = 0; i < 5; i += 1) {
         const loser = await client.begin();
@@ -134,7 +134,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       }
     }));
 
-  test('TestPrewriteTxnSize: locks tell how many keys of the transaction lie in their region', async () =>
+  test("TestPrewriteTxnSize: locks record how many of the transaction's keys are in their region", async () =>
     withTxn(async ({ client, setup, cluster }) => {
       const txn = await client.begin();
       for (let i = 0; i < 50; i += 1) txn.put(`a${i}`, Buffer.alloc(1024, 1));
@@ -180,7 +180,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(await values(other, 'a')).toEqual(['a1']);
     }));
 
-  test('TestDeleteAllYourWrites: inserts taken back are checked and leave nothing', async () =>
+  test('TestDeleteAllYourWrites: keys that are inserted and then deleted are checked and leave nothing', async () =>
     withTxn(async ({ client, setup }) => {
       const txn = await client.begin();
       for (const key of ['a', 'b', 'c']) {
@@ -192,7 +192,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(setup.locks()).toEqual([]);
     }));
 
-  test('TestDeleteAllYourWritesWithSFU: a key locked besides is committed as a lock', async () =>
+  test('TestDeleteAllYourWritesWithSFU: a key that is also locked is committed as a lock', async () =>
     withTxn(async ({ client, setup, cluster }) => {
       const txn = await client.begin();
       txn.insert('a', 'x');
@@ -250,7 +250,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(setup.locks()).toEqual([]);
     }));
 
-  test('TestExtractKeyExistsErr: an insert of what exists names the key', async () =>
+  test('TestExtractKeyExistsErr: an insert of an existing key names the key', async () =>
     withTxn(async ({ client, setup }) => {
       await put(client, { a: 'a' });
       const txn = await client.begin();
@@ -262,12 +262,12 @@ describe('client-go: integration_tests/2pc_test.go', () => {
     }));
 });
 
-/** The lock does not live any longer by it. */
+/** A heartbeat response that does not extend the lock. */
 function lostBeat({ command }: RpcCall): unknown {
   return command.name === 'KvTxnHeartBeat' ? kvrpcpb.TxnHeartBeatResponse.fromPartial({}) : undefined;
 }
 
-/** What a store says that does not lead the region, to commits only. */
+/** A NotLeader response, for commits only. */
 function notLeader({ command, target }: RpcCall): unknown {
   if (command.name !== 'KvCommit') return undefined;
   const { regionId } = target;
@@ -276,7 +276,7 @@ function notLeader({ command, target }: RpcCall): unknown {
 }
 
 describe('client-go: integration_tests/2pc_test.go, when committing the primary fails', () => {
-  test('TestFailCommitPrimaryRpcErrors: without any answer the outcome is open, and asking tells it', async () =>
+  test('TestFailCommitPrimaryRpcErrors: without any response the outcome is undetermined, and a query resolves it', async () =>
     withTxn(async ({ client, cluster }) => {
       const txn = await client.begin();
       txn.put('a', 'a1');
@@ -284,7 +284,7 @@ describe('client-go: integration_tests/2pc_test.go, when committing the primary 
       expect(await failure(txn.commit())).toMatchObject({ code: 'UNDETERMINED', operation: 'commit' });
       fault.remove();
       expect(await failure(txn.rollback())).toMatchObject({ code: 'INVALID_ARGUMENT', field: 'transaction' });
-      // The store had carried it out.
+      // The store had executed the commit.
       expect(await txn.outcome()).toMatchObject({ kind: 'committed' });
       expect(txn.state).toBe('committed');
       expect(await values(client, 'a')).toEqual(['a1']);
@@ -303,7 +303,7 @@ describe('client-go: integration_tests/2pc_test.go, when committing the primary 
       expect([setup.locks(), await values(other, 'b')]).toEqual([[], [undefined]]);
     }));
 
-  test('TestFailCommitPrimaryRPCErrorThenRegionError: region errors after a lost answer leave it open', async () =>
+  test('TestFailCommitPrimaryRPCErrorThenRegionError: region errors after a lost response leave the outcome undetermined', async () =>
     withTxn(async ({ client, cluster, setup }) => {
       const txn = await client.begin();
       txn.put('a', 'a1');
@@ -315,11 +315,11 @@ describe('client-go: integration_tests/2pc_test.go, when committing the primary 
       expect(await values(client, 'a')).toEqual(['a1']);
     }));
 
-  test('TestFailCommitPrimaryKeyError: a definite no is told as it is', async () =>
+  test('TestFailCommitPrimaryKeyError: a definite failure is reported as such', async () =>
     withTxn(async ({ client, other, setup }) => {
       const txn = await client.begin();
       txn.put('c', 'c1');
-      // Long before the commit arrives its locks have expired, as nothing keeps them alive, and somebody has rolled them back.
+      // Without heartbeats, the locks expire and another client rolls them back long before the commit arrives.
       setup.answer = lostBeat;
       setup.cluster.addFault({ method: 'KvCommit', on: 'request', action: 'delay', delayMs: 4000, times: 1 });
       const committing = failure(txn.commit());
@@ -329,7 +329,7 @@ describe('client-go: integration_tests/2pc_test.go, when committing the primary 
       expect(txn.state).toBe('rolledBack');
     }));
 
-  test('TestFailCommitPrimaryRPCErrorThenKeyError: a later definite answer counts', async () =>
+  test('TestFailCommitPrimaryRPCErrorThenKeyError: a later definite response decides the outcome', async () =>
     withTxn(async ({ client, other, setup }) => {
       const txn = await client.begin();
       txn.put('c', 'c1');
@@ -342,7 +342,7 @@ describe('client-go: integration_tests/2pc_test.go, when committing the primary 
       expect(txn.state).toBe('rolledBack');
     }));
 
-  test('TestFailCommitTimeout: others see a commit whose answer was lost', async () =>
+  test('TestFailCommitTimeout: others see a commit whose response was lost', async () =>
     withTxn(async ({ client, other, cluster }) => {
       const txn = await client.begin();
       for (const key of ['a', 'b', 'c']) txn.put(key, `${key}1`);
@@ -353,8 +353,8 @@ describe('client-go: integration_tests/2pc_test.go, when committing the primary 
     }));
 });
 
-describe('lost answers', () => {
-  test('one lost answer is made up for by asking again', async () =>
+describe('lost responses', () => {
+  test('one lost response is recovered by a retry', async () =>
     withTxn(async ({ client, cluster }) => {
       for (const on of ['request', 'reply'] as const) {
         const txn = await client.begin();
@@ -367,8 +367,8 @@ describe('lost answers', () => {
     }));
 });
 
-describe('regions that change under a commit', () => {
-  test('locks written after a split forbid that others resolve them key by key', async () =>
+describe('regions that change during a commit', () => {
+  test('locks written after a split keep others from resolving them key by key', async () =>
     withTxn(async ({ client, cluster, setup }) => {
       await put(client, { a1: '0', a5: '0', a9: '0' });
       const txn = await client.begin();

@@ -16,7 +16,7 @@ export class TxnSetup {
   onSend: ((call: RpcCall) => void) | undefined;
   /** Attempts wait for it before they are sent. */
   hold: ((call: RpcCall) => Promise<void> | undefined) | undefined;
-  /** Answers in the place of a store; undefined leaves it to the store. */
+  /** Returns a response in place of the store's. If it returns undefined, the request goes to the store. */
   answer: ((call: RpcCall) => unknown) | undefined;
 
   constructor(sim: Simulated) {
@@ -51,7 +51,7 @@ export class TxnSetup {
       logger,
       interceptors: [interceptor],
     };
-    // Two phases show every step; whoever wants a shorter way says so.
+    // Two-phase commit exposes every step. A test that wants a faster protocol must enable it.
     const txn = { asyncCommit: false, onePhaseCommit: false, ...options.txn };
     const usual = { pd: this.cluster.pdEndpoints, timeoutMs: 10_000, versionCheckTimeoutMs: 0 };
     const client = await createTikvClient({ ...usual, ...options, txn }, deps);
@@ -97,7 +97,7 @@ export class TxnSetup {
     const error: unknown = await txn.commit({ signal: died.signal }).catch((reason: unknown) => reason);
     if (!(error instanceof UndeterminedError)) throw new Error('it has not died', { cause: error });
     this.onSend = before;
-    // The commit may still be on its way.
+    // The commit may still be in flight.
     await this.sleep(50);
     fault.remove();
   }
@@ -141,7 +141,7 @@ export async function values(client: TikvClient, ...keys: string[]): Promise<(st
   return (await snapshot.batchGet(keys)).map(text);
 }
 
-/** How a call failed. */
+/** The error of a call that must fail. */
 export async function failure(call: Promise<unknown>): Promise<Error & { readonly code?: string }> {
   try {
     await call;
