@@ -120,7 +120,7 @@ describe('writers', () => {
     expect(passes).toBe(3);
   });
 
-  test('client-go: integration_tests/lock_test.go TestNewLockZeroTTL: a TTL of 0 forces unconditional resolution (trap 6)', async () => {
+  test('client-go: integration_tests/lock_test.go TestNewLockZeroTTL: a TTL of 0 forces unconditional resolution', async () => {
     const on = stores((_, times) =>
       times === 1 ? { error: { txnNotFound: {} } } : { action: Action.LockNotExistRollback },
     );
@@ -199,7 +199,7 @@ describe('writers', () => {
     expect(requests(on, 'KVPessimisticRollback')).toMatchObject([{ keys: [utf8('a')], forUpdateTs: 9n }]);
   });
 
-  test('client-go: integration_tests/lock_test.go TestCheckTxnStatusSentToSecondary: a pessimistic lock with a wrong primary is rolled back (trap 7); a prewrite lock with one is an error', async () => {
+  test('client-go: integration_tests/lock_test.go TestCheckTxnStatusSentToSecondary: a pessimistic lock with a wrong primary is rolled back; a prewrite lock with one is an error', async () => {
     const on = stores(() => ({ error: { primaryMismatch: { lockInfo: {} } } }));
     const startTs = on.ago(10_000);
     await write(on, [lockInfo({ at: 'a', of: 'p', lockVersion: startTs, lockType: Op.PessimisticLock })]);

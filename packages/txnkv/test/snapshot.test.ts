@@ -78,7 +78,7 @@ describe('get', () => {
       'old',
       { resolvedLocks: [7n] },
     ],
-  ])('a lock whose transaction is %s (trap 5)', async (_, fate, value, fields) => {
+  ])('a lock whose transaction is %s', async (_, fate, value, fields) => {
     const { on, lock } = model('a=old');
     lock('a', 7n, 'new', fate);
     const snapshot = new Snapshot(on.components, 100n);

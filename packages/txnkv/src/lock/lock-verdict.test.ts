@@ -41,7 +41,7 @@ describe('verdict per lock', () => {
     ['rolled back, writer', rolledBack, small, write, 'retry', 'resolveKey'],
     ['large transaction', rolledBack, large, write, 'retry', 'resolveRegion'],
     ['large transaction, point get', rolledBack, large, lite, 'ignore', 'resolveKey'],
-    ['size unknown after a region change (trap 4)', before, unknown, write, 'retry', 'resolveRegion'],
+    ['size unknown after a region change', before, unknown, write, 'retry', 'resolveRegion'],
     ['expired async commit, reader', recovering, small, read, 'retry', 'checkSecondaries'],
     ['expired async commit, writer', recovering, large, write, 'retry', 'checkSecondaries'],
     ['pessimistic, alive', alive, pessimistic, write, 'wait', 'none'],
@@ -63,7 +63,7 @@ describe('verdict per lock', () => {
     ['pessimistic, primary gone, for locking', undecided, pessimistic, region, 'retry', 'rollbackPessimisticKey'],
     ['pessimistic with a wrong primary, for locking', mismatch, pessimistic, region, 'retry', 'rollbackPessimisticKey'],
     ['pessimistic primary that is not there, for locking', undecided, pessimisticPrimary, region, 'retry', 'none'],
-    ['pessimistic with a wrong primary (trap 7)', mismatch, pessimistic, write, 'retry', 'rollbackPessimisticKey'],
+    ['pessimistic with a wrong primary', mismatch, pessimistic, write, 'retry', 'rollbackPessimisticKey'],
     ['undecided prewrite lock', undecided, small, write, 'retry', 'none'],
   ])('%s', (_, status, lock, caller, forCaller, cleanup) => {
     expect(lockVerdict(status, lock, caller)).toEqual({ caller: forCaller, cleanup });
