@@ -17,9 +17,9 @@ export function stateRecord(committed: bigint): Buffer {
 function frame(kind: number, content: BinaryWriter): Buffer {
   const record = new BinaryWriter().uint32(8).uint32(kind).uint32(16).uint32(99).uint32(26).bytes(content.finish());
   const bytes = Buffer.from(record.finish());
-  const filling = (8 - (bytes.length % 8)) % 8;
+  const padding = (8 - (bytes.length % 8)) % 8;
   const head = Buffer.alloc(8);
   head.writeUIntLE(bytes.length, 0, 6);
-  head[7] = filling === 0 ? 0 : 0x80 | filling;
-  return Buffer.concat([head, bytes, Buffer.alloc(filling)]);
+  head[7] = padding === 0 ? 0 : 0x80 | padding;
+  return Buffer.concat([head, bytes, Buffer.alloc(padding)]);
 }

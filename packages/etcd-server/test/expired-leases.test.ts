@@ -12,7 +12,7 @@ test('a lease that reuses the ID of an expired one is not revoked with it', asyn
   const last = ids.at(-1)!;
   for (const ID of ids) await served.call(leaseMethods.LeaseGrant, { ID, TTL: 2n });
   engine.holds = true;
-  await served.clock.runUntil(() => engine.isAsked);
+  await served.clock.runUntil(() => engine.isBlocking);
   // All of them have expired, and are queued for revocation.
   const revoked = served.begin(leaseMethods.LeaseRevoke, { ID: last });
   await served.clock.advance(1);

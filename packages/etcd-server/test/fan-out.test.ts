@@ -41,15 +41,15 @@ test('a burst for many watchers is delivered over several event-loop iterations,
   const received: rpc.WatchResponse[][] = [];
   for (let count = 0; count < watchers; count += 1) received.push(await watch());
   const applied = served.applyBatch(Array.from({ length: puts }, (_, at) => put(`k${at}`, new Uint8Array(1000))));
-  let [sent, mostPerTurn] = [0, 0];
+  let [sent, peakPerTurn] = [0, 0];
   await served.clock.runUntil(() => {
-    mostPerTurn = Math.max(mostPerTurn, served.stats.watches.sentEvents - sent);
+    peakPerTurn = Math.max(peakPerTurn, served.stats.watches.sentEvents - sent);
     sent = served.stats.watches.sentEvents;
     return sent === watchers * puts;
   });
   await applied;
   await served.clock.advance(100);
-  expect(mostPerTurn).toBeLessThan((watchers * puts) / 4);
+  expect(peakPerTurn).toBeLessThan((watchers * puts) / 4);
   const revisions = Array.from({ length: puts }, (_, at) => at + 2);
   for (const responses of received) expect(revisionsOf(responses).flat()).toEqual(revisions);
   expect(served.stats.watches.unsyncedCount).toBe(0);

@@ -72,16 +72,16 @@ export class LocalBackend implements Backend {
   }
 
   transferLeadership(): Promise<void> {
-    return refuse();
+    return rejectNoPeer();
   }
 
   callPeer(): Promise<never> {
-    return refuse();
+    return rejectNoPeer();
   }
 
   setPeerHandler(): void {}
 }
 
-function refuse(): Promise<never> {
+function rejectNoPeer(): Promise<never> {
   return Promise.reject(new ReplicationError('bad-transferee', 'a cluster of one has no other member'));
 }

@@ -31,14 +31,14 @@ async function start() {
   /** Runs until `isDone`, and checks that at least `count` records were handled, in bounded slices. */
   const expectSliced = async (isDone: () => boolean, meter = () => records): Promise<void> => {
     const first = meter();
-    let [before, most] = [first, 0];
+    let [before, peak] = [first, 0];
     await served.clock.runUntil(() => {
-      most = Math.max(most, meter() - before);
+      peak = Math.max(peak, meter() - before);
       before = meter();
       return isDone();
     });
     expect(before - first).toBeGreaterThanOrEqual(count);
-    expect(most).toBeLessThan(maxPerTurn);
+    expect(peak).toBeLessThan(maxPerTurn);
   };
   const runSliced = async (operation: () => Promise<unknown>, meter?: () => number): Promise<void> => {
     let isDone = false;

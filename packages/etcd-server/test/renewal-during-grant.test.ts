@@ -15,7 +15,7 @@ test('a lease can be renewed while the leader is still writing its grant', async
   await renewals.next();
   engine.holds = true;
   const granted = served.begin(leaseMethods.LeaseGrant, { ID: 5n, TTL: 60n });
-  await served.clock.runUntil(() => engine.isAsked);
+  await served.clock.runUntil(() => engine.isBlocking);
   // Another member may already have applied and acknowledged the grant.
   renewals.send({ ID: 5n });
   renewals.send({ ID: 4n });
@@ -31,7 +31,7 @@ test('a lease can be renewed while the leader is writing a grant that followed i
   const served = await ServedStore.start({}, engine);
   engine.holds = true;
   const granted = served.begin(leaseMethods.LeaseGrant, { ID: 5n, TTL: 60n });
-  await served.clock.runUntil(() => engine.isAsked);
+  await served.clock.runUntil(() => engine.isBlocking);
   // Pretend that everything committed before the renewal has been applied.
   served.backend.linearize = async () => undefined;
   const renewals = served.open(leaseMethods.LeaseKeepAlive);

@@ -96,7 +96,7 @@ export class ServedStore {
   open<Request, Response>(
     method: Served<Request, Response>,
     metadata?: Metadata,
-    take?: (answer: Response) => void | Promise<void>,
+    take?: (response: Response) => void | Promise<void>,
   ): TestStream<Request, Response> {
     return new TestStream(this.clock, this.#channel, method, metadata, take);
   }
@@ -129,7 +129,7 @@ export class TestStream<Request, Response> {
     channel: Channel,
     method: Served<Request, Response>,
     metadata?: Metadata,
-    take: (answer: Response) => void | Promise<void> = (answer) => void this.#arrived.push(answer),
+    take: (response: Response) => void | Promise<void> = (response) => void this.#arrived.push(response),
   ) {
     this.#clock = clock;
     this.#method = method;

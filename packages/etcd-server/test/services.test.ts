@@ -180,7 +180,8 @@ describe.each(everyEngine)('on %s', (engine) => {
     watch.send({ requestUnion: { $case: 'createRequest', createRequest: { key: bytes('new'), watchId: 1000n } } });
     const begun = served.clock.monotonic();
     await served.call(kvMethods.Put, { key: bytes('new'), value: bytes('1') });
-    for (let answer = await watch.next(); answer.watchId !== 1000n || answer.created;) answer = await watch.next();
+    for (let response = await watch.next(); response.watchId !== 1000n || response.created;)
+      response = await watch.next();
     expect(served.clock.monotonic() - begun).toBeLessThan(1_000);
   });
 
@@ -221,17 +222,17 @@ describe.each(everyEngine)('on %s', (engine) => {
 
   test('a downgrade goes one minor version back, one at a time, until it is cancelled', async () => {
     const { DowngradeRequest_DowngradeAction: Action } = etcdserverpb;
-    const ask = (action: etcdserverpb.DowngradeRequest_DowngradeAction, version = '') =>
+    const send = (action: etcdserverpb.DowngradeRequest_DowngradeAction, version = '') =>
       served.call(maintenanceMethods.Downgrade, { action, version });
-    expect(await ask(Action.VALIDATE, '3.6')).toMatchObject({ version: '3.7' });
-    await expect(ask(Action.VALIDATE, '3.5.0')).rejects.toThrow('invalid downgrade target version');
-    await expect(ask(Action.ENABLE, 'old')).rejects.toThrow('wrong downgrade target version format');
-    expect(await ask(Action.ENABLE, '3.6.2')).toMatchObject({ version: '3.7' });
+    expect(await send(Action.VALIDATE, '3.6')).toMatchObject({ version: '3.7' });
+    await expect(send(Action.VALIDATE, '3.5.0')).rejects.toThrow('invalid downgrade target version');
+    await expect(send(Action.ENABLE, 'old')).rejects.toThrow('wrong downgrade target version format');
+    expect(await send(Action.ENABLE, '3.6.2')).toMatchObject({ version: '3.7' });
     const under = { storageVersion: '3.6.0', downgradeInfo: { enabled: true, targetVersion: '3.6.0' } };
     expect(await served.call(maintenanceMethods.Status, {})).toMatchObject(under);
-    await expect(ask(Action.ENABLE, '3.5')).rejects.toThrow('cluster has a downgrade job in progress');
-    expect(await ask(Action.CANCEL)).toMatchObject({ version: '3.6' });
-    expect(await ask(Action.CANCEL)).toMatchObject({ version: '3.7' });
+    await expect(send(Action.ENABLE, '3.5')).rejects.toThrow('cluster has a downgrade job in progress');
+    expect(await send(Action.CANCEL)).toMatchObject({ version: '3.6' });
+    expect(await send(Action.CANCEL)).toMatchObject({ version: '3.7' });
     const over = { storageVersion: '3.7.0', downgradeInfo: { enabled: false, targetVersion: '' } };
     expect(await served.call(maintenanceMethods.Status, {})).toMatchObject(over);
   });
@@ -291,12 +292,12 @@ describe.each(everyEngine)('on %s', (engine) => {
     const stolen = [['token', token]] as const;
     await signing.call(authMethods.UserChangePassword, { name: 'root', password: 'new' }, stolen);
     const name = bytes('n');
-    for (const ask of [
+    for (const send of [
       () => signing.call(kvMethods.Put, { key: name }, stolen),
       () => signing.call(lockMethods.Lock, { name }, stolen),
       () => signing.call(electionMethods.Campaign, { name }, stolen),
     ]) {
-      await expect(ask()).rejects.toThrow('revision of auth store is old');
+      await expect(send()).rejects.toThrow('revision of auth store is old');
     }
     await signing.close();
   });
@@ -304,9 +305,9 @@ describe.each(everyEngine)('on %s', (engine) => {
   test('a lock waiter is unaffected by compactions', async () => {
     const name = bytes('lock');
     await served.call(lockMethods.Lock, { name });
-    const refused: unknown[] = [];
+    const rejected: unknown[] = [];
     for (let round = 0; round < 40; round += 1) {
-      served.begin(lockMethods.Lock, { name }, undefined, 1e9).catch((error: unknown) => refused.push(error));
+      served.begin(lockMethods.Lock, { name }, undefined, 1e9).catch((error: unknown) => rejected.push(error));
       // The compaction comes at another step of the call each time.
       for (let step = 0; step < round % 7; step += 1) await Promise.resolve();
       const put = served.begin(kvMethods.Put, { key: bytes('x') });
@@ -315,7 +316,7 @@ describe.each(everyEngine)('on %s', (engine) => {
       await served.clock.runUntil(Promise.all([put, compacted]));
     }
     await served.clock.advance(1_000);
-    expect(refused).toEqual([]);
+    expect(rejected).toEqual([]);
   });
 
   test('restoring a snapshot revokes all tokens, because passwords may have changed (etcd-io/etcd#13883)', async () => {

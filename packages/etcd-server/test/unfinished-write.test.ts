@@ -6,7 +6,7 @@ import { AsyncEngine } from './async-engine.js';
 import { newEngine, anonymous, StoreDriver } from './store-driver.js';
 
 /** An engine that fails, as in a crash, after writing `batches` batches. */
-class EndingEngine extends AsyncEngine {
+class CrashingEngine extends AsyncEngine {
   #left: number;
 
   constructor(engine: MemoryEngine, batches: number) {
@@ -29,12 +29,12 @@ const puts = Array.from({ length: 12_000 }, (_, place) => ({
 }));
 const large: Command = { kind: 'txn', request: rpc.TxnRequest.fromPartial({ success: puts }), caller: anonymous };
 /** The lease and the first key are one batch each. */
-const beforeIt = 2;
+const earlierBatches = 2;
 const granted = { ID: 7n, TTL: 60n };
 
 test.each([0, 1, 2])('a large write that crashes after %i of its 3 parts is discarded', async (parts) => {
   const engine = newEngine();
-  const crashing = await StoreDriver.open(new EndingEngine(engine, beforeIt + parts));
+  const crashing = await StoreDriver.open(new CrashingEngine(engine, earlierBatches + parts));
   await crashing.apply('leaseGrant', granted);
   await crashing.apply('put', put('before'));
   await expect(crashing.applyAll([large])).rejects.toThrow('the power is gone');
@@ -55,7 +55,7 @@ test.each([0, 1, 2])('a large write that crashes after %i of its 3 parts is disc
 });
 
 test('no snapshot can be taken after the engine has failed in the middle of a large write', async () => {
-  const failing = await StoreDriver.open(new EndingEngine(newEngine(), beforeIt + 1));
+  const failing = await StoreDriver.open(new CrashingEngine(newEngine(), earlierBatches + 1));
   await failing.apply('leaseGrant', granted);
   await failing.apply('put', put('before'));
   await expect(failing.applyAll([large])).rejects.toThrow('the power is gone');

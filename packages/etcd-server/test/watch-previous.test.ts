@@ -8,14 +8,14 @@ import { ServedStore } from './served-store.js';
 /** An engine that blocks record reads while `holds` is set, until `release` is called. */
 class HeldReads extends AsyncEngine {
   holds = false;
-  isAsked = false;
-  answer!: () => void;
-  readonly #answered = new Promise<void>((resolve) => (this.answer = resolve));
+  isBlocking = false;
+  release!: () => void;
+  readonly #released = new Promise<void>((resolve) => (this.release = resolve));
 
   override async getMany(keys: readonly Uint8Array[], family?: string): Promise<(Uint8Array | undefined)[]> {
     if (this.holds) {
-      this.isAsked = true;
-      await this.#answered;
+      this.isBlocking = true;
+      await this.#released;
     }
     return super.getMany(keys, family);
   }
@@ -30,9 +30,9 @@ test('a watch omits a previous value that is compacted while it is being read', 
   const watch = served.open(watchMethods.Watch);
   const createRequest = { key, startRevision: 4n, prevKv: true };
   watch.send({ requestUnion: { $case: 'createRequest', createRequest } });
-  await served.clock.runUntil(() => engine.isAsked);
+  await served.clock.runUntil(() => engine.isBlocking);
   await served.call(kvMethods.Compact, { revision: 4n, physical: true });
-  engine.answer();
+  engine.release();
   expect((await watch.next()).created).toBe(true);
   const { events } = await watch.next();
   expect(events.map(({ kv, prevKv }) => [Buffer.from(kv!.value).toString(), prevKv])).toEqual([['3', undefined]]);

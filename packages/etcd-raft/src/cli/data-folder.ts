@@ -9,8 +9,8 @@ const options = { mode: 0o700 };
  */
 export async function makeDataFolder(path: string): Promise<void> {
   if (await make(path)) return;
-  const above = dirname(path);
-  if (above !== path && !(await isFolder(above))) await makeDataFolder(above);
+  const parent = dirname(path);
+  if (parent !== path && !(await isFolder(parent))) await makeDataFolder(parent);
   if (!(await make(path))) await mkdir(path, options);
 }
 

@@ -17,7 +17,7 @@ export function initialClusterOf(
 ): InitialCluster {
   const { name } = values;
   const own = listOf(values['initial-advertise-peer-urls']);
-  const told = {
+  const base = {
     name,
     state: values['initial-cluster-state'] === 'new' ? 'new' : 'existing',
     token: values['initial-cluster-token'],
@@ -27,12 +27,12 @@ export function initialClusterOf(
     const members = membersOf(written === '' ? ownMember(name, own) : written);
     const listed = members.find((member) => member.name === name)?.peerUrls;
     if (!given.has('initial-advertise-peer-urls') || listed === undefined || sameUrls(listed, own)) {
-      return { ...told, members };
+      return { ...base, members };
     }
-    return { ...told, members, advertised: own, mistake: mismatch(name, listed.toSorted(), own.toSorted()) };
+    return { ...base, members, advertised: own, mistake: mismatch(name, listed.toSorted(), own.toSorted()) };
   } catch (error) {
     if (!(error instanceof FlagError)) throw error;
-    return { ...told, members: [], mistake: error.message };
+    return { ...base, members: [], mistake: error.message };
   }
 }
 

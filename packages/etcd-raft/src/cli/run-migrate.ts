@@ -64,7 +64,7 @@ export async function runMigrate(io: CommandProcess): Promise<number> {
         channels: own,
         clock: systemClock,
         signal: stopping.signal,
-        tell: printError,
+        report: printError,
         user: parseLogin(user),
       });
     };
@@ -75,7 +75,7 @@ export async function runMigrate(io: CommandProcess): Promise<number> {
       makePassword: () => randomBytes(24).toString('base64'),
       removesExtra: given.delete,
       clock: systemClock,
-      tell: (line) => io.writeOut(`${line}\n`),
+      report: (line) => io.writeOut(`${line}\n`),
     });
     return isEqual ? 0 : 1;
   } catch (error) {

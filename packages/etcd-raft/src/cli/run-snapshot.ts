@@ -20,7 +20,7 @@ import { systemResolver } from './discovery/system-resolver.js';
 import { initialClusterOf } from './initial-cluster-flags.js';
 import { snapshotFlags } from './snapshot-flags.js';
 import type { SnapshotFlags } from './snapshot-flags.js';
-import { writtenStatus } from './snapshot-status.js';
+import { formatStatus } from './snapshot-status.js';
 import { snapshotUsage, snapshotUsageLine } from './snapshot-usage.js';
 import { walDirOf } from './wal-dir.js';
 
@@ -115,7 +115,7 @@ async function restore({ file, options, given, bump, isTrusted }: SnapshotFlags,
 
 async function status({ file, options, isTrusted }: SnapshotFlags, io: CommandProcess): Promise<void> {
   const found = await (await openSnapshotFile(file, { isTrusted })).status();
-  io.writeOut(`${writtenStatus(found, options['write-out'])}\n`);
+  io.writeOut(`${formatStatus(found, options['write-out'])}\n`);
 }
 
 const actions = new Map([

@@ -8,23 +8,23 @@ import { EtcdEnd } from './etcd-end.js';
 const exists = { code: StatusCode.FAILED_PRECONDITION, message: 'etcdserver: lease already exists' };
 
 /** Starts a lease grant against a member that fails with these statuses in order, and repeats the last one. */
-function grant(answers: Status[]) {
+function grant(statuses: Status[]) {
   const clock = new SimulatedClock();
   const channel = {
     unary: (...[, , , done]: Parameters<Channel['unary']>) => {
-      done(answers.length > 1 ? answers.shift() : answers[0], undefined);
+      done(statuses.length > 1 ? statuses.shift() : statuses[0], undefined);
       return () => undefined;
     },
   } as unknown as Channel;
   const stopping = new AbortController();
-  const told: string[] = [];
-  const tell = (line: string) => void told.push(`${clock.monotonic()} ms: ${line}`);
-  const end = new EtcdEnd({ name: 'http://old:2379', channels: [channel], clock, signal: stopping.signal, tell });
+  const reported: string[] = [];
+  const report = (line: string) => void reported.push(`${clock.monotonic()} ms: ${line}`);
+  const end = new EtcdEnd({ name: 'http://old:2379', channels: [channel], clock, signal: stopping.signal, report });
   const outcome = end.call(leaseMethods.LeaseGrant, { ID: 7n, TTL: 60n }).then(
     () => 'done',
     (error: Error) => error.message,
   );
-  return { clock, outcome, stopping, told };
+  return { clock, outcome, stopping, reported };
 }
 
 test.each<[string, Status[], string]>([
@@ -34,15 +34,15 @@ test.each<[string, Status[], string]>([
     'done',
   ],
   ['a conflict on the first attempt is an error', [exists], exists.message],
-])('%s', async (_, answers, expected) => {
-  const { clock, outcome } = grant(answers);
+])('%s', async (_, statuses, expected) => {
+  const { clock, outcome } = grant(statuses);
   expect(await clock.runUntil(outcome, { limitMs: 10_000 })).toContain(expected);
 });
 
 test('an unresponsive cluster is reported early, and an abort includes the last error', async () => {
-  const { clock, outcome, stopping, told } = grant([{ code: StatusCode.UNAVAILABLE, message: 'refused' }]);
+  const { clock, outcome, stopping, reported } = grant([{ code: StatusCode.UNAVAILABLE, message: 'refused' }]);
   await clock.advance(10_000);
-  expect(told).toEqual(['1500 ms: no response from http://old:2379 (refused); retrying for up to a minute']);
+  expect(reported).toEqual(['1500 ms: no response from http://old:2379 (refused); retrying for up to a minute']);
   stopping.abort(new Error('stopped'));
   expect(await clock.runUntil(outcome, { limitMs: 1_000 })).toBe('no response from http://old:2379 (refused): stopped');
 });

@@ -12,7 +12,7 @@ export interface EtcdEndOptions {
   readonly clock: Clock;
   readonly signal: AbortSignal;
   /** Called once when the cluster has not responded for a while. */
-  readonly tell: (line: string) => void;
+  readonly report: (line: string) => void;
   readonly user?: { readonly name: string; readonly password: string } | undefined;
   /** The milliseconds for which a call without a response is retried. @default 60000 */
   readonly retryTimeoutMs?: number | undefined;
@@ -27,9 +27,9 @@ const silenceMs = 1_500;
 /** The errors for a token that has expired or predates a change of users. */
 const outdated = /invalid auth token|revision of auth store is old/;
 /** The errors for a change that has already been made. */
-const isMade = /already exists|is not granted/;
+const alreadyApplied = /already exists|is not granted/;
 /** The TLS errors that a retry cannot fix, unlike a connection that closed early. */
-const isRefusedTls =
+const permanentTlsError =
   /TLS: (?!.*(?:closed|ECONNRESET|EPIPE))|alert (?:certificate required|unknown ca|bad certificate)/i;
 
 /**
@@ -41,11 +41,11 @@ const isRefusedTls =
  */
 export class EtcdEnd {
   readonly #options: EtcdEndOptions;
-  #place = 0;
+  #channelIndex = 0;
   #metadata: Metadata | undefined;
   /** The error of the last attempt, until a call succeeds. */
   #lastError: string | undefined;
-  #hasTold = false;
+  #hasReported = false;
 
   constructor(options: EtcdEndOptions) {
     this.#options = options;
@@ -57,21 +57,21 @@ export class EtcdEnd {
 
   async call<Req, Res>(method: Method<Req, Res>, fields: DeepPartial<Req> = {} as DeepPartial<Req>): Promise<Res> {
     const { clock, signal } = this.#options;
-    const silence = clock.setTimer(silenceMs, () => this.#tellSilence());
+    const silence = clock.setTimer(silenceMs, () => this.#reportSilence());
     try {
-      const answer = await this.#repeat(method, method.request.fromPartial(fields));
+      const response = await this.#retry(method, method.request.fromPartial(fields));
       this.#lastError = undefined;
-      this.#hasTold = false;
-      return answer;
+      this.#hasReported = false;
+      return response;
     } catch (error) {
-      if (!signal.aborted || (this.#lastError === undefined && !this.#hasTold)) throw error;
+      if (!signal.aborted || (this.#lastError === undefined && !this.#hasReported)) throw error;
       throw new Error(`${this.#silence()}: ${(signal.reason as Error).message}`, { cause: error });
     } finally {
       silence.cancel();
     }
   }
 
-  async #repeat<Req, Res>(method: Method<Req, Res>, request: Req): Promise<Res> {
+  async #retry<Req, Res>(method: Method<Req, Res>, request: Req): Promise<Res> {
     const { clock, retryTimeoutMs = defaultRetryTimeoutMs, signal } = this.#options;
     const end = clock.monotonic() + retryTimeoutMs;
     let mayBeApplied = false;
@@ -82,14 +82,14 @@ export class EtcdEnd {
         signal.throwIfAborted();
         if (!(error instanceof StatusError)) throw error;
         const { code, message } = error.status;
-        if (mayBeApplied && isMade.test(message)) return method.response.fromPartial({} as DeepPartial<Res>);
-        const isOver = clock.monotonic() > end;
-        if (this.user !== undefined && outdated.test(message) && !isOver) this.#metadata = undefined;
+        if (mayBeApplied && alreadyApplied.test(message)) return method.response.fromPartial({} as DeepPartial<Res>);
+        const isExpired = clock.monotonic() > end;
+        if (this.user !== undefined && outdated.test(message) && !isExpired) this.#metadata = undefined;
         else if (code !== StatusCode.UNAVAILABLE && code !== StatusCode.DEADLINE_EXCEEDED) throw error;
         else {
           this.#lastError = message;
-          if (isOver || isRefusedTls.test(message)) throw new StatusError(code, this.#silence());
-          this.#place += 1;
+          if (isExpired || permanentTlsError.test(message)) throw new StatusError(code, this.#silence());
+          this.#channelIndex += 1;
           mayBeApplied = true;
         }
       }
@@ -98,10 +98,10 @@ export class EtcdEnd {
     }
   }
 
-  #tellSilence(): void {
-    if (this.#hasTold) return;
-    this.#hasTold = true;
-    this.#options.tell(`${this.#silence()}; retrying for up to a minute`);
+  #reportSilence(): void {
+    if (this.#hasReported) return;
+    this.#hasReported = true;
+    this.#options.report(`${this.#silence()}; retrying for up to a minute`);
   }
 
   #silence(): string {
@@ -111,7 +111,7 @@ export class EtcdEnd {
   /** The channel to the member that is currently in use, for streams. */
   get channel(): Channel {
     const { channels } = this.#options;
-    return channels[this.#place % channels.length]!;
+    return channels[this.#channelIndex % channels.length]!;
   }
 
   /** Returns the request metadata, which has an auth token if a user is configured. */

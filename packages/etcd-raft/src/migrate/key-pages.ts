@@ -4,7 +4,7 @@ import type { EtcdEnd } from './etcd-end.js';
 
 /** The target size of a page, in bytes. */
 const pageBytes = 1024 * 1024;
-const mostKeys = 5_000;
+const maxKeys = 5_000;
 
 export interface KeyPage {
   readonly kvs: readonly mvccpb.KeyValue[];
@@ -37,6 +37,6 @@ export async function* keyPages(
     yield { kvs, from: key, to: next };
     key = next;
     const bytes = etcdserverpb.RangeResponse.encode(etcdserverpb.RangeResponse.fromPartial({ kvs })).finish().length;
-    limit = Math.max(1, Math.min(mostKeys, limit * 4, Math.floor((kvs.length * pageBytes) / bytes)));
+    limit = Math.max(1, Math.min(maxKeys, limit * 4, Math.floor((kvs.length * pageBytes) / bytes)));
   }
 }

@@ -3,14 +3,14 @@ import type { Clock, Timer } from '@tikv-client/runtime';
 import type { EtcdEnd } from './etcd-end.js';
 
 /** The maximum number of requests in flight. */
-const atOnce = 50;
+const concurrency = 50;
 
 /** Copies leases and keeps them alive on the destination. Close it once their owners can renew them there. */
 export class MigratedLeases {
   readonly #to: EtcdEnd;
   readonly #clock: Clock;
   /** The granted TTL in seconds of each lease on the source, by ID. */
-  #times = new Map<bigint, bigint>();
+  #ttls = new Map<bigint, bigint>();
   #isClosed = false;
   #pause: Timer | undefined;
 
@@ -23,19 +23,19 @@ export class MigratedLeases {
   async copy(from: EtcdEnd): Promise<number> {
     const wanted = await idsOf(from);
     const there = new Set(await idsOf(this.#to));
-    const times = new Map<bigint, bigint>();
-    for (let at = 0; at < wanted.length; at += atOnce) {
-      const some = wanted.slice(at, at + atOnce);
-      const answers = await Promise.all(some.map((ID) => from.call(leaseMethods.LeaseTimeToLive, { ID })));
+    const ttls = new Map<bigint, bigint>();
+    for (let at = 0; at < wanted.length; at += concurrency) {
+      const some = wanted.slice(at, at + concurrency);
+      const responses = await Promise.all(some.map((ID) => from.call(leaseMethods.LeaseTimeToLive, { ID })));
       // A lease that has expired since it was listed has a negative TTL.
-      for (const { ID, TTL, grantedTTL } of answers) if (TTL >= 0n) times.set(ID, grantedTTL);
+      for (const { ID, TTL, grantedTTL } of responses) if (TTL >= 0n) ttls.set(ID, grantedTTL);
     }
-    const missing = [...times].filter(([ID]) => !there.has(ID));
-    for (let at = 0; at < missing.length; at += atOnce) {
-      const some = missing.slice(at, at + atOnce);
+    const missing = [...ttls].filter(([ID]) => !there.has(ID));
+    for (let at = 0; at < missing.length; at += concurrency) {
+      const some = missing.slice(at, at + concurrency);
       await Promise.all(some.map(([ID, TTL]) => this.#to.call(leaseMethods.LeaseGrant, { ID, TTL })));
     }
-    this.#times = times;
+    this.#ttls = ttls;
     if (this.#pause === undefined) await this.#keepAlive();
     return missing.length;
   }
@@ -49,14 +49,14 @@ export class MigratedLeases {
   async #keepAlive(): Promise<void> {
     await this.#renew();
     if (this.#isClosed) return;
-    const shortest = [...this.#times.values()].reduce((least, time) => (time < least ? time : least), 60n);
-    this.#pause = this.#clock.setTimer(Number(shortest) * 300, () => void this.#keepAlive());
+    const minTtl = [...this.#ttls.values()].reduce((min, time) => (time < min ? time : min), 60n);
+    this.#pause = this.#clock.setTimer(Number(minTtl) * 300, () => void this.#keepAlive());
   }
 
   /** Sends one renewal per lease. A failed renewal is left to the next round. */
   async #renew(): Promise<void> {
     const { path, request } = leaseMethods.LeaseKeepAlive;
-    const ids = [...this.#times.keys()];
+    const ids = [...this.#ttls.keys()];
     const options = { deadline: this.#clock.monotonic() + 10_000, metadata: await this.#to.metadata().catch(() => []) };
     await new Promise<void>((resolve) => {
       const stream = this.#to.channel.stream(path, options, { onMessage: () => undefined, onEnd: () => resolve() });

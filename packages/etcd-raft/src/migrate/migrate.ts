@@ -14,12 +14,12 @@ export interface MigrationOptions extends UserCopyOptions {
   readonly removesExtra: boolean;
   readonly clock: Clock;
   /** Prints one line of progress. */
-  readonly tell: (line: string) => void;
+  readonly report: (line: string) => void;
 }
 
 /** If the source changes faster than it is copied, its writers must be stopped. */
 const maxPasses = 10;
-const toldEveryMs = 1_000;
+const progressIntervalMs = 1_000;
 
 /**
  * Copies keys, leases, roles and users from one cluster to another through the etcd API. Each pass compares everything
@@ -29,7 +29,7 @@ const toldEveryMs = 1_000;
  * Resolves with whether the clusters are equal. If they are not, the reason has been reported.
  */
 export async function migrate(from: EtcdEnd, to: EtcdEnd, options: MigrationOptions): Promise<boolean> {
-  const { clock, tell } = options;
+  const { clock, report } = options;
   const leases = new MigratedLeases(to, clock);
   try {
     for (let pass = 1; pass <= maxPasses; pass += 1) {
@@ -38,35 +38,35 @@ export async function migrate(from: EtcdEnd, to: EtcdEnd, options: MigrationOpti
       const everything = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), countOnly: true };
       const { header, count } = await from.call(kvMethods.Range, everything);
       const { revision } = header!;
-      tell(`pass ${pass}: ${counted(count, 'key')} at revision ${revision}`);
+      report(`pass ${pass}: ${counted(count, 'key')} at revision ${revision}`);
       const found = await copyPass(from, to, revision, options);
       if (found === undefined) continue;
       const { keys, written, extra } = found;
       if (written + granted + users.changes > 0 || (extra > 0 && options.removesExtra)) {
-        tell(
+        report(
           `pass ${pass}: ${written} of ${counted(keys, 'key')} written, ${counted(granted, 'lease')} granted, ${counted(users.changes, 'change')} to users and roles`,
         );
         continue;
       }
       if (extra > 0) {
-        tell(extraKeys(found));
+        report(extraKeys(found));
         return false;
       }
-      tell(`equal at revision ${revision}: ${counted(keys, 'key')}`);
+      report(`equal at revision ${revision}: ${counted(keys, 'key')}`);
       const { withoutPassword } = users;
       if (withoutPassword.length > 0) {
-        tell(
+        report(
           `passwords cannot be read through the API: set those of ${withoutPassword.join(', ')} with "etcdctl user passwd NAME", unless you already have`,
         );
       }
       if ((await from.call(authMethods.AuthStatus)).enabled && !(await to.call(authMethods.AuthStatus)).enabled) {
-        tell(
+        report(
           'authentication is enabled on the source but not on the destination: enable it with "etcdctl auth enable"',
         );
       }
       return true;
     }
-    tell('the source keeps changing: stop its clients and run the command again');
+    report('the source keeps changing: stop its clients and run the command again');
     return false;
   } finally {
     leases.close();
@@ -89,17 +89,17 @@ async function copyPass(
   from: EtcdEnd,
   to: EtcdEnd,
   revision: bigint,
-  { clock, tell, removesExtra }: MigrationOptions,
+  { clock, report, removesExtra }: MigrationOptions,
 ): Promise<KeyDifferences | undefined> {
-  let toldAt = clock.monotonic();
+  let reportedAt = clock.monotonic();
   try {
     return await copyKeys(from, to, {
       revision,
       removesExtra,
       onProgress({ keys, written }) {
-        if (clock.monotonic() - toldAt < toldEveryMs) return;
-        toldAt = clock.monotonic();
-        tell(`${counted(keys, 'key')} compared, ${written} written`);
+        if (clock.monotonic() - reportedAt < progressIntervalMs) return;
+        reportedAt = clock.monotonic();
+        report(`${counted(keys, 'key')} compared, ${written} written`);
       },
     });
   } catch (error) {

@@ -15,7 +15,7 @@ export class Command {
       writeOut: (text) => void (this.out += text),
       writeError: (text) => {
         this.#lines.push(...text.trimEnd().split('\n'));
-        for (const look of this.#waiting) look();
+        for (const check of this.#waiting) check();
       },
       stopped: new Promise((resolve) => (this.stop = () => resolve('signal'))),
       onUnexpected: () => undefined,
@@ -29,12 +29,12 @@ export class Command {
 
   line(part: string): Promise<string> {
     return new Promise((resolve) => {
-      const look = (): void => {
+      const check = (): void => {
         const found = this.#lines.find((line) => line.includes(part));
         if (found !== undefined) resolve(found);
       };
-      this.#waiting.add(look);
-      look();
+      this.#waiting.add(check);
+      check();
     });
   }
 }

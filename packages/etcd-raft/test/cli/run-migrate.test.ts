@@ -36,11 +36,11 @@ async function pairsAt(at: 0 | 1): Promise<string[]> {
   return kvs.map(({ key, value, lease }) => `${text(key)}=${value.length}/${lease}`);
 }
 
-async function run(...more: string[]): Promise<{ readonly code: number; readonly told: string }> {
+async function run(...more: string[]): Promise<{ readonly code: number; readonly output: string }> {
   const [from, to] = clusters.map(({ endpoints }) => `http://${endpoints[0]}`);
   const command = new Command(runMigrate, 'migrate', `--from=${from}`, `--to=${to}`, ...more);
   const code = await command.exitCode;
-  return { code, told: `${command.out}${command.lines.join('\n')}` };
+  return { code, output: `${command.out}${command.lines.join('\n')}` };
 }
 
 test('keys, leases, roles and users are copied to another cluster, and a second run changes nothing', async () => {
@@ -56,8 +56,8 @@ test('keys, leases, roles and users are copied to another cluster, and a second 
 
   const first = await run();
   expect(first).toMatchObject({ code: 0 });
-  expect(first.told).toContain('equal at revision 123: 122 keys');
-  expect(first.told).toContain('set those of ann with "etcdctl user passwd NAME"');
+  expect(first.output).toContain('equal at revision 123: 122 keys');
+  expect(first.output).toContain('set those of ann with "etcdctl user passwd NAME"');
   expect(await pairsAt(1)).toEqual(await pairsAt(0));
   // The key that was created first holds the lock.
   const options = { key: Buffer.from('lock/'), rangeEnd: Buffer.from('lock0'), limit: 1n };
@@ -71,7 +71,7 @@ test('keys, leases, roles and users are copied to another cluster, and a second 
   const { revision } = (await put(1, 'k/1', 'x'.repeat(500))).header!;
   expect(await run()).toMatchObject({
     code: 0,
-    told: expect.stringMatching(/^pass 1: .*\nequal at revision 123: 122 keys\n/) as string,
+    output: expect.stringMatching(/^pass 1: .*\nequal at revision 123: 122 keys\n/) as string,
   });
   expect((await put(1, 'k/1', 'x'.repeat(500))).header!.revision).toBe(revision + 1n);
 });
@@ -80,12 +80,12 @@ test('keys that exist only on the destination are reported, and deleted with --d
   await put(0, 'a', '1');
   await put(1, 'a', 'other');
   await put(1, 'b', '1');
-  const told = '1 key is only on the destination: "b"; --delete removes it\n';
-  expect(await run()).toMatchObject({ code: 1, told: expect.stringContaining(told) as string });
+  const output = '1 key is only on the destination: "b"; --delete removes it\n';
+  expect(await run()).toMatchObject({ code: 1, output: expect.stringContaining(output) as string });
   expect(await pairsAt(1)).toEqual(['a=1/0', 'b=1/0']);
   for (const key of 'cdefg') await put(1, key, '1');
   const many = '6 keys are only on the destination: "b", "c", "d", "e", "f" and 1 more; --delete removes them\n';
-  expect(await run()).toMatchObject({ code: 1, told: expect.stringContaining(many) as string });
+  expect(await run()).toMatchObject({ code: 1, output: expect.stringContaining(many) as string });
   expect(await run('--delete')).toMatchObject({ code: 0 });
   expect(await pairsAt(1)).toEqual(['a=1/0']);
 });
@@ -101,18 +101,18 @@ test("transactions are split to fit the destination's limits, and a key that doe
 
   await put(0, 'a', 'changed');
   await put(0, 'k'.repeat(2_000), '1');
-  const told = `the key "${'k'.repeat(200)}"... was rejected by the destination: etcdserver: request is too large`;
-  expect(await run()).toMatchObject({ code: 1, told: expect.stringContaining(told) as string });
+  const output = `the key "${'k'.repeat(200)}"... was rejected by the destination: etcdserver: request is too large`;
+  expect(await run()).toMatchObject({ code: 1, output: expect.stringContaining(output) as string });
 });
 
 test('a known password is set on the destination, where authentication stays disabled', async () => {
   for (const name of ['root', 'ann']) await call(0, authMethods.UserAdd, { name, password: 'secret' });
   await call(0, authMethods.UserGrantRole, { user: 'root', role: 'root' });
   await call(0, authMethods.AuthEnable, {});
-  expect(await run()).toMatchObject({ code: 1, told: expect.stringContaining('user name is empty') as string });
-  const { code, told } = await run('--from-user=root:secret');
+  expect(await run()).toMatchObject({ code: 1, output: expect.stringContaining('user name is empty') as string });
+  const { code, output } = await run('--from-user=root:secret');
   expect(code).toBe(0);
-  expect(told).toContain(
+  expect(output).toContain(
     'set those of ann with "etcdctl user passwd NAME", unless you already have\nauthentication is enabled on the source but not on the destination',
   );
   await call(1, authMethods.AuthEnable, {});

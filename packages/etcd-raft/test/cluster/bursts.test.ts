@@ -33,10 +33,12 @@ test.each([
       served.call(member, kvMethods.Txn, { success: [{ request: { $case: 'requestRange', requestRange: read } }] }),
   ],
   ['the status', (member: number) => served.call(member, maintenanceMethods.Status, {})],
-])('%s of a follower reflects the last write', async (_name, ask) => {
+])('%s of a follower reflects the last write', async (_name, request) => {
   const revision = await burst();
   for (const member of [1, 2]) {
-    const { header } = await served.run<{ readonly header?: { readonly revision: bigint } | undefined }>(ask(member));
+    const { header } = await served.run<{ readonly header?: { readonly revision: bigint } | undefined }>(
+      request(member),
+    );
     expect(header?.revision).toBe(revision);
   }
 });

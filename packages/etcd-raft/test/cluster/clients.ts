@@ -107,10 +107,10 @@ export class ServedCluster {
           { deadline: Infinity },
           {
             onMessage(message) {
-              const answer = response.decode(message);
-              if (answer.created) resolve();
-              if (answer.canceled) onCanceled(answer);
-              for (const { type, kv } of answer.events) onEvent(`${type === 0 ? 'put' : 'delete'} ${text(kv?.key)}`);
+              const decoded = response.decode(message);
+              if (decoded.created) resolve();
+              if (decoded.canceled) onCanceled(decoded);
+              for (const { type, kv } of decoded.events) onEvent(`${type === 0 ? 'put' : 'delete'} ${text(kv?.key)}`);
             },
             onEnd: () => undefined,
           },
@@ -145,16 +145,16 @@ export class ServedCluster {
   renewAll(member: number, ids: readonly bigint[]): Promise<readonly (readonly [id: bigint, ttl: bigint])[]> {
     const { path, request, response } = leaseMethods.LeaseKeepAlive;
     return new Promise((resolve) => {
-      const answers: [bigint, bigint][] = [];
+      const renewals: [bigint, bigint][] = [];
       const stream = this.#channel(member).stream(
         path,
         { deadline: Infinity },
         {
           onMessage(message) {
             const { ID, TTL } = response.decode(message);
-            answers.push([ID, TTL]);
+            renewals.push([ID, TTL]);
           },
-          onEnd: () => resolve(answers),
+          onEnd: () => resolve(renewals),
         },
       );
       for (const ID of ids) stream.send(request.encode({ ID }));

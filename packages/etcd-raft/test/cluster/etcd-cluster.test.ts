@@ -80,12 +80,12 @@ describe.each(sizes)('a cluster of %i on %s', (members, engine) => {
       success: [{ request: { $case: 'requestPut' as const, requestPut: { key: bytes('t'), value: bytes(value) } } }],
       failure: [{ request: { $case: 'requestPut' as const, requestPut: { key: bytes('u'), value: bytes(value) } } }],
     });
-    const answers = await served.run(
+    const responses = await served.run(
       Promise.all([0, 1].map((number) => served.call(at(number), kvMethods.Txn, compareAndPut(`by ${number}`)))),
     );
-    expect(answers.map(({ succeeded }) => succeeded).filter(Boolean)).toHaveLength(1);
+    expect(responses.map(({ succeeded }) => succeeded).filter(Boolean)).toHaveLength(1);
     const [[t], [u]] = [await served.everywhere('t'), await served.everywhere('u')];
-    const [winner, loser] = answers[0]!.succeeded ? [0, 1] : [1, 0];
+    const [winner, loser] = responses[0]!.succeeded ? [0, 1] : [1, 0];
     expect([t, u]).toEqual([[`t=by ${winner}`], [`u=by ${loser}`]]);
   });
 

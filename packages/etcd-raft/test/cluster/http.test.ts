@@ -41,15 +41,15 @@ test('a watch over a WebSocket ends when its member stops, and does not delay th
   const own = await createEtcdCluster();
   onTestFinished(() => own.close());
   const client = new WebSocket(`ws://${own.endpoints[0]}/v3/watch`);
-  const heard: unknown[] = [];
-  client.on('message', (message) => heard.push(JSON.parse(String(message as Buffer))));
+  const received: unknown[] = [];
+  client.on('message', (message) => received.push(JSON.parse(String(message as Buffer))));
   const closed = once(client, 'close');
   await once(client, 'open');
   client.send('{"create_request":{"key":"d2F0Y2hlZA=="}}');
   await once(client, 'message');
   await own.stopMember('etcd-1');
   expect((await closed)[0]).toBe(1006);
-  expect(heard).toEqual([
+  expect(received).toEqual([
     { result: { header: expect.anything() as unknown, created: true } },
     { error: { code: 14, message: 'etcdserver: server stopped' } },
   ]);
@@ -60,13 +60,13 @@ test('with authentication enabled, a request needs a token', async () => {
   await post('/v3/auth/user/grant', { user: 'root', role: 'root' });
   await post('/v3/auth/enable', {});
   try {
-    const refused = await post('/v3/kv/range', { key: 'YQ==' });
-    expect([refused.status, await refused.json()]).toEqual([
+    const rejected = await post('/v3/kv/range', { key: 'YQ==' });
+    expect([rejected.status, await rejected.json()]).toEqual([
       400,
       { code: 3, message: 'etcdserver: user name is empty' },
     ]);
-    const answer = await post('/v3/auth/authenticate', { name: 'root', password: 'secret' });
-    const { token } = (await answer.json()) as { readonly token: string };
+    const reply = await post('/v3/auth/authenticate', { name: 'root', password: 'secret' });
+    const { token } = (await reply.json()) as { readonly token: string };
     expect((await post('/v3/kv/range', { key: 'YQ==' }, { authorization: token })).status).toBe(200);
     // HTTP clients also send the token in this header (etcd-io/etcd#6643).
     expect((await post('/v3/kv/range', { key: 'YQ==' }, { 'Grpc-Metadata-Token': token })).status).toBe(200);
@@ -81,9 +81,9 @@ test('metrics have the names and labels of etcd', async () => {
   await post('/v3/kv/deleterange', { key: 'AA==', range_end: 'AA==' });
   for (const key of ['YQ==', 'YQ==', 'Yg==', 'Yw==']) await post('/v3/kv/put', { key });
   await post('/v3/kv/deleterange', { key: 'Yw==' });
-  const answer = await fetch(`http://${cluster.endpoints[0]}/metrics`);
-  const text = await answer.text();
-  expect(answer.headers.get('content-type')).toContain('text/plain; version=0.0.4');
+  const reply = await fetch(`http://${cluster.endpoints[0]}/metrics`);
+  const text = await reply.text();
+  expect(reply.headers.get('content-type')).toContain('text/plain; version=0.0.4');
   expect(text).toContain('\netcd_server_has_leader 1\n');
   expect(text).toContain('\netcd_debugging_mvcc_keys_total 2\n');
   expect(text).toContain('\netcd_server_version{server_version="3.7.1"} 1\n');
@@ -105,7 +105,7 @@ test.each([
 });
 
 test('/debug/vars reports the Raft status', async () => {
-  const answer = await fetch(`http://${cluster.endpoints[0]}/debug/vars`);
-  const { 'raft.status': status } = (await answer.json()) as { readonly 'raft.status': { readonly id: string } };
+  const reply = await fetch(`http://${cluster.endpoints[0]}/debug/vars`);
+  const { 'raft.status': status } = (await reply.json()) as { readonly 'raft.status': { readonly id: string } };
   expect(status).toMatchObject({ lead: status.id, raftState: 'StateLeader' });
 });

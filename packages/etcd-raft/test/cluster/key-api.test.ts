@@ -15,18 +15,22 @@ interface Request {
 }
 
 /** Sends a request to one member, and returns the status and body. */
-async function ask(method: string, path: string, { body, member = 0, token }: Request = {}): Promise<[number, string]> {
+async function send(
+  method: string,
+  path: string,
+  { body, member = 0, token }: Request = {},
+): Promise<[number, string]> {
   const headers: Record<string, string> = token === undefined ? {} : { authorization: `Bearer ${token}` };
   const url = `http://${cluster.members[member]!.keyEndpoint}${path}`;
-  const answer = await fetch(url, { method, headers, ...(body === undefined ? {} : { body }) });
-  return [answer.status, Buffer.from(await answer.arrayBuffer()).toString('latin1')];
+  const response = await fetch(url, { method, headers, ...(body === undefined ? {} : { body }) });
+  return [response.status, Buffer.from(await response.arrayBuffer()).toString('latin1')];
 }
 
 /** Calls etcd's API through the JSON gateway. */
-async function etcd<Answer>(path: string, body: object, token?: string): Promise<Answer> {
+async function etcd<Body>(path: string, body: object, token?: string): Promise<Body> {
   const headers: Record<string, string> = token === undefined ? {} : { authorization: token };
   const url = `http://${cluster.endpoints[1]}/v3/${path}`;
-  return (await (await fetch(url, { method: 'POST', body: JSON.stringify(body), headers })).json()) as Answer;
+  return (await (await fetch(url, { method: 'POST', body: JSON.stringify(body), headers })).json()) as Body;
 }
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 interface Range {
@@ -35,41 +39,41 @@ interface Range {
 
 describe('keys', () => {
   test('a write to one member is immediately visible on every member and through the etcd API', async () => {
-    expect(await ask('PUT', '/my-key', { body: 'hello' })).toEqual([204, '']);
-    for (const member of [0, 1, 2]) expect(await ask('GET', '/my-key', { member })).toEqual([200, 'hello']);
+    expect(await send('PUT', '/my-key', { body: 'hello' })).toEqual([204, '']);
+    for (const member of [0, 1, 2]) expect(await send('GET', '/my-key', { member })).toEqual([200, 'hello']);
     expect((await etcd<Range>('kv/range', { key: base64('my-key') })).kvs).toMatchObject([{ value: base64('hello') }]);
     await etcd('kv/put', { key: base64('my-key'), value: base64('again') });
-    expect(await ask('GET', '/my-key', { member: 2 })).toEqual([200, 'again']);
-    expect(await ask('DELETE', '/my-key')).toEqual([204, '']);
-    expect(await ask('GET', '/my-key', { member: 1 })).toEqual([404, 'Failed to GET\n']);
-    expect(await ask('DELETE', '/my-key')).toEqual([204, '']);
+    expect(await send('GET', '/my-key', { member: 2 })).toEqual([200, 'again']);
+    expect(await send('DELETE', '/my-key')).toEqual([204, '']);
+    expect(await send('GET', '/my-key', { member: 1 })).toEqual([404, 'Failed to GET\n']);
+    expect(await send('DELETE', '/my-key')).toEqual([204, '']);
   });
 
   test('keys and values may be any bytes, including numbers and route names', async () => {
     const value = Uint8Array.from({ length: 256 }, (_, byte) => byte);
     for (const path of ['/%00%ff%2F%3F%25', '/a/b//c', '/4', '/batch', '/members%2F7']) {
-      expect([path, ...(await ask('PUT', path, { body: value }))]).toEqual([path, 204, '']);
-      expect([path, ...(await ask('GET', path))]).toEqual([path, 200, Buffer.from(value).toString('latin1')]);
+      expect([path, ...(await send('PUT', path, { body: value }))]).toEqual([path, 204, '']);
+      expect([path, ...(await send('GET', path))]).toEqual([path, 200, Buffer.from(value).toString('latin1')]);
     }
     const { kvs } = await etcd<Range>('kv/range', { key: 'AA==', range_end: 'AQ==' });
     expect(kvs).toMatchObject([{ key: Buffer.from([0, 255, 47, 63, 37]).toString('base64') }]);
-    expect(await ask('DELETE', '/4')).toEqual([204, '']);
-    expect(await ask('GET', '/4')).toEqual([404, 'Failed to GET\n']);
-    expect(await ask('PUT', '/empty', { body: '' })).toEqual([204, '']);
-    expect(await ask('GET', '/empty')).toEqual([200, '']);
+    expect(await send('DELETE', '/4')).toEqual([204, '']);
+    expect(await send('GET', '/4')).toEqual([404, 'Failed to GET\n']);
+    expect(await send('PUT', '/empty', { body: '' })).toEqual([204, '']);
+    expect(await send('GET', '/empty')).toEqual([200, '']);
   });
 
   test('a batch is atomic', async () => {
-    await ask('PUT', '/old', { body: '1' });
+    await send('PUT', '/old', { body: '1' });
     const put = (key: string) => ({ op: 'put', key: base64(key), value: base64(key) });
     const batch = JSON.stringify([put('one'), put('two'), { op: 'delete', key: base64('old') }]);
-    expect(await ask('POST', '/batch', { body: batch })).toEqual([204, '']);
-    expect(await Promise.all(['/one', '/two', '/old'].map(async (path) => (await ask('GET', path))[0]))).toEqual([
+    expect(await send('POST', '/batch', { body: batch })).toEqual([204, '']);
+    expect(await Promise.all(['/one', '/two', '/old'].map(async (path) => (await send('GET', path))[0]))).toEqual([
       200, 200, 404,
     ]);
-    const twice = await ask('POST', '/batch', { body: JSON.stringify([put('three'), put('three')]) });
+    const twice = await send('POST', '/batch', { body: JSON.stringify([put('three'), put('three')]) });
     expect(twice).toEqual([400, 'etcdserver: duplicate key given in txn request\n']);
-    expect((await ask('GET', '/three'))[0]).toBe(404);
+    expect((await send('GET', '/three'))[0]).toBe(404);
   });
 });
 
@@ -96,7 +100,7 @@ test.each([
   ['DELETE', '/members/0', 400, '/members/ID requires a numeric member id', undefined],
   ['DELETE', '/members/77', 404, 'etcdserver: member not found', undefined],
 ])('%s %s is rejected: %i %s', async (method, path, status, text, body) => {
-  const [code, message] = await ask(method, path, body === undefined ? {} : { body });
+  const [code, message] = await send(method, path, body === undefined ? {} : { body });
   expect([code, message.slice(0, text.length)]).toEqual([status, text]);
 });
 
@@ -109,7 +113,7 @@ test('a cross-origin POST is rejected', async () => {
     expect([origin, await post('/batch', batch, origin)]).toEqual([origin, 403]);
     expect([origin, await post('/members/66', 'http://evil:2380', origin)]).toEqual([origin, 403]);
   }
-  expect((await ask('GET', '/planted'))[0]).toBe(404);
+  expect((await send('GET', '/planted'))[0]).toBe(404);
   expect(await post('/batch', batch, `http://${endpoint}`)).toBe(204);
 });
 
@@ -117,14 +121,14 @@ test('members are added and removed with IDs that the caller chooses', async () 
   interface Members {
     readonly members: readonly { readonly ID: string; readonly peerURLs: readonly string[] }[];
   }
-  expect(await ask('POST', '/members/42', { body: 'http://later:2380' })).toEqual([204, '']);
+  expect(await send('POST', '/members/42', { body: 'http://later:2380' })).toEqual([204, '']);
   const { members } = await etcd<Members>('cluster/member/list', {});
   expect(members.find(({ ID }) => ID === '42')).toMatchObject({ peerURLs: ['http://later:2380'] });
-  expect(await ask('POST', '/members/42', { body: 'http://other:2380' })).toEqual([
+  expect(await send('POST', '/members/42', { body: 'http://other:2380' })).toEqual([
     400,
     'etcdserver: member ID already exist\n',
   ]);
-  expect(await ask('DELETE', '/members/42')).toEqual([204, '']);
+  expect(await send('DELETE', '/members/42')).toEqual([204, '']);
   expect((await etcd<Members>('cluster/member/list', {})).members).toHaveLength(3);
 });
 
@@ -135,14 +139,14 @@ test('with authentication enabled, a token identifies the caller', async () => {
   await etcd('auth/enable', {});
   const { token } = await etcd<{ readonly token: string }>('auth/authenticate', { name, password });
   try {
-    expect(await ask('PUT', '/closed', { body: 'x' })).toEqual([401, 'etcdserver: user name is empty\n']);
-    expect((await ask('POST', '/members/9', { body: 'http://nine:2380' }))[0]).toBe(401);
-    expect(await ask('PUT', '/closed', { body: 'x', token: 'guess.1' })).toEqual([
+    expect(await send('PUT', '/closed', { body: 'x' })).toEqual([401, 'etcdserver: user name is empty\n']);
+    expect((await send('POST', '/members/9', { body: 'http://nine:2380' }))[0]).toBe(401);
+    expect(await send('PUT', '/closed', { body: 'x', token: 'guess.1' })).toEqual([
       401,
       'etcdserver: invalid auth token\n',
     ]);
-    expect(await ask('PUT', '/closed', { body: 'x', token })).toEqual([204, '']);
-    expect(await ask('GET', '/closed', { token, member: 2 })).toEqual([200, 'x']);
+    expect(await send('PUT', '/closed', { body: 'x', token })).toEqual([204, '']);
+    expect(await send('GET', '/closed', { token, member: 2 })).toEqual([200, 'x']);
   } finally {
     await etcd('auth/disable', {}, token);
   }

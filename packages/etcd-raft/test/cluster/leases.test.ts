@@ -67,9 +67,9 @@ test('thousands of renewals on one stream are forwarded to the leader concurrent
   await served.run(Promise.all(ids.map((ID) => served.call(0, leaseMethods.LeaseGrant, { ID, TTL: 20n }))));
   served.cluster.slowMember('etcd-2', 10);
   const begunAt = served.clock.monotonic();
-  const answers = await served.run(served.renewAll(1, ids));
+  const renewals = await served.run(served.renewAll(1, ids));
   // Sequential renewals would take half a minute, and the last leases would expire.
   expect(served.clock.monotonic() - begunAt).toBeLessThan(1_000);
-  expect(answers).toEqual(ids.map((id) => [id, 20n]));
+  expect(renewals).toEqual(ids.map((id) => [id, 20n]));
   await served.close();
 });

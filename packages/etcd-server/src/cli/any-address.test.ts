@@ -19,16 +19,16 @@ test('0.0.0.0 listens on both IPv4 and IPv6', async (context) => {
 
 test('a host without IPv6 falls back to IPv4, and other errors are thrown', async () => {
   const inner = createGrpcListener();
-  const refusing = (code: string): Listener => ({
+  const failingWith = (code: string): Listener => ({
     listen: async (handlers, options) => {
       if (options.address.startsWith('[')) throw Object.assign(new Error(code), { code });
       return inner.listen(handlers, options);
     },
   });
-  const server = await atAnyAddress(refusing('EAFNOSUPPORT')).listen(page, { address: '0.0.0.0:0' });
+  const server = await atAnyAddress(failingWith('EAFNOSUPPORT')).listen(page, { address: '0.0.0.0:0' });
   expect(server.address).toMatch(/^0\.0\.0\.0:/);
   await server.close();
-  await expect(atAnyAddress(refusing('EADDRINUSE')).listen(page, { address: '0.0.0.0:0' })).rejects.toThrow(
+  await expect(atAnyAddress(failingWith('EADDRINUSE')).listen(page, { address: '0.0.0.0:0' })).rejects.toThrow(
     'EADDRINUSE',
   );
 });

@@ -10,7 +10,7 @@ import { durationMs, FlagError } from './parse-flags.js';
 
 const defaultTtlMs = 5 * 60_000;
 /** The size of the cache of verified tokens. */
-const rememberedTokens = 1_000;
+const maxCachedTokens = 1_000;
 
 /** Node's key type for each signing method. `undefined` means a shared secret. */
 const keyTypes: Readonly<Record<string, string | undefined>> = {
@@ -88,7 +88,7 @@ class JsonWebTokens implements SignedTokens {
   readonly #keys: Keys;
   readonly #ttlMs: number;
   readonly #clock: Clock;
-  readonly #verified = new Map<string, { readonly caller: Caller; readonly endsAt: number }>();
+  readonly #verified = new Map<string, { readonly caller: Caller; readonly expiresAt: number }>();
 
   constructor(method: string, keys: Keys, ttlMs: number, clock: Clock) {
     this.#method = method;
@@ -109,7 +109,7 @@ class JsonWebTokens implements SignedTokens {
   async verify(token: string): Promise<Caller | undefined> {
     const now = this.#clock.now();
     const known = this.#verified.get(token);
-    if (known !== undefined && now < known.endsAt) return known.caller;
+    if (known !== undefined && now < known.expiresAt) return known.caller;
     this.#verified.delete(token);
     const options = { algorithms: [this.#method], currentDate: new Date(now) };
     const checked = await jwtVerify(token, this.#keys.verifying, options).catch(() => undefined);
@@ -117,8 +117,8 @@ class JsonWebTokens implements SignedTokens {
     if (typeof username !== 'string' || typeof revision !== 'number') return undefined;
     const caller: Caller = { user: username, authRevision: revision };
     const [oldest] = this.#verified.keys();
-    if (this.#verified.size >= rememberedTokens) this.#verified.delete(oldest!);
-    this.#verified.set(token, { caller, endsAt: exp * 1_000 });
+    if (this.#verified.size >= maxCachedTokens) this.#verified.delete(oldest!);
+    this.#verified.set(token, { caller, expiresAt: exp * 1_000 });
     return caller;
   }
 }

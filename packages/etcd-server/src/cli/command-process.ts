@@ -7,7 +7,7 @@ export interface CommandProcess {
   /** Resolves when the process is asked to stop. */
   readonly stopped: Promise<'signal'>;
   /** Sends Node's warnings and uncaught exceptions to a handler, instead of printing them. */
-  readonly onUnexpected: (tell: (message: string, fatal: boolean) => void) => void;
+  readonly onUnexpected: (handler: (message: string, fatal: boolean) => void) => void;
   /**
    * Notifies the service manager of readiness. Resolves with a log message, or `undefined` if there is no such manager.
    */

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 
 /** File descriptors reserved for the member's data, log and peers. etcd reserves the same number. */
-const own = 150;
+const reserved = 150;
 
 /**
  * Returns the maximum number of connections on a client port. The limit keeps clients from exhausting the file
@@ -9,9 +9,9 @@ const own = 150;
  * @param limits The path of Linux's resource limits file.
  */
 export async function connectionLimit(limits = '/proc/self/limits'): Promise<number | undefined> {
-  const told = await readFile(limits, 'utf8').catch(() => '');
-  const descriptors = Number(/^Max open files +(\d+)/m.exec(told)?.[1]);
+  const content = await readFile(limits, 'utf8').catch(() => '');
+  const descriptors = Number(/^Max open files +(\d+)/m.exec(content)?.[1]);
   if (Number.isNaN(descriptors)) return undefined;
-  if (descriptors > own) return descriptors - own;
-  throw new Error(`the limit of ${descriptors} file descriptors is too low: raise it above ${own} with ulimit -n`);
+  if (descriptors > reserved) return descriptors - reserved;
+  throw new Error(`the limit of ${descriptors} file descriptors is too low: raise it above ${reserved} with ulimit -n`);
 }

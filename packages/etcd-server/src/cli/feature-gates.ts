@@ -36,9 +36,9 @@ export function gatesProblem(written: string): string | undefined {
 
 /** Returns the enabled gates. A setting for one gate overrides `AllAlpha` and `AllBeta`. */
 export function featureGates(written: string): ReadonlySet<string> {
-  const asked = new Map(pairsOf(written).map(([name, value = '']) => [name, /^(1|t)/i.test(value)]));
+  const explicit = new Map(pairsOf(written).map(([name, value = '']) => [name, /^(1|t)/i.test(value)]));
   const isOn = (name: string, byDefault: boolean): boolean =>
-    asked.get(name) ?? asked.get(byDefault ? 'AllBeta' : 'AllAlpha') ?? byDefault;
+    explicit.get(name) ?? explicit.get(byDefault ? 'AllBeta' : 'AllAlpha') ?? byDefault;
   return new Set(Object.entries(defaults).flatMap(([name, byDefault]) => (isOn(name, byDefault) ? [name] : [])));
 }
 

@@ -35,15 +35,15 @@ export function logRotationOf(json: string): LogRotation {
     throw new FlagError('invalid log rotation config: expected a JSON object');
   }
   const given = new Map(Object.entries(written).map(([name, value]) => [name.toLowerCase(), value as unknown]));
-  const settled = Object.entries(defaults).map(([name, usual]) => [
+  const resolved = Object.entries(defaults).map(([name, byDefault]) => [
     name,
-    settle(name, given.get(name) ?? usual, usual),
+    checkSetting(name, given.get(name) ?? byDefault, byDefault),
   ]);
-  return Object.fromEntries(settled) as LogRotation;
+  return Object.fromEntries(resolved) as LogRotation;
 }
 
-function settle(name: string, value: unknown, usual: unknown): unknown {
-  const isNumber = typeof usual === 'number';
+function checkSetting(name: string, value: unknown, byDefault: unknown): unknown {
+  const isNumber = typeof byDefault === 'number';
   if (isNumber ? Number.isSafeInteger(value) && Number(value) >= 0 : typeof value === 'boolean') return value;
   const wanted = isNumber ? 'an integer' : 'true or false';
   throw new FlagError(`invalid log rotation config: ${name} must be ${wanted}, got ${JSON.stringify(value)}`);
@@ -66,8 +66,8 @@ export class RotatedFile {
   append(line: string): void {
     // Check on every write, because another program may have moved the file.
     const found = statSync(this.#path, { throwIfNoEntry: false, bigint: true });
-    const most = (this.#rotation.maxsize || defaults.maxsize) * 1024 * 1024;
-    if (found !== undefined && found.size > 0 && Number(found.size) + Buffer.byteLength(line) > most) {
+    const maxBytes = (this.#rotation.maxsize || defaults.maxsize) * 1024 * 1024;
+    if (found !== undefined && found.size > 0 && Number(found.size) + Buffer.byteLength(line) > maxBytes) {
       const { dir, name, ext } = parse(this.#path);
       try {
         renameSync(this.#path, join(dir, `${name}-${this.#timeOf(this.#clock.now())}${ext}`));

@@ -99,10 +99,10 @@ export function checkUrls(values: GivenFlags['values']): void {
 }
 
 /** Clamps a keepalive setting to what a listener accepts. 0 disables keepalive in etcd, so it becomes the maximum. */
-function keepaliveMs(values: GivenFlags['values'], flag: FlagName, longestMs: number, warnings: string[]): number {
-  const asked = durationMs(values[flag]) || longestMs;
-  const used = Math.min(Math.max(Math.round(asked), 10), longestMs);
-  if (used !== asked) warnings.push(`--${flag}=${values[flag]} is out of range; using ${used}ms`);
+function keepaliveMs(values: GivenFlags['values'], flag: FlagName, maxMs: number, warnings: string[]): number {
+  const requested = durationMs(values[flag]) || maxMs;
+  const used = Math.min(Math.max(Math.round(requested), 10), maxMs);
+  if (used !== requested) warnings.push(`--${flag}=${values[flag]} is out of range; using ${used}ms`);
   return used;
 }
 

@@ -28,12 +28,12 @@ export function runProcess(command: (io: CommandProcess) => Promise<number>): vo
     writeError: writeFreely(process.stderr),
     stopped,
     tellReady: () => notifySystemd(process.env, process.getuid?.() === 0),
-    onUnexpected(tell) {
+    onUnexpected(handler) {
       // Log collectors expect only log lines on both streams.
       process.removeAllListeners('warning');
-      process.on('warning', (warning) => tell(warning.message, false));
+      process.on('warning', (warning) => handler(warning.message, false));
       process.on('uncaughtException', (error) => {
-        tell(error.stack ?? error.message, true);
+        handler(error.stack ?? error.message, true);
         process.exit(1);
       });
     },

@@ -6,15 +6,15 @@ import { collectDefaultMetrics, Registry } from 'prom-client';
 import type { SignedTokens } from '../server/signed-tokens.js';
 import { atAnyAddress } from './any-address.js';
 import { connectionLimit } from './connection-limit.js';
-import { tellOpenFiles } from './open-files.js';
+import { addOpenFileMetrics } from './open-files.js';
 import type { NetworkConfig } from './network-config.js';
 import type { SecurePorts } from './tls/secure-ports.js';
-import type { Ways } from './tls/secure-ways.js';
+import type { Networking } from './tls/secure-ways.js';
 
 /** What a server needs from its process. */
 export interface ServerResources {
   readonly clients: Listener;
-  readonly peers: Ways;
+  readonly peers: Networking;
   /** A registry with the metrics of the process. */
   readonly metrics: Registry;
   /** The JWT signer, or `undefined` for simple tokens. */
@@ -33,20 +33,20 @@ export async function serverResources(
   const { authToken, clientTls, deferBdpPingAcks, keepalive, localAddress, peerTls, reusePort } = config;
   const deps = { clock: systemClock, logger };
   const listener = atAnyAddress(createGrpcListener(deps));
-  const plain: Ways = {
+  const plain: Networking = {
     listener: { listen: (handlers, settings) => listener.listen(handlers, { ...settings, reusePort }) },
     transport: createGrpcTransport({ clock: systemClock, localAddress }),
   };
-  const ways = async (ports: SecurePorts | undefined, side: 'client' | 'peer'): Promise<Ways> => {
+  const networkingFor = async (ports: SecurePorts | undefined, side: 'client' | 'peer'): Promise<Networking> => {
     if (ports === undefined) return plain;
-    const { secureWays } = await import('./tls/secure-ways.js');
-    return secureWays(plain, ports, side, dataDir, deps);
+    const { secureNetworking } = await import('./tls/secure-ways.js');
+    return secureNetworking(plain, ports, side, dataDir, deps);
   };
   const metrics = new Registry();
   collectDefaultMetrics({ register: metrics });
-  tellOpenFiles(metrics);
-  const peers = await ways(peerTls, 'peer');
-  const clients = await ways(clientTls, 'client');
+  addOpenFileMetrics(metrics);
+  const peers = await networkingFor(peerTls, 'peer');
+  const clients = await networkingFor(clientTls, 'client');
   const maxConnections = await connectionLimit();
   return {
     clients: {

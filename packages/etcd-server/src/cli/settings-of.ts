@@ -11,10 +11,10 @@ export function settingsOf<Name extends string>(
   flags: Readonly<Record<Name, Flag>>,
   values: Readonly<Record<NoInfer<Name>, string>>,
 ): LogFields {
-  const told = Object.entries<Flag>(flags)
+  const fields = Object.entries<Flag>(flags)
     .filter(([name]) => !secret.has(name) && values[name as Name] !== '')
     .map(([name, flag]) => [name, readable(values[name as Name], flag)]);
-  return Object.fromEntries(told) as LogFields;
+  return Object.fromEntries(fields) as LogFields;
 }
 
 function readable(value: string, { kind }: Flag): unknown {

@@ -144,8 +144,8 @@ function metaOf(bytes: Buffer): Meta | undefined {
 
 /** Returns the elements of a leaf page, as views. */
 function elementsOf(page: Buffer): (BboltPair & { readonly flags: number })[] {
-  return Array.from({ length: countOf(page) }, (_, place) => {
-    const at = pageHeadBytes + place * elementBytes;
+  return Array.from({ length: countOf(page) }, (_, index) => {
+    const at = pageHeadBytes + index * elementBytes;
     const keyAt = at + page.readUInt32LE(at + 4);
     const valueAt = keyAt + page.readUInt32LE(at + 8);
     const end = valueAt + page.readUInt32LE(at + 12);
@@ -159,8 +159,8 @@ function elementsOf(page: Buffer): (BboltPair & { readonly flags: number })[] {
 }
 
 function childrenOf(page: Buffer): number[] {
-  return Array.from({ length: countOf(page) }, (_, place) =>
-    Number(page.readBigUInt64LE(pageHeadBytes + place * elementBytes + 8)),
+  return Array.from({ length: countOf(page) }, (_, index) =>
+    Number(page.readBigUInt64LE(pageHeadBytes + index * elementBytes + 8)),
   );
 }
 

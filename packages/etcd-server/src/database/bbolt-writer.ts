@@ -155,8 +155,8 @@ export class BboltWriter {
     const page = Buffer.alloc(pages * pageBytes);
     page.set(headOf(this.#next, kind, elements.length, pages - 1));
     let content = pageHeadBytes + elements.length * elementBytes;
-    for (const [place, { key, value, page: child }] of elements.entries()) {
-      const at = pageHeadBytes + place * elementBytes;
+    for (const [index, { key, value, page: child }] of elements.entries()) {
+      const at = pageHeadBytes + index * elementBytes;
       if (child === undefined) {
         page.writeUInt32LE(flags, at);
         page.writeUInt32LE(content - at, at + 4);

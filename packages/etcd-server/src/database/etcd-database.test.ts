@@ -9,7 +9,7 @@ test('a corrupt database is either restored and hashed, or rejected with a descr
   const packed = new URL('../../test/snapshots/etcd-3.7.1.db.gz', import.meta.url);
   const database = gunzipSync(await readFile(packed));
   const random = new SeededRandom(5);
-  const refusals = new Set<string>();
+  const errors = new Set<string>();
   for (let run = 0; run < 200; run += 1) {
     const damaged = Buffer.from(database);
     // Skip the meta pages, which have checksums.
@@ -22,10 +22,10 @@ test('a corrupt database is either restored and hashed, or rejected with a descr
       await store.restore(1n, file.chunks());
       await store.hashKeys(0n);
     } catch (error) {
-      refusals.add(String(error).replaceAll(/\d+/g, 'N'));
+      errors.add(String(error).replaceAll(/\d+/g, 'N'));
     }
     await store.close();
   }
-  expect(refusals).toContain('BboltError: a key-value pair in the database extends beyond its page');
-  expect([...refusals].filter((refusal) => !/^(?:Bbolt|Wire)?Error: /.test(refusal))).toEqual([]);
+  expect(errors).toContain('BboltError: a key-value pair in the database extends beyond its page');
+  expect([...errors].filter((message) => !/^(?:Bbolt|Wire)?Error: /.test(message))).toEqual([]);
 });

@@ -47,8 +47,8 @@ export class EtcdDatabase {
    */
   async missingEntries({ committed, newest }: LogEnd): Promise<bigint> {
     if (this.term === 0n) return 0n;
-    const isAlone = (await allOf(this.#file, 'members')).size === 1;
-    const missing = (isAlone && newest > committed ? newest : committed) - this.#index;
+    const isSingleMember = (await allOf(this.#file, 'members')).size === 1;
+    const missing = (isSingleMember && newest > committed ? newest : committed) - this.#index;
     return missing > 0n ? missing : 0n;
   }
 
@@ -59,18 +59,18 @@ export class EtcdDatabase {
    */
   async *chunks(): AsyncGenerator<Uint8Array> {
     yield snapshotHead;
-    let gathered: Uint8Array[] = [];
+    let parts: Uint8Array[] = [];
     let bytes = 0;
     for await (const pairs of this.pairs()) {
       const part = writePairs(pairs);
-      gathered.push(part);
+      parts.push(part);
       bytes += part.length;
       if (bytes < chunkBytes) continue;
-      yield Buffer.concat(gathered);
-      gathered = [];
+      yield Buffer.concat(parts);
+      parts = [];
       bytes = 0;
     }
-    yield Buffer.concat(gathered);
+    yield Buffer.concat(parts);
   }
 
   /** Iterates over the same contents as pairs: the records in revision order, then the other families, and last the status. */

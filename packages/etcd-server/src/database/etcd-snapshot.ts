@@ -101,7 +101,7 @@ function addAuth({ key, value }: StoredPair, add: Add): void {
 /** Encodes a `leasepb.Lease`: ID, TTL and remaining TTL. */
 function leaseOf({ key, value }: StoredPair): Uint8Array {
   const fields = [key, value.subarray(0, 8), value.subarray(8, 16)];
-  return Buffer.concat(fields.map((field, place) => varintField(place + 1, Buffer.from(field).readBigUInt64BE())));
+  return Buffer.concat(fields.map((field, index) => varintField(index + 1, Buffer.from(field).readBigUInt64BE())));
 }
 
 function varintField(field: number, value: bigint): Uint8Array {

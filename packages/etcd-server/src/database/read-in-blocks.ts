@@ -2,7 +2,7 @@ import type { ReadAt } from './bbolt-file.js';
 
 const blockBytes = 1024 * 1024;
 /** Several blocks are cached, because pages with adjacent keys can be spread over a few areas of the file. */
-const mostBlocks = 16;
+const maxBlocks = 16;
 
 /**
  * Wraps `read` with a block cache. A database can have a million pages, and consecutive ones are mostly adjacent on
@@ -19,7 +19,7 @@ export function readInBlocks(read: ReadAt): ReadAt {
     blocks.delete(start);
     blocks.set(start, block);
     const [oldest] = blocks.keys();
-    if (blocks.size > mostBlocks && oldest !== undefined) blocks.delete(oldest);
+    if (blocks.size > maxBlocks && oldest !== undefined) blocks.delete(oldest);
     return block.subarray(end - length, end);
   };
 }

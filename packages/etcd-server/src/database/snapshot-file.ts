@@ -47,14 +47,14 @@ export async function openSnapshotFile(
   const file = await open(path);
   try {
     const { size } = await file.stat();
-    const isOfEtcd = isBbolt(await readAt(file, 0, headBytes));
-    if (isOfEtcd && size % sectorBytes === 0 && !isTrusted) {
+    const isDatabase = isBbolt(await readAt(file, 0, headBytes));
+    if (isDatabase && size % sectorBytes === 0 && !isTrusted) {
       throw new SnapshotFileError(
         'the file has no checksum. If it is the member/snap/db of a stopped etcd, pass --skip-hash-check',
       );
     }
     if (!isTrusted) await checkDigest(file, path, size);
-    if (!isOfEtcd) throw new SnapshotFileError('the file is not an etcd database');
+    if (!isDatabase) throw new SnapshotFileError('the file is not an etcd database');
     const database = await databaseIn(file);
     const log = await newestLogBeside(path);
     const missing = log === undefined ? 0n : await database.missingEntries(endOfLog(log));

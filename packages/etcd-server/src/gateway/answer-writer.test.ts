@@ -46,15 +46,15 @@ const clock: Pick<Clock, 'nextTurn' | 'setTimer'> = {
   },
 };
 const gateway = jsonGateway(handlers, { clock, maxReceiveBytes: 1_000 });
-const ask = (url: string): Promise<HttpResponse> => {
+const post = (url: string): Promise<HttpResponse> => {
   const { signal } = new AbortController();
   return gateway({ method: 'POST', url, headers: {}, body: Buffer.from('{}'), signal });
 };
 
 /** Returns the response text, and the most bytes that were produced in one event-loop iteration. */
-async function read({ body }: HttpResponse): Promise<{ readonly answered: string; readonly most: number }> {
+async function read({ body }: HttpResponse): Promise<{ readonly responseText: string; readonly maxPerTurn: number }> {
   const pieces: Uint8Array[] = [];
-  let [inTurn, most, isOver] = [0, 0, false];
+  let [inTurn, maxPerTurn, isOver] = [0, 0, false];
   const turn = (): void => {
     inTurn = 0;
     if (!isOver) systemClock.nextTurn(turn);
@@ -63,17 +63,17 @@ async function read({ body }: HttpResponse): Promise<{ readonly answered: string
   for await (const piece of body as AsyncIterable<Uint8Array>) {
     pieces.push(piece);
     inTurn += piece.length;
-    most = Math.max(most, inTurn);
+    maxPerTurn = Math.max(maxPerTurn, inTurn);
   }
   isOver = true;
-  return { answered: Buffer.concat(pieces).toString(), most };
+  return { responseText: Buffer.concat(pieces).toString(), maxPerTurn };
 }
 
 test('a large response is written over many event-loop iterations, also with concurrent requests', async () => {
-  const answers = await Promise.all([ask('/v3/kv/range'), ask('/v3/kv/range')]);
-  for (const { answered, most } of await Promise.all(answers.map(read))) {
-    expect(answered === text).toBe(true);
-    expect(most).toBeLessThan(text.length / 20);
+  const responses = await Promise.all([post('/v3/kv/range'), post('/v3/kv/range')]);
+  for (const { responseText, maxPerTurn } of await Promise.all(responses.map(read))) {
+    expect(responseText === text).toBe(true);
+    expect(maxPerTurn).toBeLessThan(text.length / 20);
   }
 });
 
@@ -101,10 +101,10 @@ test('a large request is parsed over many event-loop iterations', async () => {
 });
 
 test('a large line of a stream is written over many event-loop iterations', async () => {
-  const { answered, most } = await read(await ask('/v3/watch'));
-  const lines = answered.split('\n').map((line) => (line === '' ? '' : (JSON.parse(line) as WatchLine)));
+  const { responseText, maxPerTurn } = await read(await post('/v3/watch'));
+  const lines = responseText.split('\n').map((line) => (line === '' ? '' : (JSON.parse(line) as WatchLine)));
   expect(lines.map((line) => (line === '' ? line : (line.result.events ?? []).length))).toEqual([1, 1_000, 0, 2, '']);
-  expect(most).toBeLessThan(answered.length / 5);
+  expect(maxPerTurn).toBeLessThan(responseText.length / 5);
 });
 
 interface WatchLine {
@@ -113,19 +113,22 @@ interface WatchLine {
 
 /** Clients that request a range, and return the response and a function to disconnect. */
 const clients: Readonly<
-  Record<string, (address: string) => Promise<{ readonly answer: NodeJS.ReadableStream; readonly leave: () => void }>>
+  Record<
+    string,
+    (address: string) => Promise<{ readonly response: NodeJS.ReadableStream; readonly disconnect: () => void }>
+  >
 > = {
   'HTTP/1.1': async (address) => {
-    const asked = http1(`http://${address}/v3/kv/range`, { method: 'POST' }).end('{}');
-    const [answer] = (await once(asked, 'response')) as [IncomingMessage];
-    expect(answer.headers).toMatchObject({ 'transfer-encoding': 'chunked', 'content-type': 'application/json' });
-    return { answer, leave: () => void answer.destroy() };
+    const sent = http1(`http://${address}/v3/kv/range`, { method: 'POST' }).end('{}');
+    const [response] = (await once(sent, 'response')) as [IncomingMessage];
+    expect(response.headers).toMatchObject({ 'transfer-encoding': 'chunked', 'content-type': 'application/json' });
+    return { response, disconnect: () => void response.destroy() };
   },
   'HTTP/2': async (address) => {
     const session = connect(`http://${address}`);
-    const answer = session.request({ ':path': '/v3/kv/range', ':method': 'POST' }).end('{}');
-    await once(answer, 'response');
-    return { answer, leave: () => session.destroy() };
+    const response = session.request({ ':path': '/v3/kv/range', ':method': 'POST' }).end('{}');
+    await once(response, 'response');
+    return { response, disconnect: () => session.destroy() };
   },
 };
 
@@ -156,10 +159,10 @@ test.each(Object.entries(clients))(
     onTestFinished(() => server.close());
 
     const whole = await open(server.address);
-    const heard: Buffer[] = [];
-    for await (const chunk of whole.answer) heard.push(chunk as Buffer);
-    expect(Buffer.concat(heard).toString() === text).toBe(true);
-    whole.leave();
+    const received: Buffer[] = [];
+    for await (const chunk of whole.response) received.push(chunk as Buffer);
+    expect(Buffer.concat(received).toString() === text).toBe(true);
+    whole.disconnect();
 
     made = 0;
     let isOver = false;
@@ -169,11 +172,11 @@ test.each(Object.entries(clients))(
         resolve();
       };
     });
-    const { answer, leave } = await open(server.address);
-    answer.pause();
+    const { response, disconnect } = await open(server.address);
+    response.pause();
     expect(await settled(() => made)).toBeLessThan(text.length);
     expect(isOver).toBe(false);
-    leave();
+    disconnect();
     await over;
     expect(made).toBeLessThan(text.length);
   },

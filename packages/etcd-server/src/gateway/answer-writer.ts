@@ -9,7 +9,7 @@ const bytesPerCharacter = 4;
  * Writes service responses as JSON. A large response is generated in pieces as it is sent, yielding to the event loop
  * between them. Its full text is never in memory.
  */
-export class AnswerWriter {
+export class JsonResponseWriter {
   readonly #turns: ReadTurns;
 
   constructor(turns: ReadTurns) {
@@ -17,16 +17,16 @@ export class AnswerWriter {
   }
 
   message(bytes: Uint8Array, name: string): string | AsyncIterable<Uint8Array> {
-    return bytes.length <= shortBytes ? decodeMessage(bytes, name) : this.#inTurns(jsonPieces(bytes, name));
+    return bytes.length <= shortBytes ? decodeMessage(bytes, name) : this.#inChunks(jsonPieces(bytes, name));
   }
 
   /** Writes one line per message. All messages have the type `name`. */
   async *lines(messages: readonly Uint8Array[], name: string): AsyncGenerator<Uint8Array, undefined> {
     if (messages.length === 1 && messages[0]!.length <= shortBytes) yield Buffer.from(lineOf(messages[0]!, name));
-    else yield* this.#inTurns(linePieces(messages, name));
+    else yield* this.#inChunks(linePieces(messages, name));
   }
 
-  async *#inTurns(pieces: Iterator<string, undefined>): AsyncGenerator<Uint8Array, undefined> {
+  async *#inChunks(pieces: Iterator<string, undefined>): AsyncGenerator<Uint8Array, undefined> {
     for (;;) {
       const { value } = await this.#turns.run(
         () => pieces.next(),

@@ -15,7 +15,7 @@ export class JsonMessageError extends Error {
 
 type ScalarType = Exclude<Field['type'], 'message'>;
 
-const variableLength = 0;
+const varint = 0;
 const delimited = 2;
 const limits = {
   int32: [-(2n ** 31n), 2n ** 31n - 1n],
@@ -53,12 +53,12 @@ class Encoder {
     for (const [name, member] of value.members) {
       const field = byName.get((name.value as { readonly string: string }).string);
       if (field === undefined) continue;
-      if (seen.has(field)) throw this.#refused(name.at, `duplicate field ${name.text}`);
+      if (seen.has(field)) throw this.#error(name.at, `duplicate field ${name.text}`);
       seen.add(field);
       if (member.value.kind === 'null') continue;
       if (field.union !== undefined) {
         const taken = `error parsing ${name.text}, oneof ${field.union} is already set`;
-        if (seen.has(field.union)) throw this.#refused(name.at, taken);
+        if (seen.has(field.union)) throw this.#error(name.at, taken);
         seen.add(field.union);
       }
       const { type } = field;
@@ -101,43 +101,43 @@ class Encoder {
       }
       case 'bool':
         if (value.kind !== 'boolean') throw this.#invalid(field, node);
-        tag(variableLength).bool(text === 'true');
+        tag(varint).bool(text === 'true');
         return;
       case 'enum': {
         const names = description.enums[field.typeName]!;
         if (value.kind === 'string') {
           const number = names[value.string];
-          if (number !== undefined) tag(variableLength).int32(number);
+          if (number !== undefined) tag(varint).int32(number);
           return;
         }
         const number = value.kind === 'number' ? integerOf(text, 'int32') : undefined;
         if (number === undefined) throw this.#invalid(field, node);
-        tag(variableLength).int32(Number(number));
+        tag(varint).int32(Number(number));
         return;
       }
       default: {
         const written = value.kind === 'string' ? value.string : value.kind === 'number' ? text : '';
         const number = integerOf(written, type);
         if (number === undefined) throw this.#invalid(field, node);
-        if (type === 'int64' || type === 'uint64') tag(variableLength)[type](number);
-        else tag(variableLength)[type](Number(number));
+        if (type === 'int64' || type === 'uint64') tag(varint)[type](number);
+        else tag(varint)[type](Number(number));
       }
     }
   }
 
   #invalid({ type, name }: Field, { at, text }: JsonNode): JsonMessageError {
-    return this.#refused(at, `invalid value for ${type} field ${name}: ${text}`);
+    return this.#error(at, `invalid value for ${type} field ${name}: ${text}`);
   }
 
-  #refused(at: number, what: string): JsonMessageError {
-    return new JsonMessageError(`proto: (${this.#place(at)}): ${what}`);
+  #error(at: number, what: string): JsonMessageError {
+    return new JsonMessageError(`proto: (${this.#position(at)}): ${what}`);
   }
 
   #syntax(at: number, what: string): JsonMessageError {
-    return new JsonMessageError(`proto: syntax error (${this.#place(at)}): ${what}`);
+    return new JsonMessageError(`proto: syntax error (${this.#position(at)}): ${what}`);
   }
 
-  #place(at: number): string {
+  #position(at: number): string {
     const lines = this.#text.slice(this.#begin, at).split('\n');
     return `line ${lines.length}:${lines.at(-1)!.length + 1}`;
   }
@@ -161,6 +161,6 @@ function integerOf(text: string, type: keyof typeof limits): bigint | undefined 
   else if (/^-?(?:0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?$/.test(text) && Number.isSafeInteger(Number(text)))
     value = BigInt(Number(text));
   else return undefined;
-  const [least, most] = limits[type];
-  return value >= least && value <= most ? value : undefined;
+  const [min, max] = limits[type];
+  return value >= min && value <= max ? value : undefined;
 }

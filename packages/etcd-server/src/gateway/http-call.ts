@@ -29,7 +29,7 @@ export function httpStatus(code: number): number {
 /**
  * The prefix of headers that grpc-gateway forwards as metadata. Some clients send their token as `Grpc-Metadata-Token`.
  */
-const passedOn = 'grpc-metadata-';
+const metadataPrefix = 'grpc-metadata-';
 
 /**
  * Converts an HTTP request to a gRPC call. The `authorization` header carries the token.
@@ -38,8 +38,8 @@ const passedOn = 'grpc-metadata-';
 export function callOf(path: string, { headers, signal }: Pick<HttpRequest, 'headers' | 'signal'>): ServerCall {
   const metadata = Object.entries(headers).flatMap(([name, value = '']): [string, string | Uint8Array][] => {
     if (name === 'authorization') return [[name, value]];
-    if (!name.startsWith(passedOn)) return [];
-    return [[name.slice(passedOn.length), name.endsWith('-bin') ? binaryOf(name, value) : value]];
+    if (!name.startsWith(metadataPrefix)) return [];
+    return [[name.slice(metadataPrefix.length), name.endsWith('-bin') ? binaryOf(name, value) : value]];
   });
   return {
     path,

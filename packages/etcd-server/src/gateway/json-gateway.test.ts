@@ -6,15 +6,15 @@ import { jsonGateway } from './json-gateway.js';
 const range = '/etcdserverpb.KV/Range';
 const watch = '/etcdserverpb.Watch/Watch';
 
-interface Asked {
-  readonly answer: Promise<HttpResponse>;
+interface StartedCall {
+  readonly result: Promise<HttpResponse>;
   readonly clock: SimulatedClock;
   /** Whether the service has seen the call end. */
   readonly isOver: () => boolean;
 }
 
 /** Starts a call to services that never respond. */
-function ask(path: string, timeout: string): Asked {
+function startCall(path: string, timeout: string): StartedCall {
   const clock = new SimulatedClock();
   let isOver = false;
   const gateway = jsonGateway(
@@ -36,17 +36,17 @@ function ask(path: string, timeout: string): Asked {
     body: Buffer.from('{}'),
     signal: new AbortController().signal,
   };
-  return { answer: Promise.resolve(gateway(request)), clock, isOver: () => isOver };
+  return { result: Promise.resolve(gateway(request)), clock, isOver: () => isOver };
 }
 
 test.each(['/v3/kv/range', '/v3/watch'])('%s fails when its Grpc-Timeout expires', async (path) => {
-  const { answer, clock, isOver } = ask(path, '300m');
-  let isAnswered = false;
-  void answer.then(() => (isAnswered = true));
+  const { result, clock, isOver } = startCall(path, '300m');
+  let hasResponded = false;
+  void result.then(() => (hasResponded = true));
   await clock.advance(299);
-  expect([isAnswered, isOver()]).toEqual([false, false]);
+  expect([hasResponded, isOver()]).toEqual([false, false]);
   await clock.advance(1);
-  const { status, body } = await answer;
+  const { status, body } = await result;
   expect(status).toBe(504);
   expect(body).toContain('"code":4,"message":"context deadline exceeded"');
   expect(isOver()).toBe(true);
@@ -60,9 +60,9 @@ test.each([
   ['5s', 400],
   ['S', 400],
 ])('a Grpc-Timeout of %s', async (timeout, status) => {
-  const { answer, clock } = ask('/v3/kv/range', timeout);
-  let answered: number | undefined;
-  void answer.then((response) => (answered = response.status));
+  const { result, clock } = startCall('/v3/kv/range', timeout);
+  let actualStatus: number | undefined;
+  void result.then((response) => (actualStatus = response.status));
   await clock.advance(3_600_000);
-  expect(answered).toBe(status);
+  expect(actualStatus).toBe(status);
 });

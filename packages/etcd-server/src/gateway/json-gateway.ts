@@ -3,11 +3,11 @@ import type { Clock } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
 import type { Handlers, HttpRequestHead, HttpResponse, ServerStreamHandlers, Status } from '@tikv-client/transport';
 import { ReadTurns } from '../server/read-turns.js';
-import { AnswerWriter } from './answer-writer.js';
+import { JsonResponseWriter } from './answer-writer.js';
 import { gatewayRoutes } from './gateway-routes.js';
 import { callOf, fromGrpc, httpStatus, json, statusOf } from './http-call.js';
 import { firstOf, isUnreadable, messagesOf, untilBroken } from './request-messages.js';
-import { StreamAnswers } from './stream-answers.js';
+import { StreamResponses } from './stream-answers.js';
 import { timeExceeded, TimeLimit } from './time-limit.js';
 
 export interface GatewayOptions {
@@ -33,11 +33,12 @@ export function jsonGateway(
   { clock, maxReceiveBytes }: GatewayOptions,
 ): JsonGateway {
   const turns = new ReadTurns(clock);
-  const writer = new AnswerWriter(turns);
+  const writer = new JsonResponseWriter(turns);
   return async (request) => {
     const path = gatewayRoutes[new URL(request.url, 'http://member').pathname];
-    if (path === undefined) return refuse({ code: StatusCode.NOT_FOUND, message: 'Not Found' });
-    if (methodOf(request) !== 'POST') return refuse({ code: StatusCode.UNIMPLEMENTED, message: 'Method Not Allowed' });
+    if (path === undefined) return errorResponse({ code: StatusCode.NOT_FOUND, message: 'Not Found' });
+    if (methodOf(request) !== 'POST')
+      return errorResponse({ code: StatusCode.UNIMPLEMENTED, message: 'Method Not Allowed' });
     const [requestName, responseName] = description.methods[path]!;
     let limit: TimeLimit | undefined;
     try {
@@ -47,25 +48,25 @@ export function jsonGateway(
       const messages = messagesOf(texts, requestName, maxReceiveBytes, () => turns.next());
       const handler = unary[path];
       if (handler !== undefined) {
-        const answered = handler(await firstOf(messages), call);
-        const answer = await (limit === undefined ? answered : Promise.race([answered, limit.expired]));
+        const pending = handler(await firstOf(messages), call);
+        const response = await (limit === undefined ? pending : Promise.race([pending, limit.expired]));
         limit?.cancel();
-        return { status: 200, headers: fromGrpc, body: writer.message(answer, responseName) };
+        return { status: 200, headers: fromGrpc, body: writer.message(response, responseName) };
       }
-      const isOne = path.endsWith('/Snapshot') || path.endsWith('/Observe');
-      const requests = isOne ? [await firstOf(messages)] : untilBroken(messages);
-      const answers = new StreamAnswers(responseName, writer);
-      const handlers = stream[path]!(answers, call);
-      answers.onDrain = () => handlers.onDrain?.();
-      limit?.expired.catch(() => answers.end(timeExceeded));
-      deliver(requests, handlers, answers).catch((error: unknown) => answers.end(statusOf(error)));
-      return await answers.respond(request.signal, () => {
+      const isSingleRequest = path.endsWith('/Snapshot') || path.endsWith('/Observe');
+      const requests = isSingleRequest ? [await firstOf(messages)] : untilBroken(messages);
+      const responses = new StreamResponses(responseName, writer);
+      const handlers = stream[path]!(responses, call);
+      responses.onDrain = () => handlers.onDrain?.();
+      limit?.expired.catch(() => responses.end(timeExceeded));
+      deliver(requests, handlers, responses).catch((error: unknown) => responses.end(statusOf(error)));
+      return await responses.respond(request.signal, () => {
         limit?.cancel();
         handlers.onClose?.();
       });
     } catch (error) {
       limit?.cancel();
-      return refuse(refusalOf(error));
+      return errorResponse(errorStatusOf(error));
     }
   };
 }
@@ -74,11 +75,11 @@ export function jsonGateway(
 async function deliver(
   messages: Iterable<Uint8Array> | AsyncIterable<Uint8Array>,
   handlers: ServerStreamHandlers,
-  answers: StreamAnswers,
+  responses: StreamResponses,
 ): Promise<void> {
   for await (const message of messages) {
     await handlers.onMessage(message);
-    await answers.room();
+    await responses.capacity();
   }
   handlers.onHalfClose?.();
 }
@@ -90,12 +91,12 @@ function methodOf({ method, headers }: HttpRequestHead): string {
   return isForm && other !== '' ? other.toUpperCase() : method;
 }
 
-function refuse({ code, message }: Pick<Status, 'code' | 'message'>): HttpResponse {
+function errorResponse({ code, message }: Pick<Status, 'code' | 'message'>): HttpResponse {
   const headers = code === StatusCode.UNAUTHENTICATED ? { ...json, 'www-authenticate': message } : json;
   return { status: httpStatus(code), headers, body: JSON.stringify({ code, message }) };
 }
 
-function refusalOf(error: unknown): Pick<Status, 'code' | 'message'> {
+function errorStatusOf(error: unknown): Pick<Status, 'code' | 'message'> {
   if (isUnreadable(error)) return { code: StatusCode.INVALID_ARGUMENT, message: error.message };
   return statusOf(error);
 }

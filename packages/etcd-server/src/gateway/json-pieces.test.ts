@@ -32,8 +32,8 @@ function randomMessage(random: SeededRandom, name: string, depth: number): Uint8
 }
 
 function randomValue(random: SeededRandom): Uint8Array {
-  const longest = random.below(4) === 0 ? 3 * shortBytes : 50;
-  return new Uint8Array(random.below(longest)).fill(random.below(256));
+  const maxLength = random.below(4) === 0 ? 3 * shortBytes : 50;
+  return new Uint8Array(random.below(maxLength)).fill(random.below(256));
 }
 
 test('the pieces of any message join to its JSON, and their size is bounded', () => {

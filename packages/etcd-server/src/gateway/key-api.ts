@@ -49,7 +49,7 @@ export function keyApi({ unary, addMember, maxTxnOps }: KeyApiServices): HttpHan
     return done;
   };
   const post = async (request: HttpRequest): Promise<HttpResponse> => {
-    if (isFromOtherPage(request)) return text(403, 'cross-origin POST requests are not allowed');
+    if (isCrossOrigin(request)) return text(403, 'cross-origin POST requests are not allowed');
     if (request.url === '/batch') {
       const success = batchOf(request.body, maxTxnOps).map(({ key, value }) => ({
         request:
@@ -76,19 +76,19 @@ export function keyApi({ unary, addMember, maxTxnOps }: KeyApiServices): HttpHan
     DELETE: remove,
   };
   return async (request) => {
-    const answer = Object.hasOwn(methods, request.method) ? methods[request.method] : undefined;
-    if (answer === undefined) {
-      const refusal = text(405, 'Method not allowed');
-      return { ...refusal, headers: { ...refusal.headers, allow: Object.keys(methods).join(', ') } };
+    const handler = Object.hasOwn(methods, request.method) ? methods[request.method] : undefined;
+    if (handler === undefined) {
+      const rejection = text(405, 'Method not allowed');
+      return { ...rejection, headers: { ...rejection.headers, allow: Object.keys(methods).join(', ') } };
     }
     try {
-      return await answer(request);
+      return await handler(request);
     } catch (error) {
       if (error instanceof KeyApiError) return text(400, error.message);
       const { code, message } = statusOf(error);
       // A request without credentials gets 401 instead of 400.
-      const isUnknown = code === StatusCode.INVALID_ARGUMENT && message === 'etcdserver: user name is empty';
-      return text(isUnknown ? 401 : httpStatus(code), message);
+      const isAnonymous = code === StatusCode.INVALID_ARGUMENT && message === 'etcdserver: user name is empty';
+      return text(isAnonymous ? 401 : httpStatus(code), message);
     }
   };
 }
@@ -97,7 +97,7 @@ export function keyApi({ unary, addMember, maxTxnOps }: KeyApiServices): HttpHan
  * Detects a cross-origin browser request. A cross-origin PUT or DELETE needs a CORS preflight, which fails here. A
  * simple POST needs none, so without this check any web page that a user on the network visits could write.
  */
-function isFromOtherPage({ headers }: HttpRequest): boolean {
+function isCrossOrigin({ headers }: HttpRequest): boolean {
   const { host = '', origin } = headers;
   return origin !== undefined && origin.replace(/^https?:\/\//, '').toLowerCase() !== host.toLowerCase();
 }

@@ -25,8 +25,8 @@ export async function* messagesOf(
       for (; step.done !== true; step = encoding.next()) await nextTurn();
       const message = step.value;
       if (message.length > maxBytes) {
-        const words = `grpc: received message larger than max (${message.length} vs. ${maxBytes})`;
-        throw new StatusError(StatusCode.RESOURCE_EXHAUSTED, words);
+        const details = `grpc: received message larger than max (${message.length} vs. ${maxBytes})`;
+        throw new StatusError(StatusCode.RESOURCE_EXHAUSTED, details);
       }
       yield message;
     }

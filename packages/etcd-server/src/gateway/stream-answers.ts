@@ -1,6 +1,6 @@
 import { StatusCode } from '@tikv-client/transport';
 import type { HttpResponse, ServerStream, Status } from '@tikv-client/transport';
-import type { AnswerWriter } from './answer-writer.js';
+import type { JsonResponseWriter } from './answer-writer.js';
 import { fromGrpc, httpStatus, json } from './http-call.js';
 import { RetainedBytes } from './retained-bytes.js';
 
@@ -8,17 +8,17 @@ import { RetainedBytes } from './retained-bytes.js';
 const highWaterBytes = 1024 * 1024;
 
 /** The responses of a streaming call, as JSON lines. */
-export class StreamAnswers implements ServerStream {
+export class StreamResponses implements ServerStream {
   readonly #responseName: string;
-  readonly #writer: AnswerWriter;
+  readonly #writer: JsonResponseWriter;
   #messages: Uint8Array[] = [];
   readonly #queued = new RetainedBytes();
   #end: Status | undefined;
   #wake: (() => void) | undefined;
-  #goOn: (() => void) | undefined;
+  #onCapacity: (() => void) | undefined;
   onDrain: () => void = () => undefined;
 
-  constructor(responseName: string, writer: AnswerWriter) {
+  constructor(responseName: string, writer: JsonResponseWriter) {
     this.#responseName = responseName;
     this.#writer = writer;
   }
@@ -35,13 +35,13 @@ export class StreamAnswers implements ServerStream {
     if (this.#end !== undefined) return;
     this.#end = status;
     this.#wake?.();
-    this.#goOn?.();
+    this.#onCapacity?.();
   }
 
   /** Resolves when more requests may be accepted: the client has read its responses, or the call has ended. */
-  room(): Promise<void> {
+  capacity(): Promise<void> {
     if (this.#queued.total < highWaterBytes || this.#end !== undefined) return Promise.resolve();
-    return new Promise((resolve) => (this.#goOn = resolve));
+    return new Promise((resolve) => (this.#onCapacity = resolve));
   }
 
   /**
@@ -49,9 +49,9 @@ export class StreamAnswers implements ServerStream {
    * @param onClose Called when the call has ended, for any reason.
    */
   async respond(signal: AbortSignal, onClose: () => void): Promise<HttpResponse> {
-    const leave = (): void => this.end({ code: StatusCode.CANCELLED, message: 'the client disconnected' });
-    if (signal.aborted) leave();
-    else signal.addEventListener('abort', leave, { once: true });
+    const onDisconnect = (): void => this.end({ code: StatusCode.CANCELLED, message: 'the client disconnected' });
+    if (signal.aborted) onDisconnect();
+    else signal.addEventListener('abort', onDisconnect, { once: true });
     while (this.#messages.length === 0 && this.#end === undefined) await this.#changed();
     if (this.#messages.length > 0) return { status: 200, headers: fromGrpc, body: this.#body(onClose) };
     onClose();
@@ -70,7 +70,7 @@ export class StreamAnswers implements ServerStream {
           yield* this.#writer.lines(messages, this.#responseName);
           if (!wasFull) continue;
           this.onDrain();
-          this.#goOn?.();
+          this.#onCapacity?.();
         } else if (this.#end === undefined) {
           await this.#changed();
         } else {

@@ -17,8 +17,8 @@ export class TimeLimit {
   readonly #timer: Timer;
 
   private constructor(ms: number, signal: AbortSignal, clock: Pick<Clock, 'setTimer'>) {
-    const over = new AbortController();
-    this.signal = AbortSignal.any([signal, over.signal]);
+    const controller = new AbortController();
+    this.signal = AbortSignal.any([signal, controller.signal]);
     let expire = (_error: StatusError): void => undefined;
     this.expired = new Promise((_, reject) => (expire = reject));
     this.expired.catch(() => undefined);
@@ -26,7 +26,7 @@ export class TimeLimit {
       const error = exceeded();
       expire(error);
       // Report the timeout first, because the aborted service would fail with a different error.
-      queueMicrotask(() => over.abort(error));
+      queueMicrotask(() => controller.abort(error));
     });
   }
 

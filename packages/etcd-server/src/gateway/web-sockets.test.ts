@@ -22,27 +22,27 @@ async function open(services: Handlers, path: string, protocols: string[] = [], 
   );
   onTestFinished(() => server.close());
   const client = new WebSocket(`ws://${server.address}${path}`, protocols, { headers });
-  const heard: string[] = [];
-  client.on('message', (message) => heard.push(String(message as Buffer)));
+  const messages: string[] = [];
+  client.on('message', (message) => messages.push(String(message as Buffer)));
   const closed = once(client, 'close').then(([code]) => code as number);
   await once(client, 'open');
-  return { client, heard, closed };
+  return { client, messages, closed };
 }
 
 test('a unary call gets its response, and the connection closes', async () => {
-  const { client, heard, closed } = await open({ unary: { [put]: () => new Uint8Array() } }, '/v3/kv/put');
+  const { client, messages, closed } = await open({ unary: { [put]: () => new Uint8Array() } }, '/v3/kv/put');
   client.send('{"key":"YQ=="}');
   expect(await closed).toBe(1006);
-  expect(heard).toEqual(['{}']);
+  expect(messages).toEqual(['{}']);
 });
 
 test('a client that disconnects without a message makes no call', async () => {
   let calls = 0;
-  const answer = (): Uint8Array => {
+  const handler = (): Uint8Array => {
     calls += 1;
     return new Uint8Array();
   };
-  const { client, closed } = await open({ unary: { [put]: answer } }, '/v3/kv/put');
+  const { client, closed } = await open({ unary: { [put]: handler } }, '/v3/kv/put');
   client.close(1000);
   expect(await closed).toBe(1000);
   expect(calls).toBe(0);
@@ -71,12 +71,12 @@ test.each([
 test('a large response is one message', async () => {
   const response = rpc.RangeResponse.fromPartial({ kvs: [{ value: Buffer.alloc(1_000_000, 'v') }], count: 1n });
   const range = (): Uint8Array => rpc.RangeResponse.encode(response).finish();
-  const { client, heard, closed } = await open({ unary: { '/etcdserverpb.KV/Range': range } }, '/v3/kv/range');
+  const { client, messages, closed } = await open({ unary: { '/etcdserverpb.KV/Range': range } }, '/v3/kv/range');
   client.send('{}');
   await closed;
-  expect(heard.length).toBe(1);
+  expect(messages.length).toBe(1);
   const value = Buffer.alloc(1_000_000, 'v').toString('base64');
-  expect(heard[0] === `{"kvs":[{"value":"${value}"}],"count":"1"}`).toBe(true);
+  expect(messages[0] === `{"kvs":[{"value":"${value}"}],"count":"1"}`).toBe(true);
 });
 
 test('an oversized message closes the connection with code 1009', async () => {
@@ -87,15 +87,15 @@ test('an oversized message closes the connection with code 1009', async () => {
 
 test('a client that sends faster than its requests are handled gets backpressure', async () => {
   let received = 0;
-  let goOn!: () => void;
-  const goesOn = new Promise<void>((resolve) => (goOn = resolve));
+  let resume!: () => void;
+  const resumed = new Promise<void>((resolve) => (resume = resolve));
   let begin!: () => void;
   const begun = new Promise<void>((resolve) => (begin = resolve));
   const service = (stream: ServerStream): ServerStreamHandlers => ({
     onMessage: async () => {
       received += 1;
       begin();
-      await goesOn;
+      await resumed;
       if (received === 50) stream.end();
     },
   });
@@ -106,7 +106,7 @@ test('a client that sends faster than its requests are handled gets backpressure
   // The rest is in flight or in the socket buffers.
   expect(await settled(() => client.bufferedAmount)).toBeGreaterThan(20_000_000);
   expect(received).toBe(1);
-  goOn();
+  resume();
   await closed;
   expect(received).toBe(50);
 });
@@ -135,12 +135,12 @@ test('a service that responds faster than its client reads gets backpressure', a
     };
     return { onMessage, onDrain: fill };
   };
-  const { client, closed, heard } = await open({ stream: { [snapshot]: service } }, '/v3/maintenance/snapshot');
+  const { client, closed, messages } = await open({ stream: { [snapshot]: service } }, '/v3/maintenance/snapshot');
   client.send('{}');
   client.pause();
   await begun;
   expect(await settled(() => sent)).toBeLessThan(400);
   client.resume();
   await closed;
-  expect(heard.length).toBe(600);
+  expect(messages.length).toBe(600);
 });

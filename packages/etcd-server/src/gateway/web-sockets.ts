@@ -27,7 +27,7 @@ export function webSockets(
           request,
           socket,
           first,
-          (client) => void answer(client, head, gateway).then(resolve, reject),
+          (client) => void serveClient(client, head, gateway).then(resolve, reject),
         );
       });
     };
@@ -45,16 +45,16 @@ async function createServer(maxMessageBytes: number): Promise<WebSocketServer> {
   });
 }
 
-async function answer(client: WebSocket, head: HttpRequestHead, gateway: JsonGateway): Promise<void> {
-  const gone = new AbortController();
-  client.once('close', () => gone.abort(new Error('the client disconnected')));
+async function serveClient(client: WebSocket, head: HttpRequestHead, gateway: JsonGateway): Promise<void> {
+  const disconnected = new AbortController();
+  client.once('close', () => disconnected.abort(new Error('the client disconnected')));
   // The close code already reports a protocol violation to the client.
   client.on('error', () => undefined);
   const body = textsOf(client);
   const authorization = authorizationOf(head);
   const headers = authorization === undefined ? {} : { authorization };
-  const { body: answered } = await gateway({ ...head, method: 'POST', headers, body, signal: gone.signal });
-  await send(client, answered);
+  const { body: responseBody } = await gateway({ ...head, method: 'POST', headers, body, signal: disconnected.signal });
+  await send(client, responseBody);
   // In any other state, a closing handshake is already in progress.
   if (client.readyState === client.OPEN) client.terminate();
 }
@@ -81,19 +81,19 @@ function textsOf(client: WebSocket): AsyncIterable<string> {
 async function send(client: WebSocket, body: HttpResponse['body'] = ''): Promise<void> {
   // Held back until the next data shows whether it is the last fragment of its line.
   let held: Buffer = Buffer.alloc(0);
-  let leaving = Promise.resolve();
+  let lastWrite = Promise.resolve();
   for await (const piece of typeof body === 'string' || body instanceof Uint8Array ? [body] : body) {
     for (const { text, isEnd } of partsOf(Buffer.from(piece))) {
       if (text.length > 0) {
-        if (held.length > 0) leaving = sent(client, held, false);
+        if (held.length > 0) lastWrite = sent(client, held, false);
         held = text;
       }
       if (!isEnd || held.length === 0) continue;
-      leaving = sent(client, held, true);
+      lastWrite = sent(client, held, true);
       held = Buffer.alloc(0);
     }
     // Writes complete in order, so waiting for the last one suffices.
-    await leaving;
+    await lastWrite;
     if (client.readyState !== client.OPEN) return;
   }
   if (held.length > 0) await sent(client, held, true);

@@ -16,7 +16,7 @@ function create(path: string, handler: UnaryHandler) {
   const { unary } = metrics.counted({ unary: { [path]: handler } });
   const valueOf = async (name: string): Promise<number> =>
     Number(new RegExp(`^${name} (.*)$`, 'm').exec(await registry.metrics())?.[1]);
-  return { ask: async () => unary![path]!(new Uint8Array(), call), registry, valueOf };
+  return { invoke: async () => unary![path]!(new Uint8Array(), call), registry, valueOf };
 }
 
 test('every status code is exported before its first failure, because a rate needs two samples', async () => {
@@ -35,10 +35,10 @@ test.each([
   ['a key that may not be written', new Refusal('permission-denied'), 0],
 ])('%s: failed proposals and reads', async (_who, error, failed) => {
   const put = create(kvMethods.Put.path, () => Promise.reject(error));
-  await expect(put.ask()).rejects.toBe(error);
+  await expect(put.invoke()).rejects.toBe(error);
   expect(await put.valueOf('etcd_server_proposals_failed_total')).toBe(failed);
   const range = create(kvMethods.Range.path, () => Promise.reject(error));
-  await expect(range.ask()).rejects.toBe(error);
+  await expect(range.invoke()).rejects.toBe(error);
   expect(await range.valueOf('etcd_server_proposals_failed_total')).toBe(0);
   expect(await range.valueOf('etcd_server_read_indexes_failed_total')).toBe(failed);
 });
@@ -46,15 +46,15 @@ test.each([
 test('a call that waits for a lock is not a pending proposal', async () => {
   const never = new Promise<Uint8Array>(() => undefined);
   const lock = create(lockMethods.Lock.path, () => never);
-  void lock.ask();
+  void lock.invoke();
   expect(await lock.valueOf('etcd_server_proposals_pending')).toBe(0);
   const put = create(kvMethods.Put.path, () => never);
-  void put.ask();
+  void put.invoke();
   expect(await put.valueOf('etcd_server_proposals_pending')).toBe(1);
 });
 
 test('requests are counted by client version', async () => {
-  const { ask, valueOf } = create(kvMethods.Put.path, () => new Uint8Array());
-  await ask();
+  const { invoke, valueOf } = create(kvMethods.Put.path, () => new Uint8Array());
+  await invoke();
   expect(await valueOf('etcd_server_client_requests_total\\{type="unary",client_api_version="3.7"\\}')).toBe(1);
 });

@@ -12,8 +12,10 @@ const options: ClientHttpOptions = {
   maxReceiveBytes: 1_000,
   maxBodyBytes: 1_000,
 };
-const asked = { method: 'GET', url: '/v3/watch', headers: { upgrade: 'WebSocket', host: 'member:2379' } };
-const withHeaders = (headers: Readonly<Record<string, string>>) => ({ headers: { ...asked.headers, ...headers } });
+const upgradeRequest = { method: 'GET', url: '/v3/watch', headers: { upgrade: 'WebSocket', host: 'member:2379' } };
+const withHeaders = (headers: Readonly<Record<string, string>>) => ({
+  headers: { ...upgradeRequest.headers, ...headers },
+});
 
 test.each([
   ['that is valid', true, {}],
@@ -25,9 +27,9 @@ test.each([
   ['for another protocol', false, withHeaders({ upgrade: 'h2c' })],
   ['outside the gateway', false, { url: '/health' }],
 ])('a WebSocket upgrade %s is served: %s', (_how, isServed, difference) => {
-  expect(clientHttp(options).upgrade({ ...asked, ...difference }) !== undefined).toBe(isServed);
+  expect(clientHttp(options).upgrade({ ...upgradeRequest, ...difference }) !== undefined).toBe(isServed);
 });
 
 test('without a gateway there are no WebSockets', () => {
-  expect(clientHttp({ ...options, services: undefined }).upgrade(asked)).toBeUndefined();
+  expect(clientHttp({ ...options, services: undefined }).upgrade(upgradeRequest)).toBeUndefined();
 });

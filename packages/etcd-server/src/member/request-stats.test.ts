@@ -6,9 +6,9 @@ import { requestStats } from './request-stats.js';
 const { Put, Range, Txn } = kvMethods;
 const [key, value] = [Buffer.from('a'), Buffer.from('secret')];
 
-function statsOf<Req, Res>(method: Method<Req, Res>, request: DeepPartial<Req>, answer?: DeepPartial<Res>) {
-  const asked = method.request.encode(method.request.fromPartial(request));
-  return requestStats(method.path, asked, answer && method.response.encode(method.response.fromPartial(answer)));
+function statsOf<Req, Res>(method: Method<Req, Res>, request: DeepPartial<Req>, response?: DeepPartial<Res>) {
+  const encoded = method.request.encode(method.request.fromPartial(request));
+  return requestStats(method.path, encoded, response && method.response.encode(method.response.fromPartial(response)));
 }
 
 test('keys are logged, and values only by their size', () => {

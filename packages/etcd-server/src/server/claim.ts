@@ -11,7 +11,7 @@ const { Compare_CompareTarget: Target, RangeRequest_SortOrder: SortOrder, RangeR
 /** The TTL in seconds of the lease that is granted for a request without one. */
 const defaultTtl = 60n;
 /** The maximum size of `#granted`. */
-const mostRemembered = 10_000;
+const maxGranted = 10_000;
 const oneKey = new Uint8Array(0);
 
 /** A contender's key under a lock or election name. The claim with the oldest create revision is the holder. */
@@ -89,12 +89,12 @@ export class Claims {
    */
   async waitForTurn(name: Uint8Array, claim: Claim, call: CallContext): Promise<rpc.ResponseHeader | undefined> {
     // A first claim needs no further read. A failure here would make a holder that repeats its request lose the lock.
-    const header = claim.isFirst ? claim.header : await this.#waitBehind(name, claim, call);
+    const header = claim.isFirst ? claim.header : await this.#waitForOlderClaims(name, claim, call);
     if (header !== undefined) this.#remember(claim);
     return header;
   }
 
-  async #waitBehind(
+  async #waitForOlderClaims(
     name: Uint8Array,
     { key, revision }: Claim,
     call: CallContext,
@@ -107,15 +107,15 @@ export class Claims {
       const [older] = before.kvs;
       if (older === undefined) return this.#headerIfHeld(key, revision, call);
       const since = before.header?.revision ?? 0n;
-      const gone = new AbortController();
-      this.#waits.add(gone);
+      const wait = new AbortController();
+      this.#waits.add(wait);
       if (this.#isStopping) this.endWaits();
-      const signal = AbortSignal.any([call.signal, gone.signal]);
+      const signal = AbortSignal.any([call.signal, wait.signal]);
       try {
         await Promise.race([this.#deleted(older.key, since, signal), this.#deleted(key, since, signal)]);
       } finally {
-        this.#waits.delete(gone);
-        gone.abort();
+        this.#waits.delete(wait);
+        wait.abort();
       }
       if ((await this.#headerIfHeld(key, revision, call)) === undefined) return undefined;
     }
@@ -166,7 +166,7 @@ export class Claims {
   #remember({ key, written }: Claim): void {
     this.#granted.set(nameOf(key), written);
     const [oldest] = this.#granted.keys();
-    if (this.#granted.size > mostRemembered) this.#granted.delete(oldest!);
+    if (this.#granted.size > maxGranted) this.#granted.delete(oldest!);
   }
 
   async #headerIfHeld(key: Uint8Array, revision: bigint, call: CallContext): Promise<rpc.ResponseHeader | undefined> {

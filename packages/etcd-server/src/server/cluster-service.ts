@@ -18,25 +18,25 @@ export function clusterHandlers(member: ServedMember, gate: Gate): NonNullable<H
     await member.requireAdmin(call);
     return member.run(run(capability(backend, 'membership')));
   };
-  const answer = (members: readonly Member[]) => ({ header: headerOf(member), members: members.map(describe) });
+  const responseOf = (members: readonly Member[]) => ({ header: headerOf(member), members: members.map(describe) });
   return {
     ...gate.unary(clusterMethods.MemberAdd, async ({ peerURLs, isLearner }, call) => {
       const added = await change(call, (changes) => changes.addMember({ peerUrls: peerURLs, isLearner }, bounds(call)));
-      return { ...answer(added.members), member: describe(added.member) };
+      return { ...responseOf(added.members), member: describe(added.member) };
     }),
     ...gate.unary(clusterMethods.MemberRemove, async ({ ID }, call) =>
-      answer(await change(call, (changes) => changes.removeMember(ID, bounds(call)))),
+      responseOf(await change(call, (changes) => changes.removeMember(ID, bounds(call)))),
     ),
     ...gate.unary(clusterMethods.MemberUpdate, async ({ ID, peerURLs }, call) =>
-      answer(await change(call, (changes) => changes.updateMember(ID, peerURLs, bounds(call)))),
+      responseOf(await change(call, (changes) => changes.updateMember(ID, peerURLs, bounds(call)))),
     ),
     ...gate.unary(clusterMethods.MemberPromote, async ({ ID }, call) =>
-      answer(await change(call, (changes) => changes.promoteMember(ID, bounds(call)))),
+      responseOf(await change(call, (changes) => changes.promoteMember(ID, bounds(call)))),
     ),
     ...gate.unary(clusterMethods.MemberList, async ({ linearizable }, call) => {
       if (linearizable) await member.linearize(call);
       await member.requireCaller(call);
-      return answer(backend.members);
+      return responseOf(backend.members);
     }),
   };
 }

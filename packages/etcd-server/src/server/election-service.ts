@@ -25,8 +25,11 @@ export function electionHandlers(
     return response.header;
   };
 
-  const campaign = async (request: election.CampaignRequest, asked: ServerCall): Promise<election.CampaignResponse> => {
-    const call = await claims.lasting(asked);
+  const campaign = async (
+    request: election.CampaignRequest,
+    original: ServerCall,
+  ): Promise<election.CampaignResponse> => {
+    const call = await claims.lasting(original);
     const { name, lease, value } = request;
     const claim = await claims.claim(name, lease, value, call);
     const leader = { name, key: claim.key, rev: claim.revision, lease: claim.lease };

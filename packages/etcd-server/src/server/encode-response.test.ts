@@ -6,7 +6,7 @@ import { encodeResponse } from './encode-response.js';
 
 type Operation = NonNullable<rpc.ResponseOp['response']>;
 /** One response in two forms: as the store returns it, and as the generated code takes it. */
-interface Answer {
+interface ResponseForms {
   readonly stored: StoredResponse;
   readonly operation: Operation;
 }
@@ -24,18 +24,20 @@ const keyValue = fc
   );
 const keyValues = fc.array(keyValue, { maxLength: 4 });
 
-const { answer } = fc.letrec<{ answer: Answer }>((tie) => ({
+const { answer } = fc.letrec<{ answer: ResponseForms }>((tie) => ({
   answer: fc.oneof(
     { depthSize: 'small', withCrossShrink: true },
-    fc.record({ header, kvs: keyValues, more: fc.boolean(), count: number }).map(({ kvs, count, ...rest }): Answer => ({
-      stored: { kind: 'range', response: { ...rest, records: kvs.map(recordOf), count } },
-      operation: { $case: 'responseRange', responseRange: { ...rest, kvs, count: BigInt(count) } },
-    })),
-    fc.record({ header, prevKv: fc.option(keyValue, { nil: undefined }) }).map((response): Answer => ({
+    fc
+      .record({ header, kvs: keyValues, more: fc.boolean(), count: number })
+      .map(({ kvs, count, ...rest }): ResponseForms => ({
+        stored: { kind: 'range', response: { ...rest, records: kvs.map(recordOf), count } },
+        operation: { $case: 'responseRange', responseRange: { ...rest, kvs, count: BigInt(count) } },
+      })),
+    fc.record({ header, prevKv: fc.option(keyValue, { nil: undefined }) }).map((response): ResponseForms => ({
       stored: { kind: 'put', response },
       operation: { $case: 'responsePut', responsePut: response },
     })),
-    fc.record({ header, prevKvs: keyValues, deleted: number }).map(({ prevKvs, deleted, ...rest }): Answer => ({
+    fc.record({ header, prevKvs: keyValues, deleted: number }).map(({ prevKvs, deleted, ...rest }): ResponseForms => ({
       stored: { kind: 'deleteRange', response: { ...rest, deleted, records: prevKvs.map(recordOf) } },
       operation: {
         $case: 'responseDeleteRange',
@@ -44,7 +46,7 @@ const { answer } = fc.letrec<{ answer: Answer }>((tie) => ({
     })),
     fc
       .record({ header, succeeded: fc.boolean(), parts: fc.array(tie('answer'), { maxLength: 3 }) })
-      .map(({ parts, ...rest }): Answer => ({
+      .map(({ parts, ...rest }): ResponseForms => ({
         stored: { kind: 'txn', response: { ...rest, responses: parts.map(({ stored }) => stored) } },
         operation: {
           $case: 'responseTxn',

@@ -4,31 +4,31 @@ import { Refusal, UndeterminedOutcome } from '../store/etcd-errors.js';
 import { LeaseClock } from '../store/lease/lease-clock.js';
 import type { LeaseTtl } from '../store/lease/lease-table.js';
 import type { LeaseTime } from '../store/lease/lease-times.js';
-import { leaseAnswers, leaseQuestions } from './lease-questions.js';
-import type { LeaseAnswer, LeaseQuestion } from './lease-questions.js';
+import { leaseResponses, leaseRequests } from './lease-questions.js';
+import type { LeaseResponse, LeaseRequest } from './lease-questions.js';
 import { command, unbounded } from './served-member.js';
 import type { CallContext, ServedMember } from './served-member.js';
 
 const tickMs = 500;
 /** The maximum number of revocations per tick, and in flight. */
 const revocationsPerTick = 500;
-const revocationsAtOnce = 16;
+const maxRevocationsInFlight = 16;
 /** The maximum number of lease checkpoints in one log entry. */
 const checkpointsPerEntry = 1000;
 /** The caller of commands that the leader proposes itself. */
-const nobody: Caller = { user: '', authRevision: 0 };
+const internalCaller: Caller = { user: '', authRevision: 0 };
 /**
  * The number of election timeouts after which a renewal without a response from a leader fails. This member may be
  * partitioned, so the client should fail over. etcd waits for 7 s, which is long enough to lose a short lease.
  */
-const patience = 3;
+const renewalElectionTimeouts = 3;
 /** How long a confirmation of leadership is reused. It is three ticks of etcd's Raft. */
-const confirmedMs = 300;
+const confirmationReuseMs = 300;
 /**
  * The number of election timeouts after which a confirmation is too old to trust. Electing a new leader takes one, and
  * that leader extends leases by another.
  */
-const confirmedFor = 2;
+const confirmationElectionTimeouts = 2;
 
 /** Tracks lease expiry while this member is the leader, and otherwise forwards lease requests to the leader. */
 export class LeaseKeeper {
@@ -42,7 +42,7 @@ export class LeaseKeeper {
   #checkpointAt = 0;
   #confirmation: Promise<void> | undefined;
   /** Callbacks that wait for a lease's revocation, by lease ID. */
-  readonly #ended = new Map<bigint, (() => void)[]>();
+  readonly #revocationWaiters = new Map<bigint, (() => void)[]>();
   #isClosed = false;
   #renewals = 0;
   #expirations = 0;
@@ -51,7 +51,7 @@ export class LeaseKeeper {
     this.#member = member;
     this.#leaseTime = member.backend.leaseTime ?? (() => this.#now());
     this.#unlisten = member.backend.onLeaderChange(() => this.#leaderChanged());
-    member.backend.setPeerHandler((question) => this.#answer(leaseQuestions.decode(question)));
+    member.backend.setPeerHandler((request) => this.#servePeer(leaseRequests.decode(request)));
     this.#leaderChanged();
     this.#tick();
   }
@@ -79,8 +79,8 @@ export class LeaseKeeper {
 
   revoked(id: bigint): void {
     this.#clock.revoked(id);
-    for (const wake of this.#ended.get(id) ?? []) wake();
-    this.#ended.delete(id);
+    for (const wake of this.#revocationWaiters.get(id) ?? []) wake();
+    this.#revocationWaiters.delete(id);
   }
 
   /** Handles a restored snapshot. Only followers receive snapshots, so this member is not the leader. */
@@ -95,14 +95,14 @@ export class LeaseKeeper {
    */
   async renew(id: bigint, call: CallContext): Promise<bigint> {
     const { clock, options } = this.#member;
-    const deadline = Math.min(call.deadline, clock.monotonic() + patience * options.electionTimeoutMs);
+    const deadline = Math.min(call.deadline, clock.monotonic() + renewalElectionTimeouts * options.electionTimeoutMs);
     const { metadata, signal } = call;
-    return (await this.#askLeader({ kind: 'renew', id }, { metadata, signal, deadline })).ttl;
+    return (await this.#callLeader({ kind: 'renew', id }, { metadata, signal, deadline })).ttl;
   }
 
   /** Returns `undefined` for an unknown lease. @throws Refusal if no leader responded in time */
   async timeToLive(id: bigint, call: CallContext): Promise<{ ttl: bigint; granted: bigint } | undefined> {
-    const { known, ttl, granted } = await this.#askLeader({ kind: 'timeToLive', id }, call);
+    const { known, ttl, granted } = await this.#callLeader({ kind: 'timeToLive', id }, call);
     return known ? { ttl, granted } : undefined;
   }
 
@@ -113,26 +113,26 @@ export class LeaseKeeper {
     return ids.toSorted((a, b) => left(a) - left(b));
   }
 
-  async #askLeader(question: LeaseQuestion, call: CallContext): Promise<LeaseAnswer> {
+  async #callLeader(request: LeaseRequest, call: CallContext): Promise<LeaseResponse> {
     const { clock, options, backend } = this.#member;
     const giveUpAt = Math.min(call.deadline, clock.monotonic() + 5000 + 2 * options.electionTimeoutMs);
     let mayBeRenewed = false;
     for (;;) {
       const { leader, memberId } = backend.status;
       if (leader === memberId) {
-        const answer = await this.#answerAsLeader(question, call);
-        if (answer !== undefined) return answer;
+        const response = await this.#serveAsLeader(request, call);
+        if (response !== undefined) return response;
       } else if (leader !== undefined) {
         try {
-          const reply = await backend.callPeer(leader, leaseQuestions.encode(question), {
+          const reply = await backend.callPeer(leader, leaseRequests.encode(request), {
             signal: call.signal,
             deadline: Math.min(giveUpAt, clock.monotonic() + options.electionTimeoutMs),
           });
-          const answer = leaseAnswers.decode(reply);
-          if (answer !== undefined) return answer;
+          const response = leaseResponses.decode(reply);
+          if (response !== undefined) return response;
         } catch {
           // Retry with the next leader. This one may have received the request.
-          mayBeRenewed = question.kind === 'renew';
+          mayBeRenewed = request.kind === 'renew';
         }
       }
       if (clock.monotonic() >= giveUpAt) {
@@ -143,17 +143,17 @@ export class LeaseKeeper {
     }
   }
 
-  async #answer(question: LeaseQuestion): Promise<Uint8Array> {
+  async #servePeer(request: LeaseRequest): Promise<Uint8Array> {
     const call: CallContext = {
       metadata: [],
       signal: new AbortController().signal,
       deadline: this.#now() + this.#member.options.electionTimeoutMs,
     };
-    return leaseAnswers.encode(await this.#answerAsLeader(question, call));
+    return leaseResponses.encode(await this.#serveAsLeader(request, call));
   }
 
   /** Returns `undefined` unless this member is the confirmed leader. */
-  async #answerAsLeader({ kind, id }: LeaseQuestion, call: CallContext): Promise<LeaseAnswer | undefined> {
+  async #serveAsLeader({ kind, id }: LeaseRequest, call: CallContext): Promise<LeaseResponse | undefined> {
     if (!(await this.#confirmLeadership(call)) || !this.#clock.isPrimary) return undefined;
     // A recent grant may be committed but not applied, or applied but not written. The lease clock does not have it
     // yet.
@@ -170,18 +170,18 @@ export class LeaseKeeper {
     if (this.#clock.renew(lease, this.#leaseTime())) {
       this.#renewals += 1;
       // Clear the checkpoint, or the next leader would use the remaining TTL from before this renewal.
-      if (lease.remainingTtl > 0n && !(await this.#noteRenewed(id))) return undefined;
+      if (lease.remainingTtl > 0n && !(await this.#clearCheckpoint(id))) return undefined;
       return { known: true, ttl: lease.ttl, granted: lease.ttl };
     }
     if (!this.#clock.isPrimary) return undefined;
     // The lease has expired, but is gone only once its revocation is applied.
-    await this.#end(id);
+    await this.#waitForRevocation(id);
     return this.#clock.isPrimary ? { known: false, ttl: 0n, granted: 0n } : undefined;
   }
 
-  #end(id: bigint): Promise<void> {
+  #waitForRevocation(id: bigint): Promise<void> {
     return new Promise((resolve) => {
-      this.#ended.set(id, [...(this.#ended.get(id) ?? []), resolve]);
+      this.#revocationWaiters.set(id, [...(this.#revocationWaiters.get(id) ?? []), resolve]);
     });
   }
 
@@ -190,7 +190,7 @@ export class LeaseKeeper {
    */
   async #confirmLeadership(call: CallContext): Promise<boolean> {
     if (!this.#member.isLeader) return false;
-    if (this.#now() - this.#confirmedAt > confirmedMs) {
+    if (this.#now() - this.#confirmedAt > confirmationReuseMs) {
       this.#confirmation ??= this.#confirm(call);
       try {
         await this.#confirmation;
@@ -206,7 +206,7 @@ export class LeaseKeeper {
     try {
       await this.#member.confirmLeader(call);
       // The process may have been paused since, for long enough that a new leader is already expiring leases.
-      const isOld = this.#now() - begun > confirmedFor * this.#member.options.electionTimeoutMs;
+      const isOld = this.#now() - begun > confirmationElectionTimeouts * this.#member.options.electionTimeoutMs;
       if (isOld) throw new Refusal('not-leader');
       this.#confirmedAt = begun;
     } finally {
@@ -242,7 +242,7 @@ export class LeaseKeeper {
   #tick(): void {
     this.#timer = this.#member.clock.setTimer(tickMs, () => {
       this.#revokeExpired();
-      this.#noteRemaining();
+      this.#checkpointRemaining();
       this.#tick();
     });
     this.#timer.unref();
@@ -250,9 +250,9 @@ export class LeaseKeeper {
 
   #revokeExpired(): void {
     if (!this.#clock.isPrimary) return;
-    const room = revocationsAtOnce - this.#revoking;
+    const capacity = maxRevocationsInFlight - this.#revoking;
     // Call it even without capacity, because the clock detects process pauses from the gaps between calls.
-    const expired = this.#clock.expired(this.#leaseTime(), room > 0 ? revocationsPerTick : 0);
+    const expired = this.#clock.expired(this.#leaseTime(), capacity > 0 ? revocationsPerTick : 0);
     if (expired.length === 0) return;
     const { term } = this.#member.backend.status;
     const waiting = expired.values();
@@ -263,7 +263,7 @@ export class LeaseKeeper {
         // While it was queued, the lease may have been revoked and its ID reused.
         if ((this.#clock.remainingMs(ID, this.#leaseTime()) ?? Infinity) > 0) continue;
         // After a failure the lease stays expired, and a later tick retries.
-        await this.#member.propose(command('expireLease', { ID, term }), unbounded(), nobody).then(
+        await this.#member.propose(command('expireLease', { ID, term }), unbounded(), internalCaller).then(
           () => (this.#expirations += 1),
           (error: unknown) => {
             const lease = ID.toString(16);
@@ -273,10 +273,10 @@ export class LeaseKeeper {
       }
       this.#revoking -= 1;
     };
-    for (let count = 0; count < Math.min(room, expired.length); count += 1) void revokeNext();
+    for (let count = 0; count < Math.min(capacity, expired.length); count += 1) void revokeNext();
   }
 
-  #noteRemaining(): void {
+  #checkpointRemaining(): void {
     const { leaseCheckpointIntervalMs: interval } = this.#member.options;
     if (interval === 0 || !this.#clock.isPrimary || this.#now() < this.#checkpointAt) return;
     this.#checkpointAt = this.#now() + interval;
@@ -289,7 +289,7 @@ export class LeaseKeeper {
   }
 
   /** Clears a lease's checkpoint. Returns false if this member has lost its leadership. */
-  async #noteRenewed(id: bigint): Promise<boolean> {
+  async #clearCheckpoint(id: bigint): Promise<boolean> {
     try {
       await this.#checkpoint([{ ID: id, remainingTTL: 0n }]);
       return true;
@@ -301,12 +301,12 @@ export class LeaseKeeper {
 
   async #checkpoint(checkpoints: readonly LeaseTime[]): Promise<void> {
     const { term } = this.#member.backend.status;
-    await this.#member.propose(command('leaseCheckpoint', { term, checkpoints }), unbounded(), nobody);
+    await this.#member.propose(command('leaseCheckpoint', { term, checkpoints }), unbounded(), internalCaller);
   }
 
   #wakeAll(): void {
-    for (const wakes of this.#ended.values()) for (const wake of wakes) wake();
-    this.#ended.clear();
+    for (const wakes of this.#revocationWaiters.values()) for (const wake of wakes) wake();
+    this.#revocationWaiters.clear();
   }
 
   #now(): number {

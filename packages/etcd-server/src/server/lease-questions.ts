@@ -1,10 +1,10 @@
 /** A lease request that a member forwards to the leader, which alone knows the expiry times. */
-export interface LeaseQuestion {
+export interface LeaseRequest {
   readonly kind: 'renew' | 'timeToLive';
   readonly id: bigint;
 }
 
-export interface LeaseAnswer {
+export interface LeaseResponse {
   /** Whether the lease exists. */
   readonly known: boolean;
   /** The remaining TTL, in seconds. */
@@ -16,15 +16,15 @@ export interface LeaseAnswer {
 /** The format version in the first byte. Members may run different releases. */
 const version = 1;
 
-export const leaseQuestions = {
-  encode({ kind, id }: LeaseQuestion): Uint8Array {
+export const leaseRequests = {
+  encode({ kind, id }: LeaseRequest): Uint8Array {
     const bytes = Buffer.alloc(10);
     bytes[0] = version;
     bytes[1] = kind === 'renew' ? 0 : 1;
     bytes.writeBigInt64LE(id, 2);
     return bytes;
   },
-  decode(bytes: Uint8Array): LeaseQuestion {
+  decode(bytes: Uint8Array): LeaseRequest {
     if (bytes[0] !== version || bytes.length < 10)
       throw new Error(`unsupported lease request type ${bytes[0]} from a peer`);
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -33,17 +33,17 @@ export const leaseQuestions = {
 };
 
 /** The codec of responses. `undefined` means that the responding member is not the leader. */
-export const leaseAnswers = {
-  encode(answer: LeaseAnswer | undefined): Uint8Array {
-    if (answer === undefined) return Uint8Array.of(version);
+export const leaseResponses = {
+  encode(response: LeaseResponse | undefined): Uint8Array {
+    if (response === undefined) return Uint8Array.of(version);
     const bytes = Buffer.alloc(18);
     bytes[0] = version;
-    bytes[1] = answer.known ? 1 : 0;
-    bytes.writeBigInt64LE(answer.ttl, 2);
-    bytes.writeBigInt64LE(answer.granted, 10);
+    bytes[1] = response.known ? 1 : 0;
+    bytes.writeBigInt64LE(response.ttl, 2);
+    bytes.writeBigInt64LE(response.granted, 10);
     return bytes;
   },
-  decode(bytes: Uint8Array): LeaseAnswer | undefined {
+  decode(bytes: Uint8Array): LeaseResponse | undefined {
     if (bytes[0] !== version || bytes.length < 18) return undefined;
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     return { known: bytes[1] === 1, ttl: view.getBigInt64(2, true), granted: view.getBigInt64(10, true) };

@@ -12,7 +12,7 @@ import { command } from './served-member.js';
 import type { CallContext, ServedMember } from './served-member.js';
 
 /** The number of renewals in flight on one stream at which backpressure starts. */
-const renewalsAtOnce = 1_000;
+const maxRenewalsInFlight = 1_000;
 
 /** The `etcdserverpb.Lease` service. */
 export class LeaseService {
@@ -37,7 +37,7 @@ export class LeaseService {
       stream: gate.stream(leaseMethods.LeaseKeepAlive, (stream, call) => {
         // Responses are sent in request order, but renewals run concurrently. Each may have to be forwarded to the
         // leader, and a client with 10,000 leases sends them all on one stream.
-        let answered: Promise<void> = Promise.resolve();
+        let responded: Promise<void> = Promise.resolve();
         let waiting = 0;
         return {
           onMessage: ({ ID }) => {
@@ -47,16 +47,16 @@ export class LeaseService {
             // A rejection is handled below, in request order.
             renewed.catch(() => undefined);
             waiting += 1;
-            answered = answered.then(async () => {
+            responded = responded.then(async () => {
               stream.send({ header, ID, TTL: await renewed });
               waiting -= 1;
             });
-            answered.catch((error: unknown) => stream.fail(error));
-            return waiting < renewalsAtOnce ? undefined : answered;
+            responded.catch((error: unknown) => stream.fail(error));
+            return waiting < maxRenewalsInFlight ? undefined : responded;
           },
           // A failed renewal has already ended the call.
           onHalfClose: () =>
-            void answered.then(
+            void responded.then(
               () => stream.raw.end(),
               () => undefined,
             ),
@@ -70,8 +70,8 @@ export class LeaseService {
     await this.#member.requireCaller(call);
     // The ID is chosen before proposing, because applying must be deterministic.
     const ID = request.ID === 0n ? this.#newId() : request.ID;
-    const shortest = BigInt(Math.ceil((3 * this.#member.options.electionTimeoutMs) / 2000));
-    const TTL = request.TTL < shortest ? shortest : request.TTL;
+    const minTtl = BigInt(Math.ceil((3 * this.#member.options.electionTimeoutMs) / 2000));
+    const TTL = request.TTL < minTtl ? minTtl : request.TTL;
     return this.#member.propose(command('leaseGrant', { ID, TTL }), call);
   }
 

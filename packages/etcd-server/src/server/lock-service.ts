@@ -9,8 +9,8 @@ import type { KvService } from './kv-service.js';
 
 /** The `v3lockpb.Lock` service. The oldest claim holds the lock. */
 export function lockHandlers(claims: Claims, kv: KvService, gate: Gate): NonNullable<Handlers['unary']> {
-  const lock = async ({ name, lease }: v3lockpb.LockRequest, asked: ServerCall): Promise<v3lockpb.LockResponse> => {
-    const call = await claims.lasting(asked);
+  const lock = async ({ name, lease }: v3lockpb.LockRequest, original: ServerCall): Promise<v3lockpb.LockResponse> => {
+    const call = await claims.lasting(original);
     const claim = await claims.claim(name, lease, new Uint8Array(0), call);
     try {
       const header = await claims.waitForTurn(name, claim, call);

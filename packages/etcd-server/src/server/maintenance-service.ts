@@ -145,8 +145,8 @@ async function downgrade(
   await member.linearize(call);
   const before = withoutPatch(clusterVersion(member.store));
   if (action === DowngradeAction.CANCEL) {
-    const isUnderWay = member.store.state.downgrade.version !== undefined;
-    if (isUnderWay) await member.propose(command('downgrade', { action, version: '' }), call);
+    const isInProgress = member.store.state.downgrade.version !== undefined;
+    if (isInProgress) await member.propose(command('downgrade', { action, version: '' }), call);
   } else {
     const target = downgradeTarget(version, member.store);
     if (action === DowngradeAction.ENABLE) {

@@ -23,9 +23,9 @@ export async function observeLeaders(
   claims: Claims,
   deps: ObserveDeps,
   stream: MessageStream<election.LeaderResponse>,
-  asked: ServerCall,
+  original: ServerCall,
 ): Promise<void> {
-  const call = await claims.lasting(asked);
+  const call = await claims.lasting(original);
   const { key, rangeEnd } = prefixRange(claimPrefix(name));
   while (!call.signal.aborted) {
     const { header, kvs } = await claims.owner(name, call);

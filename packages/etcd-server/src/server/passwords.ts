@@ -7,14 +7,14 @@ export interface Passwords {
 }
 
 /** bcrypt would ignore further bytes. */
-const longestPassword = 72;
+const maxPasswordBytes = 72;
 
 /** Hashes with bcrypt on libuv's thread pool. `cost` is the base-2 logarithm of the rounds, as in `--bcrypt-cost`. */
 export function bcryptPasswords(cost: number): Passwords {
   return {
     async hash(password) {
-      if (Buffer.byteLength(password) > longestPassword) {
-        throw new Error(`bcrypt: password length exceeds ${longestPassword} bytes`);
+      if (Buffer.byteLength(password) > maxPasswordBytes) {
+        throw new Error(`bcrypt: password length exceeds ${maxPasswordBytes} bytes`);
       }
       return (await loadBcrypt()).hash(password, cost);
     },

@@ -62,12 +62,12 @@ export class ReadTurns {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
     this.#clock.nextTurn(() => {
-      if (this.#spent < bytesPerTurn) this.#goOn();
-      else this.#clock.setTimer(pauseMs, () => this.#goOn());
+      if (this.#spent < bytesPerTurn) this.#resume();
+      else this.#clock.setTimer(pauseMs, () => this.#resume());
     });
   }
 
-  #goOn(): void {
+  #resume(): void {
     this.#isScheduled = false;
     this.#spent = 0;
     while (this.#waiting.length > 0 && this.#spent < bytesPerTurn) this.#waiting.shift()!();

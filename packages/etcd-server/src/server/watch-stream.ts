@@ -150,7 +150,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     const id = this.#byWatcher.get(watcher)?.id;
     if (id === undefined) return;
     this.#forget(id, watcher);
-    this.#answer({ watchId: id, canceled: true, compactRevision: BigInt(compactRevision) }, 0n);
+    this.#respond({ watchId: id, canceled: true, compactRevision: BigInt(compactRevision) }, 0n);
   }
 
   /** Fails the stream with UNAVAILABLE, so that clients reconnect and resume their watches. */
@@ -169,23 +169,23 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
 
   async #create(request: rpc.WatchCreateRequest): Promise<void> {
     const key = request.key.length === 0 ? new Uint8Array(1) : request.key;
-    const refuse = (cancelReason: string): void =>
-      this.#answer({ watchId: noWatcher, created: true, canceled: true, cancelReason });
-    if (request.startRevision < 0n) return refuse(new Refusal('compacted').message);
+    const reject = (cancelReason: string): void =>
+      this.#respond({ watchId: noWatcher, created: true, canceled: true, cancelReason });
+    if (request.startRevision < 0n) return reject(new Refusal('compacted').message);
     try {
       const caller = await this.#member.callerOrAnonymous(this.#call);
       this.#member.store.state.auth.requireRead(caller, key, request.rangeEnd);
     } catch (error) {
-      if (error instanceof EtcdServerError) return refuse(asGoPrintsIt(error));
+      if (error instanceof EtcdServerError) return reject(asGoPrintsIt(error));
       throw error;
     }
     if (this.#isClosed) return;
     const range = keyRange(key, request.rangeEnd);
     if (!range.single && range.end !== undefined && range.end <= range.start) {
-      return refuse('mvcc: watcher range is empty');
+      return reject('mvcc: watcher range is empty');
     }
     if (request.watchId !== 0n && this.#watches.has(request.watchId)) {
-      return refuse('mvcc: duplicate watch ID provided on the WatchStream');
+      return reject('mvcc: duplicate watch ID provided on the WatchStream');
     }
     const id = request.watchId === 0n ? this.#freeId() : request.watchId;
     const options = {
@@ -199,7 +199,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     const watch = { id, watcher, fragment, prevKv, progressNotify, isIdle: false };
     this.#watches.set(id, watch);
     this.#byWatcher.set(watcher, watch);
-    this.#answer({ watchId: id, created: true });
+    this.#respond({ watchId: id, created: true });
   }
 
   #freeId(): bigint {
@@ -212,7 +212,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     if (watch === undefined) return;
     this.#hub.cancel(watch.watcher);
     this.#forget(id, watch.watcher);
-    this.#answer({ watchId: id, canceled: true });
+    this.#respond({ watchId: id, canceled: true });
   }
 
   #forget(id: bigint, watcher: Watcher): void {
@@ -232,7 +232,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
       this.#owesProgress = true;
       return;
     }
-    this.#answer({ watchId: noWatcher }, BigInt(this.#hub.revision));
+    this.#respond({ watchId: noWatcher }, BigInt(this.#hub.revision));
   }
 
   #armProgressTimer(): void {
@@ -242,7 +242,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
       for (const [id, watch] of this.#watches) {
         if (!watch.progressNotify) continue;
         if (watch.isIdle && this.#reading === undefined && this.#hub.isCurrent(watch.watcher)) {
-          this.#answer({ watchId: id }, BigInt(this.#hub.revision));
+          this.#respond({ watchId: id }, BigInt(this.#hub.revision));
         }
         watch.isIdle = true;
       }
@@ -251,7 +251,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     this.#progressTimer.unref();
   }
 
-  #answer(fields: Partial<rpc.WatchResponse>, revision?: bigint): void {
+  #respond(fields: Partial<rpc.WatchResponse>, revision?: bigint): void {
     const response = rpc.WatchResponse.fromPartial({ header: this.#member.header(revision), ...fields });
     this.#inOrder(() => void this.#stream.send(response));
   }

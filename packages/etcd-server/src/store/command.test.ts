@@ -26,12 +26,12 @@ const caller = fc.oneof(fc.constant(anonymous), fc.record({ user: fc.string(), a
 
 test('a put is encoded and decoded as by the generated code', () => {
   fc.assert(
-    fc.property(put, caller, (request, who) => {
-      const command = encodeCommand({ kind: 'put', request, caller: who });
+    fc.property(put, caller, (request, user) => {
+      const command = encodeCommand({ kind: 'put', request, caller: user });
       const generated = Buffer.from(rpc.PutRequest.encode(request).finish());
       expect(Buffer.compare(command.subarray(command.length - generated.length), generated)).toBe(0);
       const read = decodeCommand(command);
-      expect(read.caller).toEqual(who);
+      expect(read.caller).toEqual(user);
       expect(generated.equals(rpc.PutRequest.encode(read.request as rpc.PutRequest).finish())).toBe(true);
     }),
     { seed: 20261224, numRuns: 500 },

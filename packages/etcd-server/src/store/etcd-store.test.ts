@@ -47,47 +47,44 @@ test.for([
   { kind: 'memory', name: 'in memory', open: async () => newEngine() },
   { kind: 'memory', name: 'that is asynchronous', open: async () => new AsyncEngine(newEngine()) },
   { kind: 'rocksdb', name: 'on disk', open: (run: string) => onDisk.open(run) },
-] as const)(
-  'a store on an engine $name matches the naive store at every revision',
-  async (engine, context) => {
-    needEngine(engine.kind, context);
-    let runs = 0;
-    await fc.assert(
-      fc.asyncProperty(fc.array(fc.array(step, { maxLength: 6 }), { maxLength: 12 }), async (rounds) => {
-        const driver = await StoreDriver.open(await engine.open(String((runs += 1))));
-        const naive = new NaiveStore();
-        let compacted = -1;
-        for (const round of rounds) {
-          const commands: Command[] = [];
-          for (const one of round) {
-            if (one.kind === 'compact') {
-              const revision = naive.revision - one.back;
-              if (revision > compacted) compacted = revision;
-              commands.push({
-                kind: 'compact',
-                request: { revision: BigInt(revision), physical: false },
-                caller: anonymous,
-              });
-            } else {
-              commands.push(commandOf(one));
-              if (one.kind === 'put') naive.write([[one.key, one.value]], []);
-              else if (one.kind === 'delete') naive.write([], [[one.start, one.end]]);
-              else naive.write(outside(one), [[one.start, one.end]]);
-            }
+] as const)('a store on an engine $name matches the naive store at every revision', async (engine, context) => {
+  needEngine(engine.kind, context);
+  let runs = 0;
+  await fc.assert(
+    fc.asyncProperty(fc.array(fc.array(step, { maxLength: 6 }), { maxLength: 12 }), async (rounds) => {
+      const driver = await StoreDriver.open(await engine.open(String((runs += 1))));
+      const naive = new NaiveStore();
+      let compacted = -1;
+      for (const round of rounds) {
+        const commands: Command[] = [];
+        for (const one of round) {
+          if (one.kind === 'compact') {
+            const revision = naive.revision - one.back;
+            if (revision > compacted) compacted = revision;
+            commands.push({
+              kind: 'compact',
+              request: { revision: BigInt(revision), physical: false },
+              caller: anonymous,
+            });
+          } else {
+            commands.push(commandOf(one));
+            if (one.kind === 'put') naive.write([[one.key, one.value]], []);
+            else if (one.kind === 'delete') naive.write([], [[one.start, one.end]]);
+            else naive.write(outside(one), [[one.start, one.end]]);
           }
-          await driver.applyAll(commands);
-          await expectEqual(driver, naive, compacted, naive.revision);
         }
-        await expectEqual(driver, naive, compacted);
-        await driver.store.compacted();
-        await expectEqual(driver, naive, compacted);
-        await expectRestorable(driver);
-        await driver.store.close();
-      }),
-      { numRuns: 50 },
-    );
-  },
-);
+        await driver.applyAll(commands);
+        await expectEqual(driver, naive, compacted, naive.revision);
+      }
+      await expectEqual(driver, naive, compacted);
+      await driver.store.compacted();
+      await expectEqual(driver, naive, compacted);
+      await expectRestorable(driver);
+      await driver.store.close();
+    }),
+    { numRuns: 50 },
+  );
+});
 
 test('after a restart, the applied index never goes back, however early the log replay starts', async (context) => {
   needEngine('rocksdb', context);

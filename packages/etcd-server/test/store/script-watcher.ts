@@ -20,7 +20,7 @@ export class ScriptWatcher implements WatchTarget {
       if (known === undefined) revisions.set(change.main, [describe(change)]);
       else known.push(describe(change));
     }
-    for (const [revision, told] of revisions) this.#lines.push(`${revision}: ${told.join(', ')}`);
+    for (const [revision, events] of revisions) this.#lines.push(`${revision}: ${events.join(', ')}`);
   }
 
   sendCompacted(_watcher: Watcher, compactRevision: number): void {

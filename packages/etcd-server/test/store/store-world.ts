@@ -67,14 +67,14 @@ export class StoreWorld {
     switch (name) {
       case 'put': {
         const lease = args.uint('lease');
-        return said(await driver.apply('put', { ...put, key: bytes(first), value: bytes(second), lease }));
+        return errorLines(await driver.apply('put', { ...put, key: bytes(first), value: bytes(second), lease }));
       }
       case 'delete':
-        return said(await driver.apply('deleteRange', { ...range, prevKv: false }));
+        return errorLines(await driver.apply('deleteRange', { ...range, prevKv: false }));
       case 'compact': {
         const result = await driver.apply('compact', { revision: BigInt(first), physical: true });
         await driver.store.compacted();
-        return said(result);
+        return errorLines(result);
       }
       case 'range': {
         const revision = args.uint('rev');
@@ -84,14 +84,14 @@ export class StoreWorld {
       case 'records':
         return this.#records();
       case 'lease':
-        return said(await driver.apply('leaseGrant', { ID: BigInt(first), TTL: 10n }));
+        return errorLines(await driver.apply('leaseGrant', { ID: BigInt(first), TTL: 10n }));
       case 'revoke':
-        return said(await driver.apply('leaseRevoke', { ID: BigInt(first) }));
+        return errorLines(await driver.apply('leaseRevoke', { ID: BigInt(first) }));
       case 'expire':
-        return said(await driver.apply('expireLease', { ID: BigInt(first), term: args.uint('term') }));
+        return errorLines(await driver.apply('expireLease', { ID: BigInt(first), term: args.uint('term') }));
       case 'checkpoint': {
         const checkpoints = [{ ID: BigInt(first), remainingTTL: BigInt(second) }];
-        return said(await driver.apply('leaseCheckpoint', { term: args.uint('term'), checkpoints }));
+        return errorLines(await driver.apply('leaseCheckpoint', { term: args.uint('term'), checkpoints }));
       }
       case 'remaining':
         return [String(driver.store.state.leases.get(BigInt(first))?.remainingTtl)];
@@ -160,7 +160,7 @@ export class StoreWorld {
 
 const put = rpc.PutRequest.fromPartial({});
 
-function said(result: object): string[] {
+function errorLines(result: object): string[] {
   return result instanceof Refusal ? [result.message] : [];
 }
 

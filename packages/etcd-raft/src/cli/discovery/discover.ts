@@ -29,9 +29,9 @@ export async function discover(own: InitialCluster, discovery: Discovery, deps: 
   const { clock, logger, signal } = deps;
   const { endpoints, requestTimeoutMs, token, user } = discovery;
   const channels = await openChannels(discovery, clock);
-  const tell = (): void => undefined;
+  const report = (): void => undefined;
   const name = endpoints.join();
-  const registry = new EtcdEnd({ name, channels, clock, signal, tell, user, retryTimeoutMs: requestTimeoutMs });
+  const registry = new EtcdEnd({ name, channels, clock, signal, report, user, retryTimeoutMs: requestTimeoutMs });
   try {
     return await joinRegistry(own, token, { registry, clock, logger, signal });
   } finally {

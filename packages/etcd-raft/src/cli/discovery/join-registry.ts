@@ -6,8 +6,8 @@ import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { EtcdEnd } from '../../migrate/etcd-end.js';
 import { membersOf, ownMember } from '../initial-cluster-flags.js';
 import { DiscoveryError } from './discovery-error.js';
-import { gather, registryKeys, sizeOf } from './registry.js';
-import type { Entry, Gathering } from './registry.js';
+import { registrationOf, registryKeys, sizeOf } from './registry.js';
+import type { Entry, Registration } from './registry.js';
 
 export interface JoinRegistryDeps {
   /** The etcd cluster in which members register. */
@@ -18,10 +18,10 @@ export interface JoinRegistryDeps {
 }
 
 /** The interval between polls for new members. Unlike a watch, polling need not handle disconnects or compaction. */
-const lookMs = 500;
+const pollIntervalMs = 500;
 /** The first retry delay. It doubles after each consecutive failure, up to the eighth. */
 const firstPauseMs = 2_000;
-const longestPauses = 8;
+const maxBackoffSteps = 8;
 
 /**
  * Registers a new member under a discovery token, as etcd does, and waits until the cluster has reached its configured
@@ -34,62 +34,62 @@ export async function joinRegistry(
   deps: JoinRegistryDeps,
 ): Promise<InitialCluster> {
   const { logger } = deps;
-  await refuseBadUser(deps);
+  await checkCredentials(deps);
   const keys = registryKeys(token);
   const peerUrls = own.members.flatMap((member) => member.peerUrls);
   const key = `${keys.members}${memberId(peerUrls, token).toString(16)}`;
 
-  await look(keys, key, deps);
+  await poll(keys, key, deps);
   const urls = ownMember(own.name, peerUrls.toSorted());
   const entry = { key: Buffer.from(key), value: Buffer.from(urls) };
-  await persist('register member itself', deps, () => deps.registry.call(kvMethods.Put, entry));
+  await retryForever('register member itself', deps, () => deps.registry.call(kvMethods.Put, entry));
   logger.info('register member itself successfully', { memberKey: key, memberInfo: urls });
 
-  let told = 0;
+  let reported = 0;
   for (;;) {
-    const { size, gathering } = await look(keys, key, deps);
-    for (const { key: memberKey, urls: memberInfo } of gathering.found.slice(told)) {
+    const { size, registration } = await poll(keys, key, deps);
+    for (const { key: memberKey, urls: memberInfo } of registration.found.slice(reported)) {
       logger.info('found peer from discovery service', { memberKey, memberInfo });
     }
-    if (gathering.state === 'complete') {
-      const members = membersIn(gathering.found);
-      const cluster = gathering.found.map((found) => found.urls).join();
+    if (registration.state === 'complete') {
+      const members = membersIn(registration.found);
+      const cluster = registration.found.map((found) => found.urls).join();
       logger.info('discovery joined cluster successfully', { cluster });
       return { ...own, token, members };
     }
-    if (told < gathering.found.length) {
-      told = gathering.found.length;
-      logger.info('waiting for peers from discovery service', { clusterSize: size, 'found-peers': told });
+    if (reported < registration.found.length) {
+      reported = registration.found.length;
+      logger.info('waiting for peers from discovery service', { clusterSize: size, 'found-peers': reported });
     }
-    await pause(lookMs, deps);
+    await pause(pollIntervalMs, deps);
   }
 }
 
 /** Fails early on bad credentials, which a retry cannot fix. An unreachable registry is retried later. */
-async function refuseBadUser({ registry }: JoinRegistryDeps): Promise<void> {
+async function checkCredentials({ registry }: JoinRegistryDeps): Promise<void> {
   try {
     await registry.metadata();
   } catch (error) {
-    if (error instanceof StatusError && isPassing(error)) return;
+    if (error instanceof StatusError && isTransient(error)) return;
     throw new DiscoveryError(error instanceof Error ? error.message : String(error));
   }
 }
 
-function isPassing({ status }: StatusError): boolean {
+function isTransient({ status }: StatusError): boolean {
   return status.code === StatusCode.UNAVAILABLE || status.code === StatusCode.DEADLINE_EXCEEDED;
 }
 
-type Present = Exclude<Gathering, { readonly state: 'full' }>;
+type Present = Exclude<Registration, { readonly state: 'full' }>;
 
-async function look(
+async function poll(
   keys: ReturnType<typeof registryKeys>,
   own: string,
   deps: JoinRegistryDeps,
-): Promise<{ readonly size: number; readonly gathering: Present }> {
+): Promise<{ readonly size: number; readonly registration: Present }> {
   const end = Buffer.from(keys.members);
   end[end.length - 1]! += 1;
   const read = (key: string, rangeEnd?: Uint8Array) =>
-    persist('cluster status check', deps, () =>
+    retryForever('cluster status check', deps, () =>
       deps.registry.call(kvMethods.Range, { key: Buffer.from(key), ...(rangeEnd && { rangeEnd }) }),
     );
   const config = await read(keys.size);
@@ -103,19 +103,19 @@ async function look(
     urls: text(value).trim(),
     revision: createRevision,
   }));
-  const gathering = gather(found, size, own);
-  if (gathering.state === 'full') throw new DiscoveryError('discovery: cluster is full');
-  return { size, gathering };
+  const registration = registrationOf(found, size, own);
+  if (registration.state === 'full') throw new DiscoveryError('discovery: cluster is full');
+  return { size, registration };
 }
 
 /** Retries until the action succeeds, because an operator may not have started the registry yet. */
-async function persist<T>(reason: string, deps: JoinRegistryDeps, act: () => Promise<T>): Promise<T> {
+async function retryForever<T>(reason: string, deps: JoinRegistryDeps, act: () => Promise<T>): Promise<T> {
   for (let pauses = 0; ; pauses += 1) {
     try {
       return await act();
     } catch (error) {
       deps.signal.throwIfAborted();
-      const backoffMs = firstPauseMs * 2 ** Math.min(pauses, longestPauses - 1);
+      const backoffMs = firstPauseMs * 2 ** Math.min(pauses, maxBackoffSteps - 1);
       deps.logger.warn('retry connecting to discovery service', { reason, backoff: `${backoffMs / 1_000}s`, error });
       await pause(backoffMs, deps);
     }
@@ -149,7 +149,9 @@ function membersIn(entries: readonly Entry[]): InitialCluster['members'] {
   if (new Set(urls).size < urls.length) throw new DiscoveryError(`discovery cluster ${cluster} has duplicate url`);
   // etcd would merge them into one member with several URLs, and each process would assume that identity.
   if (new Set(members.map(({ name }) => name)).size < members.length) {
-    throw new DiscoveryError(`discovery cluster ${cluster} has duplicate member names; give each member a unique --name`);
+    throw new DiscoveryError(
+      `discovery cluster ${cluster} has duplicate member names; give each member a unique --name`,
+    );
   }
   return members;
 }

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { gather, registryKeys, sizeOf } from './registry.js';
+import { registrationOf, registryKeys, sizeOf } from './registry.js';
 import type { Entry } from './registry.js';
 
 const entry = (name: string, revision: bigint): Entry => ({ key: name, urls: `${name}=http://${name}:2380`, revision });
 
 test('the first members to register form the cluster, in any listing order', () => {
   const entries = [entry('c', 30n), entry('a', 9n), entry('b', 10n)];
-  expect(gather(entries, 2, 'b')).toEqual({ state: 'complete', found: [entry('a', 9n), entry('b', 10n)] });
-  expect(gather(entries, 2, 'c')).toEqual({ state: 'full' });
-  expect(gather(entries, 4, 'd')).toMatchObject({
+  expect(registrationOf(entries, 2, 'b')).toEqual({ state: 'complete', found: [entry('a', 9n), entry('b', 10n)] });
+  expect(registrationOf(entries, 2, 'c')).toEqual({ state: 'full' });
+  expect(registrationOf(entries, 4, 'd')).toMatchObject({
     state: 'waiting',
     found: [{ key: 'a' }, { key: 'b' }, { key: 'c' }],
   });
@@ -16,7 +16,7 @@ test('the first members to register form the cluster, in any listing order', () 
 
 test('an entry without a member name is ignored', () => {
   const broken = { ...entry('a', 1n), urls: 'http://a:2380' };
-  expect(gather([broken, entry('b', 2n)], 2, 'b')).toEqual({ state: 'waiting', found: [entry('b', 2n)] });
+  expect(registrationOf([broken, entry('b', 2n)], 2, 'b')).toEqual({ state: 'waiting', found: [entry('b', 2n)] });
 });
 
 test('the registry uses the same keys as etcd', () => {

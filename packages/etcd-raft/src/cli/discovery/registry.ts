@@ -23,14 +23,14 @@ export interface Entry {
 }
 
 /** The registration state of a new cluster. */
-export type Gathering =
+export type Registration =
   | { readonly state: 'waiting'; readonly found: readonly Entry[] }
   | { readonly state: 'complete'; readonly found: readonly Entry[] }
   /** Other members filled the cluster first. */
   | { readonly state: 'full' };
 
 /** Returns the state for the member whose key is `own`. The first `size` members to register form the cluster. */
-export function gather(entries: readonly Entry[], size: number, own: string): Gathering {
+export function registrationOf(entries: readonly Entry[], size: number, own: string): Registration {
   const found = entries
     .filter(({ urls }) => urls.includes('='))
     .toSorted((a, b) => (a.revision < b.revision ? -1 : 1))

@@ -66,7 +66,7 @@ async function membersOfService(
   const ownUrls = new Map<string, URL>();
   for (const written of own.members.flatMap(({ peerUrls }) => peerUrls)) {
     const url = new URL(written);
-    ownUrls.set(await placeOf(url.hostname, portOf(url), resolver), url);
+    ownUrls.set(await resolveAddress(url.hostname, portOf(url), resolver), url);
   }
   const members: string[] = [];
   let problem: unknown;
@@ -74,7 +74,7 @@ async function membersOfService(
   for (const { host, port } of await resolver.services(`_${service}._tcp.${domain}`)) {
     const url = `${scheme}://${host.replace(/\.$/, '')}:${port}`;
     try {
-      const ownUrl = ownUrls.get(await placeOf(host, port, resolver));
+      const ownUrl = ownUrls.get(await resolveAddress(host, port, resolver));
       if (ownUrl !== undefined && ownUrl.protocol !== `${scheme}:`) {
         problem = new Error(
           `bootstrap at ${url} from DNS for ${service} has scheme mismatch with expected peer ${ownUrl.origin}`,
@@ -89,7 +89,7 @@ async function membersOfService(
 }
 
 /** Resolves a host and port to a string that is equal for all names of that address. */
-async function placeOf(host: string, port: number, resolver: Resolver): Promise<string> {
+async function resolveAddress(host: string, port: number, resolver: Resolver): Promise<string> {
   return `${await resolver.address(host.replace(/^\[|\]$/g, ''))} ${port}`;
 }
 

@@ -2,23 +2,23 @@ import type { Clock, Disk, DiskFile } from '@tikv-client/runtime';
 import { Gauge, Histogram, exponentialBuckets } from 'prom-client';
 import type { Registry } from 'prom-client';
 
-const toldTogether = 256;
+const observationBatchSize = 256;
 
 /** Wraps a disk to measure WAL latency and bytes written. Only WAL files are opened with `durable`. */
 export function measuredDisk(disk: Disk, clock: Clock, registry: Registry): Disk {
   const registers = [registry];
   // Observations are buffered. Recording each one at once cost about 1% of a single put.
-  let untold: number[] = [];
-  const tell = (): void => {
-    for (const ms of untold) seconds.observe(ms / 1_000);
-    untold = [];
+  let buffered: number[] = [];
+  const flush = (): void => {
+    for (const ms of buffered) seconds.observe(ms / 1_000);
+    buffered = [];
   };
   const seconds: Histogram = new Histogram({
     name: 'etcd_disk_wal_fsync_duration_seconds',
     help: 'Latency of making a WAL write durable, in seconds.',
     buckets: exponentialBuckets(0.001, 2, 14),
     registers,
-    collect: tell,
+    collect: flush,
   });
   let bytes = 0;
   const written: Gauge = new Gauge({
@@ -31,7 +31,7 @@ export function measuredDisk(disk: Disk, clock: Clock, registry: Registry): Disk
     append: async (added) => {
       const begun = clock.monotonic();
       await file.append(added);
-      if (untold.push(clock.monotonic() - begun) >= toldTogether) tell();
+      if (buffered.push(clock.monotonic() - begun) >= observationBatchSize) flush();
       bytes += added.length;
     },
     size: () => file.size(),

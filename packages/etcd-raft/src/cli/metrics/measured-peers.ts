@@ -1,5 +1,5 @@
 import { BufferedCounter } from '@tikv-client/etcd-server/internal';
-import type { CounterCell, Ways } from '@tikv-client/etcd-server/internal';
+import type { CounterCell, Networking } from '@tikv-client/etcd-server/internal';
 import { decodeAddressing, isDataStream, peerPaths } from '@tikv-client/raft-node/internal';
 import type { Clock, Timer } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
@@ -12,7 +12,7 @@ import { SnapshotMetrics } from './snapshot-metrics.js';
 const probeMs = 3_000;
 
 /** Wraps the peer transport and listener to measure connection state, round-trip time and traffic. */
-export function measuredPeers({ transport, listener }: Ways, clock: Clock, registry: Registry): Ways {
+export function measuredPeers({ transport, listener }: Networking, clock: Clock, registry: Registry): Networking {
   const metrics = new PeerMetrics(clock, registry);
   return {
     transport: { open: (address, options) => metrics.channel(transport.open(address, options)) },
@@ -30,7 +30,7 @@ class PeerMetrics {
   readonly #streams = new Map<string, number>();
   readonly #disconnected: Counter;
   readonly #roundTrips: Histogram;
-  readonly #tallies = new Map<string, CounterCell>();
+  readonly #cells = new Map<string, CounterCell>();
   readonly #sentSnapshots: SnapshotMetrics;
   readonly #receivedSnapshots: SnapshotMetrics;
 
@@ -104,7 +104,7 @@ class PeerMetrics {
     const innerSnapshot = handlers.stream?.[peerPaths.snapshot];
     if (inner === undefined || innerSnapshot === undefined) return handlers;
     const snapshot: typeof inner = (stream, call) => {
-      const over = this.#receivedSnapshots.begin(idIn(call.metadata, 'from'));
+      const finish = this.#receivedSnapshots.begin(idIn(call.metadata, 'from'));
       let hasArrived = false;
       const served = innerSnapshot(
         {
@@ -121,14 +121,14 @@ class PeerMetrics {
         onHalfClose: () => served.onHalfClose?.(),
         onDrain: () => served.onDrain?.(),
         onClose: () => {
-          over(hasArrived);
+          finish(hasArrived);
           served.onClose?.();
         },
       };
     };
     const messages: typeof inner = (stream, call) => {
       const served = inner(stream, call);
-      const received = this.#tally(this.#received, 'From', idIn(call.metadata, 'from'));
+      const received = this.#cell(this.#received, 'From', idIn(call.metadata, 'from'));
       return {
         onMessage: (message) => {
           received.add(message.length);
@@ -144,12 +144,12 @@ class PeerMetrics {
   }
 
   #sending(options: RpcOptions, handlers: StreamHandlers): StreamHandlers {
-    const over = this.#sentSnapshots.begin(idIn(options.metadata, 'to'));
+    const finish = this.#sentSnapshots.begin(idIn(options.metadata, 'to'));
     return {
       onMessage: (message) => handlers.onMessage(message),
       onDrain: () => handlers.onDrain?.(),
       onEnd: (status) => {
-        over(status.code === StatusCode.OK);
+        finish(status.code === StatusCode.OK);
         handlers.onEnd(status);
       },
     };
@@ -160,7 +160,7 @@ class PeerMetrics {
     const To = idIn(options.metadata, 'to');
     const peers = { Local: idIn(options.metadata, 'from'), Remote: To };
     let timer: Timer | undefined;
-    let isOver = false;
+    let isEnded = false;
     let isConnected = false;
     /** Counts streams, because a replaced link's stream can close after its successor has opened. */
     const connected = (change: -1 | 0 | 1): void => {
@@ -173,7 +173,7 @@ class PeerMetrics {
       const begun = this.#clock.monotonic();
       const limits = { deadline: begun + probeMs };
       channel.unary(peerPaths.cluster, new Uint8Array(), limits, (failure) => {
-        if (isOver) return;
+        if (isEnded) return;
         if (failure === undefined) this.#roundTrips.observe({ To }, (this.#clock.monotonic() - begun) / 1_000);
         timer = this.#clock.setTimer(probeMs, probe);
       });
@@ -193,7 +193,7 @@ class PeerMetrics {
         onMessage: (message) => handlers.onMessage(message),
         onDrain: () => handlers.onDrain?.(),
         onEnd: (status) => {
-          isOver = true;
+          isEnded = true;
           timer?.cancel();
           if (isConnected) {
             connected(-1);
@@ -207,7 +207,7 @@ class PeerMetrics {
   }
 
   #counted(stream: ClientStream, to: string): ClientStream {
-    const sent = this.#tally(this.#sent, 'To', to);
+    const sent = this.#cell(this.#sent, 'To', to);
     return {
       send: (message) => {
         sent.add(message.length);
@@ -219,11 +219,11 @@ class PeerMetrics {
   }
 
   /** Returns a peer's counter cell, which is reused across reconnects. */
-  #tally(counter: BufferedCounter, label: 'From' | 'To', id: string): CounterCell {
+  #cell(counter: BufferedCounter, label: 'From' | 'To', id: string): CounterCell {
     const name = `${label} ${id}`;
-    const tally = this.#tallies.get(name) ?? counter.of({ [label]: id });
-    this.#tallies.set(name, tally);
-    return tally;
+    const cell = this.#cells.get(name) ?? counter.of({ [label]: id });
+    this.#cells.set(name, cell);
+    return cell;
   }
 }
 

@@ -8,7 +8,7 @@ export class SnapshotMetrics {
   readonly #label: string;
   readonly #successes: Counter;
   readonly #failures: Counter;
-  readonly #underWay: Gauge;
+  readonly #inFlight: Gauge;
   readonly #seconds: Histogram;
 
   constructor(direction: 'receive' | 'send', clock: Clock, registry: Registry) {
@@ -18,7 +18,7 @@ export class SnapshotMetrics {
     const settings = { labelNames: [this.#label], registers: [registry] };
     this.#successes = new Counter({ name: name('success'), help: 'Total successful snapshot transfers.', ...settings });
     this.#failures = new Counter({ name: name('failures'), help: 'Total failed snapshot transfers.', ...settings });
-    this.#underWay = new Gauge({
+    this.#inFlight = new Gauge({
       name: name('inflights_total'),
       help: 'Snapshot transfers in progress.',
       ...settings,
@@ -35,9 +35,9 @@ export class SnapshotMetrics {
   begin(member: string): (hasArrived: boolean) => void {
     const labels = { [this.#label]: member };
     const begun = this.#clock.monotonic();
-    this.#underWay.inc(labels);
+    this.#inFlight.inc(labels);
     return (hasArrived) => {
-      this.#underWay.dec(labels);
+      this.#inFlight.dec(labels);
       if (!hasArrived) return this.#failures.inc(labels);
       this.#successes.inc(labels);
       this.#seconds.observe(labels, (this.#clock.monotonic() - begun) / 1_000);

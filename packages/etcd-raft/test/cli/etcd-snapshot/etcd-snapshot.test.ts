@@ -100,11 +100,11 @@ test('an etcd snapshot restores keys with their revisions, leases, users and pas
 
 test('the database of a stopped etcd has no checksum, and needs --skip-hash-check', async () => {
   const database = saved.subarray(0, -digestBytes);
-  const refused = await restore(database);
-  expect(await refused.exitCode).toBe(1);
-  expect(refused.lines[0]).toContain('--skip-hash-check');
-  const taken = await restore(database, '--skip-hash-check');
-  expect([await taken.exitCode, taken.lines]).toEqual([0, []]);
+  const rejected = await restore(database);
+  expect(await rejected.exitCode).toBe(1);
+  expect(rejected.lines[0]).toContain('--skip-hash-check');
+  const accepted = await restore(database, '--skip-hash-check');
+  expect([await accepted.exitCode, accepted.lines]).toEqual([0, []]);
 });
 
 test('the database of a killed etcd is rejected if the WAL beside it has newer entries', async () => {
@@ -126,19 +126,19 @@ test.each([
   ['simple', '9bf32ba2, 17, 203, 74 kB, 3.7.0'],
   ['json', '{"hash":2616404898,"revision":17,"totalKey":203,"totalSize":73728,"version":"3.7.0"}'],
   ['fields', '"Hash" : 2616404898\n"Revision" : 17\n"Keys" : 203\n"Size" : 73728\n"Version" : 3.7.0'],
-])('snapshot status prints the same as etcdutl 3.7.1 (%s)', async (format, told) => {
+])('snapshot status prints the same as etcdutl 3.7.1 (%s)', async (format, expected) => {
   const file = join(folder, 'saved.db');
   await writeFile(file, saved);
   const status = new Command(runSnapshot, 'snapshot', 'status', file, '-w', format);
   expect([await status.exitCode, status.lines]).toEqual([0, []]);
-  expect(status.out).toBe(`${told}\n`);
+  expect(status.out).toBe(`${expected}\n`);
 });
 
 test('a snapshot with a flipped bit is rejected', async () => {
   saved[5_000]! ^= 1;
-  const refused = await restore(saved);
-  expect(await refused.exitCode).toBe(1);
-  expect(refused.lines).toEqual(['Error: the snapshot is incomplete or corrupt: its checksum does not match']);
+  const rejected = await restore(saved);
+  expect(await rejected.exitCode).toBe(1);
+  expect(rejected.lines).toEqual(['Error: the snapshot is incomplete or corrupt: its checksum does not match']);
 });
 
 test('a database with a bumped revision, which has a record without a key, is restored', async () => {

@@ -38,8 +38,8 @@ describe('allowed client certificates', () => {
     [[], ['a.members.example'], true],
     [[], ['10.0.0.1'], true],
     [[], ['m1', '10.0.0.2'], false],
-  ])('with names %j and hosts %j: %j', (names, hosts, isTaken) => {
-    expect(isAllowed(certificate, { names, hosts, checksOrigin: false })).toBe(isTaken);
+  ])('with names %j and hosts %j: %j', (names, hosts, isAccepted) => {
+    expect(isAllowed(certificate, { names, hosts, checksOrigin: false })).toBe(isAccepted);
   });
 });
 
@@ -58,8 +58,8 @@ describe('the origin check accepts a certificate', () => {
   });
 
   test('from no other address, unless it lists no hosts', async () => {
-    const refused = requireOrigin(certificate, '10.0.0.4', hostNames);
-    await expect(refused).rejects.toThrow(
+    const check = requireOrigin(certificate, '10.0.0.4', hostNames);
+    await expect(check).rejects.toThrow(
       'tls: "10.0.0.4" does not match any of DNSNames ["m1.example" "*.members.example" "*.etcd"]',
     );
     await requireOrigin(unbound, '10.0.0.4', hostNames);

@@ -10,7 +10,7 @@ import type { SecurePorts } from './secure-ports.js';
  * @param side The subdirectory. Client and peer ports have separate certificates.
  * @param now Unix time in milliseconds.
  */
-export async function withOwnCertificate(
+export async function withSelfSignedCertificate(
   ports: SecurePorts,
   dataDir: string | undefined,
   side: 'client' | 'peer',
@@ -20,11 +20,11 @@ export async function withOwnCertificate(
   if (dataDir === undefined) return { ...ports, files: { ...ports.files, inMemory: await selfSigned(ports, now) } };
   const folder = join(dataDir, 'fixtures', side);
   const files = { ...ports.files, cert: join(folder, 'cert.pem'), key: join(folder, 'key.pem') };
-  const isThere = await access(files.key).then(
+  const exists = await access(files.key).then(
     () => true,
     () => false,
   );
-  if (!isThere) {
+  if (!exists) {
     const made = await selfSigned(ports, now);
     await mkdir(folder, { recursive: true, mode: 0o700 });
     await writeFile(files.cert, made.cert);

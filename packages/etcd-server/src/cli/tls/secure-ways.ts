@@ -2,14 +2,14 @@ import { rateLimitedLogger } from '@tikv-client/runtime';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import type { Listener, RejectedConnection, Transport } from '@tikv-client/transport';
 import { certificateProblems } from './certificate-problems.js';
-import { withOwnCertificate } from './own-certificate.js';
+import { withSelfSignedCertificate } from './own-certificate.js';
 import { rejectionText } from './rejection-text.js';
 import type { SecurePorts } from './secure-ports.js';
 import { systemHostNames } from './system-host-names.js';
 import { channelTls, listenerWithTls, serverTls, transportWithTls } from './tls-files.js';
 
 /** The means to make outgoing connections and to accept incoming ones. */
-export interface Ways {
+export interface Networking {
   readonly transport: Transport;
   readonly listener: Listener;
 }
@@ -19,14 +19,14 @@ export interface Ways {
  * @param side Whether the ports serve clients or peers.
  * @param clock Supplies the start of a self-signed certificate's validity.
  */
-export async function secureWays(
-  { transport, listener }: Ways,
+export async function secureNetworking(
+  { transport, listener }: Networking,
   ports: SecurePorts,
   side: 'client' | 'peer',
   dataDir: string | undefined,
   { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
-): Promise<Ways> {
-  const { files } = await withOwnCertificate(ports, dataDir, side, clock.now());
+): Promise<Networking> {
+  const { files } = await withSelfSignedCertificate(ports, dataDir, side, clock.now());
   for (const problem of certificateProblems(files, side, clock.now())) {
     logger.warn(`the certificate of the ${side} endpoint may be rejected`, problem);
   }

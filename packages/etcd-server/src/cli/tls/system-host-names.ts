@@ -8,7 +8,7 @@ export const systemHostNames: HostNames = {
       lookupService(address, 0).then(({ hostname }) => [hostname]),
       reverse(address),
     ]);
-    return found.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
+    return found.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
   },
   async addressesOf(name) {
     const found = await lookup(name, { all: true }).catch(() => []);

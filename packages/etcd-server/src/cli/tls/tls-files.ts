@@ -16,7 +16,7 @@ export interface TlsFiles {
   /** The name that other members' certificates must be valid for. The default is the host in their URL. */
   readonly serverName?: string | undefined;
   /** Whether clients must present a certificate. As in etcd, `trustedCa` implies it. */
-  readonly demandsClientCert: boolean;
+  readonly requiresClientCert: boolean;
   readonly revoked: string;
   readonly clients: ClientRules;
   readonly limits: TlsLimits;
@@ -28,7 +28,7 @@ export interface TlsFiles {
 
 /** Returns the TLS options of a listening port. The files are read for each connection. */
 export function serverTls(files: TlsFiles, hostNames: HostNames, onRejected: ServerTls['onRejected']): ServerTls {
-  const { cert, key, trustedCa, demandsClientCert, inMemory } = files;
+  const { cert, key, trustedCa, requiresClientCert, inMemory } = files;
   return {
     get cert() {
       return inMemory?.cert ?? readFileSync(cert);
@@ -38,7 +38,7 @@ export function serverTls(files: TlsFiles, hostNames: HostNames, onRejected: Ser
     },
     get clientCa() {
       if (trustedCa !== '') return readFileSync(trustedCa);
-      return demandsClientCert ? systemRoots : undefined;
+      return requiresClientCert ? systemRoots : undefined;
     },
     checkClient: clientCheck(files, hostNames),
     onRejected,

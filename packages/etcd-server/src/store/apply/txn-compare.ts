@@ -47,8 +47,8 @@ function* allHold({ store, write, budget }: ComparedStore, compares: readonly Co
   }
   const records = yield* settled(readRecords(store, onDisk, budget.nextTurn));
   let next = 0;
-  for (const [place, compare] of compares.entries()) {
-    const states = ranges[place]!;
+  for (const [index, compare] of compares.entries()) {
+    const states = ranges[index]!;
     // A missing key has no value to compare with; all its numbers are 0.
     if (states.length === 0 && (compare.target === Target.VALUE || !holdsFor(compare, absent))) return false;
     for (const state of states) {

@@ -50,11 +50,11 @@ test('operations of a transaction see the earlier ones, even across event-loop i
         const nested = { request: { $case: 'requestTxn', requestTxn } } as const;
         const request = round % 2 === 0 ? requestTxn : rpc.TxnRequest.fromPartial({ success: [nested] });
         const command: Command = { kind: 'txn', request, caller: anonymous };
-        const [answer] = (await leader.applyAll([command])) as readonly StoredTxn[];
+        const [result] = (await leader.applyAll([command])) as readonly StoredTxn[];
         await follower.applyAll([command], false);
-        const inner = answer!.responses[0];
-        const responses = round % 2 === 1 && inner?.kind === 'txn' ? inner.response.responses : answer!.responses;
-        expect(responses.map(toldBy)).toEqual(expected);
+        const inner = result!.responses[0];
+        const responses = round % 2 === 1 && inner?.kind === 'txn' ? inner.response.responses : result!.responses;
+        expect(responses.map(pairsIn)).toEqual(expected);
       }
       // The follower skips the reads, but makes the same writes.
       expect(await follower.store.hashKeys(0n)).toEqual(await leader.store.hashKeys(0n));
@@ -100,7 +100,7 @@ test('a transaction that takes many event-loop iterations is never partly visibl
   let isOver = false;
   const writing = driver.apply('txn', rpc.TxnRequest.fromPartial({ success })).finally(() => (isOver = true));
   const seen: string[] = [];
-  const look = async (): Promise<void> => {
+  const observe = async (): Promise<void> => {
     const { keys, leases } = driver.store.state;
     const attached = [leases.keysOf(7n).length, leases.keysOf(8n).length];
     const { revision } = keys;
@@ -108,11 +108,11 @@ test('a transaction that takes many event-loop iterations is never partly visibl
     seen.push([revision, found, ...attached].join());
   };
   while (!isOver) {
-    await look();
+    await observe();
     await nextTurn();
   }
   await writing;
-  await look();
+  await observe();
   expect(new Set(seen)).toEqual(new Set([`${count + 2},${count},1,0`, `${count + 3},0,0,1`]));
   expect(seen.length).toBeGreaterThan(5);
 });
@@ -152,7 +152,7 @@ test('a read-only transaction reads one revision, despite concurrent writes and 
   const request = rpc.TxnRequest.fromPartial({ success: [read, read] });
   const { header, responses } = await driver.store.readTxn(request, busyTurn);
   expect(turns).toBeGreaterThan(1);
-  expect([header.revision, ...responses.map(toldBy)]).toEqual([BigInt(count + 2), [], []]);
+  expect([header.revision, ...responses.map(pairsIn)]).toEqual([BigInt(count + 2), [], []]);
 });
 
 test('a short range after long conditions reads their revision, despite concurrent writes and compaction', async () => {
@@ -196,8 +196,8 @@ test('a nested transaction may hold as many puts as fit in a request', async () 
   await driver.apply('txn', rpc.TxnRequest.fromPartial({ success: [put] }));
   const success = Array.from({ length: many }, () => put);
   const nested = { request: { $case: 'requestTxn', requestTxn: { success } } } as const;
-  const answer = (await driver.apply('txn', rpc.TxnRequest.fromPartial({ success: [nested] }))) as StoredTxn;
-  const [inner] = answer.responses;
+  const result = (await driver.apply('txn', rpc.TxnRequest.fromPartial({ success: [nested] }))) as StoredTxn;
+  const [inner] = result.responses;
   expect(inner?.kind === 'txn' && inner.response.responses.length).toBe(many);
 });
 
@@ -242,10 +242,10 @@ function expectedOf(values: Map<string, string>, one: Operation, value: string):
   return found.map(([key, text]) => `${key}=${text}`);
 }
 
-function toldBy({ kind, response }: StoredResponse): string[] {
+function pairsIn({ kind, response }: StoredResponse): string[] {
   if (kind === 'txn') throw new Error('not expected here');
-  if (kind === 'put') return response.prevKv === undefined ? [] : [said(response.prevKv)];
-  return response.records.map((record) => said(mvccpb.KeyValue.decode(record)));
+  if (kind === 'put') return response.prevKv === undefined ? [] : [formatPair(response.prevKv)];
+  return response.records.map((record) => formatPair(mvccpb.KeyValue.decode(record)));
 }
 
 function revisionsIn({ kind, response }: StoredResponse): bigint[] {
@@ -253,7 +253,7 @@ function revisionsIn({ kind, response }: StoredResponse): bigint[] {
   return response.records.map((record) => mvccpb.KeyValue.decode(record).modRevision);
 }
 
-function said({ key, value }: mvccpb.KeyValue): string {
+function formatPair({ key, value }: mvccpb.KeyValue): string {
   return `${Buffer.from(key).toString()}=${Buffer.from(value).toString()}`;
 }
 

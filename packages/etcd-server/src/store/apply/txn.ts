@@ -62,10 +62,10 @@ export function isSerializable({ success, failure }: TxnRequest): boolean {
 }
 
 /** A response that still needs records. The records of all operations are fetched together. */
-interface Unfilled<Answer> {
+interface Unfilled<Response> {
   readonly wanted: readonly KeyState[];
   /** Completes the response. `records` correspond to `wanted`, in order. */
-  readonly fill: (records: readonly Uint8Array[]) => Awaitable<Answer>;
+  readonly fill: (records: readonly Uint8Array[]) => Awaitable<Response>;
 }
 
 function* perform(work: TxnWork, txn: TxnRequest): Coroutine<StoredTxn> {
@@ -118,7 +118,7 @@ function* execute(work: TxnWork, read: RecordReader, txn: TxnRequest, path: TxnP
   const parts: Unfilled<StoredResponse>[] = [];
   for (const step of steps(txn, path)) {
     if ('txn' in step) {
-      parts.push(answerOf('txn', yield* execute(work, read, step.txn, step.path)));
+      parts.push(operationResponse('txn', yield* execute(work, read, step.txn, step.path)));
       continue;
     }
     const { request } = step;
@@ -134,7 +134,7 @@ function* execute(work: TxnWork, read: RecordReader, txn: TxnRequest, path: TxnP
         break;
       }
       case 'requestDeleteRange':
-        parts.push(answerOf('deleteRange', yield* settled(deleteRange(work, request.requestDeleteRange))));
+        parts.push(operationResponse('deleteRange', yield* settled(deleteRange(work, request.requestDeleteRange))));
         break;
     }
   }
@@ -169,14 +169,17 @@ function findRecords(
   const external = readElsewhere?.(request);
   if (external !== undefined) {
     return external.then((found) =>
-      answerOf('range', { wanted: none, fill: () => ({ ...found, header: headerAt(revision) }) }),
+      operationResponse('range', { wanted: none, fill: () => ({ ...found, header: headerAt(revision) }) }),
     );
   }
   const { nextTurn } = budget;
   const at = request.revision > 0n ? Number(request.revision) : revision;
   return continueWith(findRange(store, request, { revision, at }, nextTurn), (found) =>
     continueWith(budget.spend(found.count), () =>
-      answerOf('range', { wanted: recordsOf(found), fill: (records) => finishRange(found, records, nextTurn) }),
+      operationResponse('range', {
+        wanted: recordsOf(found),
+        fill: (records) => finishRange(found, records, nextTurn),
+      }),
     ),
   );
 }
@@ -203,7 +206,7 @@ function deleteRange(
 }
 
 /** Wraps a pending response as that of a transaction's operation. */
-function answerOf<Kind extends 'range' | 'deleteRange' | 'txn'>(
+function operationResponse<Kind extends 'range' | 'deleteRange' | 'txn'>(
   kind: Kind,
   { wanted, fill }: Unfilled<Extract<StoredResponse, { kind: Kind }>['response']>,
 ): Unfilled<StoredResponse> {

@@ -6,7 +6,7 @@ const retryMs = 3000;
 /** The maximum number of leases that expire in one second after a leader change. The rest are postponed. */
 const expiriesPerSecond = 750;
 /** The clock is polled twice a second, so a longer gap than this means that the process was paused. */
-const standstillMs = 1000;
+const pauseThresholdMs = 1000;
 
 /**
  * The expiry times of leases, in monotonic milliseconds. Only the leader has them.
@@ -20,12 +20,12 @@ export class LeaseClock {
   /** A lower bound of the next expiry or retry. */
   #earliest = Infinity;
   /** The retry time of each lease that has already been reported as expired. */
-  readonly #tried = new Map<bigint, number>();
+  readonly #retryAt = new Map<bigint, number>();
   /**
    * Leases that were extended for a pause since their last renewal. Each is extended only once, or a leader that always
    * lags would never expire it.
    */
-  readonly #spared = new Set<bigint>();
+  readonly #extended = new Set<bigint>();
   /** The time of the last call. */
   #seenAt = 0;
 
@@ -55,24 +55,24 @@ export class LeaseClock {
 
   demote(): void {
     this.#expiries = undefined;
-    this.#tried.clear();
-    this.#spared.clear();
+    this.#retryAt.clear();
+    this.#extended.clear();
   }
 
   granted(lease: LeaseTtl, now: number): void {
-    this.#look(now);
+    this.#compensateForPause(now);
     if (this.#expiries !== undefined) this.#set(lease.id, now + Number(lease.ttl) * 1000);
   }
 
   revoked(id: bigint): void {
     this.#expiries?.delete(id);
-    this.#tried.delete(id);
-    this.#spared.delete(id);
+    this.#retryAt.delete(id);
+    this.#extended.delete(id);
   }
 
   /** Restarts a lease's TTL. Returns false if it has already expired and awaits revocation. */
   renew(lease: LeaseTtl, now: number): boolean {
-    this.#look(now);
+    this.#compensateForPause(now);
     const end = this.#expiries?.get(lease.id);
     if (end === undefined || end <= now) return false;
     this.#set(lease.id, now + Number(lease.ttl) * 1000);
@@ -84,22 +84,22 @@ export class LeaseClock {
    * lease.
    */
   remainingMs(id: bigint, now: number): number | undefined {
-    this.#look(now);
+    this.#compensateForPause(now);
     const end = this.#expiries?.get(id);
     return end === undefined ? undefined : end - now;
   }
 
   /** Returns up to `limit` leases to revoke. A lease that still exists after `retryMs` is returned again. */
   expired(now: number, limit: number): bigint[] {
-    this.#look(now);
+    this.#compensateForPause(now);
     if (this.#expiries === undefined || now < this.#earliest) return [];
     const found: bigint[] = [];
     let earliest = Infinity;
     for (const [id, end] of this.#expiries) {
-      const due = this.#tried.get(id) ?? end;
+      const due = this.#retryAt.get(id) ?? end;
       if (due <= now && found.length < limit) {
         found.push(id);
-        this.#tried.set(id, now + retryMs);
+        this.#retryAt.set(id, now + retryMs);
       } else {
         earliest = Math.min(earliest, due);
       }
@@ -113,7 +113,7 @@ export class LeaseClock {
    * leader need not restart them.
    */
   checkpoints(leases: Iterable<LeaseTtl>, now: number, intervalMs: number): LeaseTime[] {
-    this.#look(now);
+    this.#compensateForPause(now);
     const due: LeaseTime[] = [];
     for (const { id, ttl } of leases) {
       const left = (this.#expiries?.get(id) ?? -Infinity) - now;
@@ -124,21 +124,21 @@ export class LeaseClock {
     return due;
   }
 
-  #look(now: number): void {
+  #compensateForPause(now: number): void {
     const passed = now - this.#seenAt;
     this.#seenAt = now;
-    if (passed <= standstillMs || this.#expiries === undefined) return;
+    if (passed <= pauseThresholdMs || this.#expiries === undefined) return;
     // Leases that are being revoked are not extended.
     for (const [id, end] of this.#expiries) {
-      if (this.#tried.has(id) || this.#spared.has(id)) continue;
+      if (this.#retryAt.has(id) || this.#extended.has(id)) continue;
       this.#expiries.set(id, end + passed);
-      this.#spared.add(id);
+      this.#extended.add(id);
     }
   }
 
   #set(id: bigint, end: number): void {
     this.#expiries!.set(id, end);
-    this.#spared.delete(id);
+    this.#extended.delete(id);
     if (end < this.#earliest) this.#earliest = end;
   }
 }

@@ -19,9 +19,9 @@ export const LeaseTimes = {
     finish(): Uint8Array {
       const bytes = Buffer.alloc(headBytes + checkpoints.length * timeBytes);
       bytes.writeBigUInt64LE(term, 0);
-      for (const [place, { ID, remainingTTL }] of checkpoints.entries()) {
-        bytes.writeBigInt64LE(ID, headBytes + place * timeBytes);
-        bytes.writeBigInt64LE(remainingTTL, headBytes + place * timeBytes + 8);
+      for (const [index, { ID, remainingTTL }] of checkpoints.entries()) {
+        bytes.writeBigInt64LE(ID, headBytes + index * timeBytes);
+        bytes.writeBigInt64LE(remainingTTL, headBytes + index * timeBytes + 8);
       }
       return bytes;
     },

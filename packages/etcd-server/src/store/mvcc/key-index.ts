@@ -52,8 +52,8 @@ export class KeyIndex {
 
   /** Adds the newest revision of a key. `next` builds it from the key's current state, so that one search does both. */
   append(key: KeyString, next: (current: KeyState | undefined) => KeyRevision): void {
-    const place = this.#leafAt(key);
-    const leaf = this.#leaves[place]!;
+    const leafIndex = this.#leafAt(key);
+    const leaf = this.#leaves[leafIndex]!;
     const { histories } = leaf;
     const at = lowerBound(histories, key);
     const history = histories[at]?.key === key ? histories[at] : undefined;
@@ -67,7 +67,7 @@ export class KeyIndex {
     if (histories.length <= this.#maxLeafKeys) return;
     const half = histories.length >>> 1;
     const halves = [leafOf(leaf.start, histories.slice(0, half)), leafOf(histories[half]!.key, histories.slice(half))];
-    this.#leaves.splice(place, 1, ...halves);
+    this.#leaves.splice(leafIndex, 1, ...halves);
   }
 
   /** Counts the keys that existed at `revision`. */
@@ -86,10 +86,10 @@ export class KeyIndex {
     const end = range.end ?? aboveAllKeys;
     const [first, final] = [this.#leafAt(start), this.#leafAt(end)];
     let [count, examined] = [0, 0];
-    for (let place = first; place <= final; place += 1) {
-      const { histories, live, modified } = this.#leaves[place]!;
-      const from = place === first ? lowerBound(histories, start) : 0;
-      const to = place === final ? lowerBound(histories, end) : histories.length;
+    for (let leafIndex = first; leafIndex <= final; leafIndex += 1) {
+      const { histories, live, modified } = this.#leaves[leafIndex]!;
+      const from = leafIndex === first ? lowerBound(histories, start) : 0;
+      const to = leafIndex === final ? lowerBound(histories, end) : histories.length;
       if (from >= to) continue;
       if (to - from === histories.length && modified <= revision) {
         count += live;
@@ -129,10 +129,10 @@ export class KeyIndex {
     const [first, final] = [this.#leafAt(start), this.#leafAt(end)];
     const step = reverse ? -1 : 1;
     let examined = 0;
-    for (let place = reverse ? final : first; place >= first && place <= final; place += step) {
-      const { histories } = this.#leaves[place]!;
-      const from = place === first ? lowerBound(histories, start) : 0;
-      const to = place === final ? lowerBound(histories, end) : histories.length;
+    for (let leafIndex = reverse ? final : first; leafIndex >= first && leafIndex <= final; leafIndex += step) {
+      const { histories } = this.#leaves[leafIndex]!;
+      const from = leafIndex === first ? lowerBound(histories, start) : 0;
+      const to = leafIndex === final ? lowerBound(histories, end) : histories.length;
       for (let at = reverse ? to - 1 : from; at >= from && at < to; at += step) {
         const history = histories[at]!;
         const state = history.at(revision);
@@ -150,19 +150,19 @@ export class KeyIndex {
    * @returns The key to continue from, or undefined at the end.
    */
   compact(revision: number, from: KeyString | undefined, limit: number, dropped: DroppedRecord): KeyString | undefined {
-    let place = this.#leafAt(from ?? '');
-    for (let examined = 0; place < this.#leaves.length && examined < limit;) {
-      const leaf = this.#leaves[place]!;
+    let leafIndex = this.#leafAt(from ?? '');
+    for (let examined = 0; leafIndex < this.#leaves.length && examined < limit;) {
+      const leaf = this.#leaves[leafIndex]!;
       const { length } = leaf.histories;
       examined += length;
       leaf.histories = leaf.histories.filter((history) => history.compact(revision, dropped));
       this.#size -= length - leaf.histories.length;
-      const previous = this.#leaves[place - 1];
+      const previous = this.#leaves[leafIndex - 1];
       if (previous !== undefined && previous.histories.length + leaf.histories.length <= this.#maxLeafKeys / 2) {
-        this.#leaves.splice(place - 1, 2, leafOf(previous.start, [...previous.histories, ...leaf.histories]));
-      } else place += 1;
+        this.#leaves.splice(leafIndex - 1, 2, leafOf(previous.start, [...previous.histories, ...leaf.histories]));
+      } else leafIndex += 1;
     }
-    return this.#leaves[place]?.start;
+    return this.#leaves[leafIndex]?.start;
   }
 
   /** Returns the index of the leaf whose bounds contain `key`. */

@@ -63,18 +63,18 @@ test.each([
 
   const by = fields[request.sortTarget as keyof typeof fields];
   const sign = request.sortOrder === Order.DESCEND ? -1 : 1;
-  const least = (asked: bigint): number => Number(asked);
-  const most = (asked: bigint): number => (asked === 0n ? Infinity : Number(asked));
+  const min = (bound: bigint): number => Number(bound);
+  const max = (bound: bigint): number => (bound === 0n ? Infinity : Number(bound));
   const passing = [...pairs.values()]
-    .filter(({ created }) => created >= least(request.minCreateRevision) && created <= most(request.maxCreateRevision))
-    .filter(({ modified }) => modified >= least(request.minModRevision) && modified <= most(request.maxModRevision))
+    .filter(({ created }) => created >= min(request.minCreateRevision) && created <= max(request.maxCreateRevision))
+    .filter(({ modified }) => modified >= min(request.minModRevision) && modified <= max(request.maxModRevision))
     .toSorted((a, b) => (a.key < b.key ? -1 : 1))
     // Without a sort order, the scan stops one key after the limit.
-    .slice(0, request.sortOrder === Order.NONE ? most(request.limit) + 1 : Infinity)
+    .slice(0, request.sortOrder === Order.NONE ? max(request.limit) + 1 : Infinity)
     .toSorted((a, b) => sign * (a[by] < b[by] ? -1 : a[by] > b[by] ? 1 : 0));
-  const wanted = request.countOnly ? [] : passing.slice(0, most(request.limit));
+  const wanted = request.countOnly ? [] : passing.slice(0, max(request.limit));
   expect([found.more, found.count]).toEqual([!request.countOnly && wanted.length < passing.length, count]);
-  expect(found.records.map(said)).toEqual(wanted.map((pair) => (request.keysOnly ? { ...pair, value: '' } : pair)));
+  expect(found.records.map(pairOf)).toEqual(wanted.map((pair) => (request.keysOnly ? { ...pair, value: '' } : pair)));
 });
 
 test('a page of a descending scan examines only its own keys and the ends of the range', async () => {
@@ -96,7 +96,7 @@ test('a count at an old revision yields to the event loop', async () => {
   expect([found.count, turns]).toEqual([5_000, 1]);
 });
 
-function said(record: Uint8Array): Pair {
+function pairOf(record: Uint8Array): Pair {
   const { key, value, createRevision, modRevision, version } = mvccpb.KeyValue.decode(record);
   return {
     key: Buffer.from(key).toString(),

@@ -66,10 +66,10 @@ export function findRange(
   nextTurn: NextTurn,
   countsAll = true,
 ): Awaitable<FoundRange> {
-  const most = request.countOnly ? 0 : range.scanLimit(request);
+  const limit = request.countOnly ? 0 : range.scanLimit(request);
   const keys = keyRange(request.key, request.rangeEnd);
   const reverse = range.isDescendingByKey(request);
-  return continueWith(findKeys(store, keys, at, nextTurn, { most, countsAll, reverse }), (found) =>
+  return continueWith(findKeys(store, keys, at, nextTurn, { limit, countsAll, reverse }), (found) =>
     selectKeys(request, revision, found, nextTurn),
   );
 }
@@ -128,12 +128,12 @@ export function findKeys(
   keys: KeyRange,
   revision: number,
   nextTurn: NextTurn,
-  { most = Infinity, countsAll = true, reverse = false } = {},
+  { limit = Infinity, countsAll = true, reverse = false } = {},
 ): Awaitable<{ readonly states: KeyState[]; readonly count: number }> {
   const states: KeyState[] = [];
   let count = 0;
   let after: KeyString | undefined;
-  let isCounting = most === 0;
+  let isCounting = limit === 0;
   /** Does the work of one event-loop iteration, and returns whether more is left. */
   const step = (): boolean => {
     if (!isCounting) {
@@ -141,10 +141,10 @@ export function findKeys(
         keys,
         revision,
         { after, most: keysPerTurn, reverse },
-        (state) => states.push(state) < most,
+        (state) => states.push(state) < limit,
       );
       if (after !== undefined) return true;
-      isCounting = countsAll && states.length >= most;
+      isCounting = countsAll && states.length >= limit;
       if (!isCounting) {
         count = states.length;
         return false;
@@ -183,12 +183,12 @@ function inOrderOfValues(
         sortInTurns(pairs, (a, b) => range.compareValues(request, a.value, b.value), nextTurn),
         (sorted) => {
           const { wanted, more } = range.cut(sorted, request);
-          const answer = mapInTurns(
+          const selected = mapInTurns(
             wanted,
             (some) => some.map(({ record }) => (request.keysOnly ? withoutValue(record) : record)),
             nextTurn,
           );
-          return continueWith(answer, (found) => ({ records: found, more }));
+          return continueWith(selected, (found) => ({ records: found, more }));
         },
       ),
   );

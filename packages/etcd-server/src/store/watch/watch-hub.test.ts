@@ -79,7 +79,7 @@ test('a watcher that is slightly behind does not wait for an older one', async (
 test('many watchers of one slow client are sent only what it reads (etcd-io/etcd#16839)', async () => {
   const { hub, watch } = await watchLargeHistory();
   const batches = new Map<Watcher, (readonly number[])[]>();
-  let [waiting, most, behind] = [0, 0, 20];
+  let [waiting, peak, behind] = [0, 0, 20];
   await new Promise<void>((resolve) => {
     const target: WatchTarget = {
       get isBlocked() {
@@ -88,7 +88,7 @@ test('many watchers of one slow client are sent only what it reads (etcd-io/etcd
       sendEvents(watcher, changes) {
         batches.set(watcher, [...(batches.get(watcher) ?? []), changes.map(({ main }) => main)]);
         waiting += 1;
-        most = Math.max(most, waiting);
+        peak = Math.max(peak, waiting);
         systemClock.nextTurn(() => {
           waiting -= 1;
           hub.resume();
@@ -103,7 +103,7 @@ test('many watchers of one slow client are sent only what it reads (etcd-io/etcd
     };
     for (let count = behind; count > 0; count -= 1) watch(target);
   });
-  expect(most).toBe(1);
+  expect(peak).toBe(1);
   expect([...batches.values()]).toEqual(Array.from({ length: 20 }, () => whole));
 });
 
@@ -112,8 +112,8 @@ test('large events for many clients are sent over several event-loop iterations'
   const { store } = driver;
   const { keys: stored } = store.state;
   const clients = 40;
-  const told = new Map<number, number[]>();
-  let [turn, bytes, most] = [0, 0, 0];
+  const received = new Map<number, number[]>();
+  let [turn, bytes, peak] = [0, 0, 0];
   const clock: WatchHubDeps['clock'] = {
     nextTurn: (act) =>
       systemClock.nextTurn(() => {
@@ -135,9 +135,9 @@ test('large events for many clients are sent over several event-loop iterations'
     const target: WatchTarget = {
       isBlocked: false,
       sendEvents: (_watcher, changes) => {
-        told.set(client, [...(told.get(client) ?? []), ...changes.map(({ main }) => main)]);
+        received.set(client, [...(received.get(client) ?? []), ...changes.map(({ main }) => main)]);
         for (const { record } of changes) bytes += record.length;
-        most = Math.max(most, bytes);
+        peak = Math.max(peak, bytes);
       },
       sendCompacted: () => expect.unreachable(),
       sendFailure: () => expect.unreachable(),
@@ -161,12 +161,12 @@ test('large events for many clients are sent over several event-loop iterations'
     bytes = 0;
     await driver.apply('put', rpc.PutRequest.fromPartial({ key: Buffer.from('k'), value: new Uint8Array(1_000_000) }));
   }
-  while ([...told.values()].flat().length < 3 * clients) {
+  while ([...received.values()].flat().length < 3 * clients) {
     await new Promise<void>((resolve) => systemClock.nextTurn(resolve));
   }
-  expect([...told.values()]).toEqual(Array.from({ length: clients }, () => [2, 3, 4]));
+  expect([...received.values()]).toEqual(Array.from({ length: clients }, () => [2, 3, 4]));
   expect(turn).toBeGreaterThan(3);
-  expect(most).toBeLessThan(20_000_000);
+  expect(peak).toBeLessThan(20_000_000);
 });
 
 test('a watch from a recent revision gets the same events from the cache, without reading the engine', async () => {
@@ -195,12 +195,12 @@ test('a watch from a recent revision gets the same events from the cache, withou
     assigned: nothing,
     revoked: nothing,
   });
-  const told = async (by: WatchHub, startRevision: number): Promise<readonly string[]> => {
+  const received = async (by: WatchHub, startRevision: number): Promise<readonly string[]> => {
     const all: string[] = [];
     await new Promise<void>((resolve) => {
       const target: WatchTarget = {
         isBlocked: false,
-        sendEvents: (_watcher, changes) => void all.push(...changes.map(said)),
+        sendEvents: (_watcher, changes) => void all.push(...changes.map(formatChange)),
         sendCompacted: () => expect.unreachable(),
         sendFailure: () => expect.unreachable(),
         caughtUp: () => resolve(),
@@ -211,14 +211,14 @@ test('a watch from a recent revision gets the same events from the cache, withou
     return all;
   };
   /** Counts the engine reads of watchers that start these numbers of revisions in the past. */
-  const ways = async (ago: readonly number[]): Promise<readonly number[]> => {
+  const engineReads = async (ago: readonly number[]): Promise<readonly number[]> => {
     const counts: number[] = [];
     for (const startRevision of ago.map((count) => stored.revision + 1 - count)) {
       iterations = 0;
-      const changes = await told(hub, startRevision);
+      const changes = await received(hub, startRevision);
       counts.push(iterations);
       // A new hub has an empty cache, and reads everything from the engine.
-      expect(changes).toEqual(await told(new WatchHub(deps, stored.revision), startRevision));
+      expect(changes).toEqual(await received(new WatchHub(deps, stored.revision), startRevision));
     }
     return counts;
   };
@@ -231,11 +231,11 @@ test('a watch from a recent revision gets the same events from the cache, withou
       await driver.apply('deleteRange', rpc.DeleteRangeRequest.fromPartial(range));
     }
   }
-  expect(await ways([1, 100, 500])).toEqual([0, 0, 1]);
+  expect(await engineReads([1, 100, 500])).toEqual([0, 0, 1]);
   await put(0, new Uint8Array(1024 * 1024));
   await put(1);
   await put(2);
-  expect(await ways([1, 2, 3])).toEqual([0, 0, 1]);
+  expect(await engineReads([1, 2, 3])).toEqual([0, 0, 1]);
 });
 
 /** Returns a hub that has observed every change of its store. `watch` resolves when its watcher has caught up. */
@@ -370,15 +370,16 @@ test('a watcher that has just fallen behind survives one compaction, but not the
   const range = keyRange(Buffer.from('k'), Buffer.from('l'));
   const options = { range, withoutPuts: false, withoutDeletes: false };
   const watch = (startRevision: number, isBlocked = false) => {
-    const told: string[] = [];
+    const received: string[] = [];
     const target = {
       isBlocked,
-      sendEvents: (_watcher: Watcher, changes: readonly Change[]) => void told.push(...changes.map(({ key }) => key)),
-      sendCompacted: () => void told.push('compacted'),
+      sendEvents: (_watcher: Watcher, changes: readonly Change[]) =>
+        void received.push(...changes.map(({ key }) => key)),
+      sendCompacted: () => void received.push('compacted'),
       sendFailure: () => expect.unreachable(),
       caughtUp: nothing,
     };
-    return { told, target, watcher: hub.watch({ ...options, startRevision }, target, stored.revision) };
+    return { received, target, watcher: hub.watch({ ...options, startRevision }, target, stored.revision) };
   };
   const keys = Array.from({ length: 5_000 }, (_, place) => `k${String(place).padStart(4, '0')}`);
   for (const key of keys) await put(key);
@@ -397,22 +398,22 @@ test('a watcher that has just fallen behind survives one compaction, but not the
   ]);
   await store.compacted();
   const late = watch(2);
-  while (reader.told.length < keys.length || late.told.length === 0) {
+  while (reader.received.length < keys.length || late.received.length === 0) {
     await new Promise<void>((resolve) => systemClock.nextTurn(resolve));
   }
-  expect(reader.told).toEqual(keys);
-  expect(late.told).toEqual(['compacted']);
+  expect(reader.received).toEqual(keys);
+  expect(late.received).toEqual(['compacted']);
   expect(open).toBe(1);
   await put('x');
   hub.cancel(gone.watcher);
   await compact();
   slow.target.isBlocked = false;
   hub.resume();
-  while (slow.told.length === 0) await new Promise<void>((resolve) => systemClock.nextTurn(resolve));
-  expect(slow.told).toEqual(['compacted']);
+  while (slow.received.length === 0) await new Promise<void>((resolve) => systemClock.nextTurn(resolve));
+  expect(slow.received).toEqual(['compacted']);
   expect(open).toBe(0);
 });
 
-function said({ key, main, sub, deleted, created, record }: Change): string {
+function formatChange({ key, main, sub, deleted, created, record }: Change): string {
   return `${key} ${main}/${sub} ${deleted} ${created} ${createHash('sha256').update(record).digest('hex')}`;
 }

@@ -275,7 +275,7 @@ export class WatchHub {
   /** Serves the watchers that are least behind, if the last read ended before them. Older ones would starve them. */
   async #catchUpNewest(upTo: number): Promise<void> {
     const ahead = this.#readersOf('stored').filter(({ nextRevision }) => nextRevision > upTo + 1);
-    const latest = ahead.reduce((most, { nextRevision }) => Math.max(most, nextRevision), 0);
+    const latest = ahead.reduce((max, { nextRevision }) => Math.max(max, nextRevision), 0);
     const newest = ahead.filter(({ nextRevision }) => latest - nextRevision < recordsPerPass);
     if (newest.length > 0) await this.#catchUp(newest, undefined);
   }
