@@ -168,33 +168,33 @@ const initialState = record({ hardState: shapes.hardState, confState: shapes.con
 
 /** @throws RaftError `INVALID_CONFIG` */
 export function resolveConfig(config: RaftConfig, noLogger: RaftLogger): ResolvedConfig {
-  const refuse = (text: string): never => {
+  const invalid = (text: string): never => {
     throw new RaftError('INVALID_CONFIG', text);
   };
   const fault = given(config);
-  if (fault !== undefined) refuse(describeFault(fault, 'config').replace(/^config\./, ''));
+  if (fault !== undefined) invalid(describeFault(fault, 'config').replace(/^config\./, ''));
   const count = (name: keyof RaftConfig, value: number): number =>
-    Number.isSafeInteger(value) && value >= 0 ? value : refuse(`${name} must be a non-negative integer, not ${value}`);
+    Number.isSafeInteger(value) && value >= 0 ? value : invalid(`${name} must be a non-negative integer, not ${value}`);
   const size = (name: keyof RaftConfig, value: number): number => (value === Infinity ? value : count(name, value));
 
   const { id, storage } = config;
-  if (id === 0n) refuse('cannot use none as id');
-  if (isLocalThread(id)) refuse('cannot use local target as id');
+  if (id === 0n) invalid('cannot use none as id');
+  if (isLocalThread(id)) invalid('cannot use local target as id');
   const heartbeatTick = count('heartbeatTick', config.heartbeatTick ?? 1);
   const electionTick = count('electionTick', config.electionTick ?? 10);
-  if (heartbeatTick === 0) refuse('heartbeat tick must be greater than 0');
-  if (electionTick <= heartbeatTick) refuse('election tick must be greater than heartbeat tick');
+  if (heartbeatTick === 0) invalid('heartbeat tick must be greater than 0');
+  if (electionTick <= heartbeatTick) invalid('election tick must be greater than heartbeat tick');
   const maxSizePerMsg = size('maxSizePerMsg', config.maxSizePerMsg ?? 0x10_0000);
   const maxInflightMsgs = count('maxInflightMsgs', config.maxInflightMsgs ?? 256);
-  if (maxInflightMsgs === 0) refuse('max inflight messages must be greater than 0');
+  if (maxInflightMsgs === 0) invalid('max inflight messages must be greater than 0');
   const maxInflightBytes = size('maxInflightBytes', config.maxInflightBytes ?? 0) || Infinity;
-  if (maxInflightBytes < maxSizePerMsg) refuse('max inflight bytes must be >= max message size');
+  if (maxInflightBytes < maxSizePerMsg) invalid('max inflight bytes must be >= max message size');
   const readOnlyOption = config.readOnlyOption ?? 'safe';
   if (readOnlyOption === 'lease-based' && config.checkQuorum !== true) {
-    refuse('CheckQuorum must be enabled when ReadOnlyOption is ReadOnlyLeaseBased');
+    invalid('CheckQuorum must be enabled when ReadOnlyOption is ReadOnlyLeaseBased');
   }
   const maxCommitted = size('maxCommittedSizePerReady', config.maxCommittedSizePerReady ?? 0) || maxSizePerMsg;
-  if (maxCommitted === 0) refuse('maxCommittedSizePerReady must be greater than 0 when maxSizePerMsg is 0');
+  if (maxCommitted === 0) invalid('maxCommittedSizePerReady must be greater than 0 when maxSizePerMsg is 0');
   const resolved: ResolvedConfig = {
     id,
     storage,
@@ -221,7 +221,7 @@ export function resolveConfig(config: RaftConfig, noLogger: RaftLogger): Resolve
     logger: config.logger ?? noLogger,
   };
   const unknown = Object.keys(config).find((name) => !Object.hasOwn(resolved, name));
-  return unknown === undefined ? resolved : refuse(`unknown option ${unknown}`);
+  return unknown === undefined ? resolved : invalid(`unknown option ${unknown}`);
 }
 
 /** Reads and validates the persisted state. @throws RaftError `INVALID_CONFIG` if storage returns invalid values */

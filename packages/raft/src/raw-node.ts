@@ -3,7 +3,7 @@ import type { RaftConfig } from './config.js';
 import { applyConfChange, restoreConfState } from './core/membership.js';
 import { Raft } from './core/raft.js';
 import type { ReadState, StateType } from './core/raft.js';
-import { standForElection, step, tick } from './core/step.js';
+import { startElection, step, tick } from './core/step.js';
 import { RaftError, RaftInvariantError } from './errors.js';
 import { entriesSize } from './raftpb/entry-size.js';
 import { noLogger } from './logger.js';
@@ -173,7 +173,7 @@ export class RawNode {
 
   /** Starts an election immediately. */
   campaign(): void {
-    standForElection(this.#raft);
+    startElection(this.#raft);
   }
 
   /**

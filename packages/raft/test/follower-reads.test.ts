@@ -32,7 +32,7 @@ function group(voters: readonly bigint[], learners: readonly bigint[] = [], lack
       for (const message of sent) if (among.includes(message.to)) node(message.to).step(message);
     }
   };
-  const question = (reader: bigint): Message => {
+  const readRequest = (reader: bigint): Message => {
     node(reader).readIndex(context);
     const [sent] = sentBy(reader);
     expect(sent?.type).toBe(MsgReadIndex);
@@ -45,12 +45,12 @@ function group(voters: readonly bigint[], learners: readonly bigint[] = [], lack
   };
   node(1n).campaign();
   settle([...members.keys()]);
-  return { node, settle, question, reaction };
+  return { node, settle, readRequest, reaction };
 }
 
 test("with three voters, the leader responds to a follower's read immediately", () => {
-  const { question, reaction } = group([1n, 2n, 3n]);
-  expect(reaction(question(2n))).toEqual([MsgReadIndexResp]);
+  const { readRequest, reaction } = group([1n, 2n, 3n]);
+  expect(reaction(readRequest(2n))).toEqual([MsgReadIndexResp]);
 });
 
 test.each([
@@ -58,21 +58,21 @@ test.each([
   ['a learner', group([1n, 2n, 3n], [4n]), 4n],
   ['a follower without the option', group([1n, 2n, 3n], [], [2n]), 2n],
   ['a leader without the option', group([1n, 2n, 3n], [], [1n]), 2n],
-])('the leader still confirms with a quorum: %s', (_name, { question, reaction }, reader) => {
-  expect(reaction(question(reader))).toEqual([MsgHeartbeat]);
+])('the leader still confirms with a quorum: %s', (_name, { readRequest, reaction }, reader) => {
+  expect(reaction(readRequest(reader))).toEqual([MsgHeartbeat]);
 });
 
 test('a deposed leader is not confirmed by a follower that knows its successor', () => {
-  const { node, settle, question, reaction } = group([1n, 2n, 3n]);
+  const { node, settle, readRequest, reaction } = group([1n, 2n, 3n]);
   node(3n).campaign();
   settle([2n, 3n]);
   expect(node(1n).status().raftState).toBe('StateLeader');
-  expect(reaction({ ...question(2n), to: 1n })).toEqual([MsgHeartbeat]);
+  expect(reaction({ ...readRequest(2n), to: 1n })).toEqual([MsgHeartbeat]);
 });
 
 test("a member that forwards another member's read keeps the original term", () => {
-  const { node, settle, question } = group([1n, 2n, 3n]);
-  const early = question(2n);
+  const { node, settle, readRequest } = group([1n, 2n, 3n]);
+  const early = readRequest(2n);
   node(1n).transferLeader(3n);
   settle([1n, 2n, 3n]);
   node(1n).step(early);

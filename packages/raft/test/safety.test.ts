@@ -6,14 +6,14 @@ import { jointIds } from '../src/quorum/joint.js';
 import { majorityCommittedIndex, majorityVoteResult } from '../src/quorum/majority.js';
 import { ProgressTracker } from '../src/tracker/tracker.js';
 import { safetyScenario } from './safety/scenario.js';
-import type { Dangers } from './safety/scenario.js';
+import type { FaultProfile } from './safety/scenario.js';
 
 /** `RAFT_SEEDS=FROM+COUNT` selects other seeds. A failure prints the command that replays it. */
 const [from, count] = (process.env['RAFT_SEEDS'] ?? '1+100').split('+').map(Number);
 
-function run(seeds: Pick<RunSeedsOptions, 'from' | 'count'>, dangers?: Partial<Dangers>): Promise<SwarmResult> {
+function run(seeds: Pick<RunSeedsOptions, 'from' | 'count'>, faults?: Partial<FaultProfile>): Promise<SwarmResult> {
   const replay = (seed: number): string => `RAFT_SEEDS=${seed}+1 npx vitest run packages/raft/test/safety.test.ts`;
-  return runSeeds({ ...seeds, replay }, safetyScenario(dangers));
+  return runSeeds({ ...seeds, replay }, safetyScenario(faults));
 }
 
 test('a group stays safe under message faults, crashes and membership changes', { timeout: 900_000 }, async () => {
@@ -30,8 +30,8 @@ describe('a seeded bug is detected:', () => {
   const broken = /two leaders|lacks the committed entry|conflict with committed|was committed|was told/;
 
   /** Returns the first violation, under the faults that expose the bug most often. */
-  async function finding(dangers: Partial<Dangers>): Promise<string> {
-    const { failures } = await run({ from: 1, count: 400 }, dangers);
+  async function finding(faults: Partial<FaultProfile>): Promise<string> {
+    const { failures } = await run({ from: 1, count: 400 }, faults);
     return String(failures[0]?.error);
   }
 

@@ -46,13 +46,13 @@ function hasUnappliedConfChange({ log }: Raft): boolean {
 }
 
 export function campaign(raft: Raft, type: CampaignType): void {
-  const asking = type === 'CampaignPreElection';
-  if (asking) raft.becomePreCandidate();
+  const isPreVote = type === 'CampaignPreElection';
+  if (isPreVote) raft.becomePreCandidate();
   else raft.becomeCandidate();
   // A pre-vote is for the next term, without incrementing the current one.
-  const term = asking ? raft.term + 1n : raft.term;
-  const request = asking ? MessageType.MsgPreVote : MessageType.MsgVote;
-  const response = asking ? MessageType.MsgPreVoteResp : MessageType.MsgVoteResp;
+  const term = isPreVote ? raft.term + 1n : raft.term;
+  const request = isPreVote ? MessageType.MsgPreVote : MessageType.MsgVote;
+  const response = isPreVote ? MessageType.MsgPreVoteResp : MessageType.MsgVoteResp;
   const context = type === 'CampaignTransfer' ? transferContext : noBytes;
   const index = raft.log.lastIndex();
   const logTerm = raft.log.lastTerm();

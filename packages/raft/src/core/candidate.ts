@@ -9,7 +9,7 @@ import { broadcastAppend } from './replication.js';
 /** Handles a message as a candidate or pre-candidate. They differ only in which vote responses they count. */
 export function stepCandidate(raft: Raft, message: Message): void {
   const { name, logger, term } = raft;
-  const asking = raft.state === 'StatePreCandidate';
+  const isPreVote = raft.state === 'StatePreCandidate';
   switch (message.type) {
     case MessageType.MsgProp:
       logger.info?.(`${name} no leader at term ${term}; dropping proposal`);
@@ -22,10 +22,10 @@ export function stepCandidate(raft: Raft, message: Message): void {
       handleFromLeader(raft, message);
       return;
     case MessageType.MsgPreVoteResp:
-      if (asking) countVote(raft, message);
+      if (isPreVote) countVote(raft, message);
       return;
     case MessageType.MsgVoteResp:
-      if (!asking) countVote(raft, message);
+      if (!isPreVote) countVote(raft, message);
       return;
     case MessageType.MsgTimeoutNow:
       logger.debug?.(

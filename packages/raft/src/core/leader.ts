@@ -95,7 +95,7 @@ export function proposeAsLeader(raft: Raft, entries: readonly Proposal[]): boole
 function checkConfChange(raft: Raft, entry: Proposal, at: number): Proposal {
   const change = confChangeOf(entry);
   if (change === undefined) return entry;
-  const reason = raft.config.disableConfChangeValidation ? undefined : refusal(raft, change);
+  const reason = raft.config.disableConfChangeValidation ? undefined : rejectionReason(raft, change);
   if (reason === undefined) {
     raft.pendingConfIndex = raft.log.lastIndex() + BigInt(at) + 1n;
     return entry;
@@ -107,7 +107,7 @@ function checkConfChange(raft: Raft, entry: Proposal, at: number): Proposal {
   return { type: EntryType.EntryNormal, data: noBytes, typeIsWritten: true };
 }
 
-function refusal({ pendingConfIndex, log, tracker }: Raft, change: AnyConfChange): string | undefined {
+function rejectionReason({ pendingConfIndex, log, tracker }: Raft, change: AnyConfChange): string | undefined {
   if (pendingConfIndex > log.applied) {
     return `possible unapplied conf change at index ${pendingConfIndex} (applied to ${log.applied})`;
   }

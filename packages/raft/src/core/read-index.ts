@@ -40,8 +40,8 @@ function committedInTerm({ log, term }: Raft): boolean {
 
 function confirmRead(raft: Raft, request: Message): void {
   const { readOnly, log } = raft;
-  if (needsNobody(raft) || isConfirmedByReader(raft, request) || raft.config.readOnlyOption === 'lease-based') {
-    answerRead(raft, request, log.committed);
+  if (isOnlyVoter(raft) || isConfirmedByReader(raft, request) || raft.config.readOnlyOption === 'lease-based') {
+    respondToRead(raft, request, log.committed);
     return;
   }
   readOnly.add(request, log.committed);
@@ -53,7 +53,7 @@ function confirmRead(raft: Raft, request: Message): void {
  * A single voter needs no confirmation, if it is this node. If this leader was removed, that voter may lead a newer
  * term.
  */
-function needsNobody({ tracker, config, id }: Raft): boolean {
+function isOnlyVoter({ tracker, config, id }: Raft): boolean {
   return tracker.isSingleton && (config.earlySingletonReads || tracker.configuration.voters.incoming.has(id));
 }
 
@@ -73,11 +73,11 @@ export function acknowledgeReads(raft: Raft, from: bigint, context: Uint8Array):
   if (raft.config.readOnlyOption !== 'safe' || context.length === 0) return;
   raft.readOnly.acknowledge(from, context);
   for (const { request, index } of raft.readOnly.advance(raft.tracker.configuration.voters)) {
-    answerRead(raft, request, index);
+    respondToRead(raft, request, index);
   }
 }
 
-function answerRead(raft: Raft, { from, entries }: Message, index: bigint): void {
+function respondToRead(raft: Raft, { from, entries }: Message, index: bigint): void {
   if (from === 0n || from === raft.id) {
     raft.readStates.push({ index, requestContext: entries[0]?.data ?? noBytes });
   } else raft.send({ type: MessageType.MsgReadIndexResp, to: from, index, entries });

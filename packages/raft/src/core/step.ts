@@ -16,7 +16,7 @@ export function tick(raft: Raft): void {
   if (raft.state === 'StateLeader') tickLeader(raft);
   else if (raft.promotable && raft.pastElectionTimeout) {
     raft.electionElapsed = 0;
-    standForElection(raft);
+    startElection(raft);
   }
 }
 
@@ -36,7 +36,7 @@ function tickLeader(raft: Raft): void {
   }
 }
 
-export function standForElection(raft: Raft): void {
+export function startElection(raft: Raft): void {
   hup(raft, raft.config.preVote ? 'CampaignPreElection' : 'CampaignElection');
 }
 
@@ -53,7 +53,7 @@ export function step(raft: Raft, message: Message): void {
   }
   switch (type) {
     case MessageType.MsgHup:
-      standForElection(raft);
+      startElection(raft);
       return;
     case MessageType.MsgStorageAppendResp:
       if (message.index !== 0n) raft.log.unstable.stableTo(message.index, message.logTerm);
@@ -80,7 +80,7 @@ export function step(raft: Raft, message: Message): void {
 }
 
 /** Formats this member's election state for the log, as in `[logterm: 1, index: 2, vote: 3]`. */
-function standing({ log, vote }: Raft): string {
+function describeElectionState({ log, vote }: Raft): string {
   return `[logterm: ${log.lastTerm()}, index: ${log.lastIndex()}, vote: ${vote.toString(16)}]`;
 }
 
@@ -98,7 +98,7 @@ function acceptHigherTerm(raft: Raft, message: Message): boolean {
     const inLease = config.checkQuorum && raft.lead !== 0n && raft.electionElapsed < config.electionTick;
     if (inLease && !isTransfer(message.context)) {
       logger.info?.(
-        `${name} ${standing(raft)} ignored ${typeName} from ${candidate(message)} at term ${raft.term}: ` +
+        `${name} ${describeElectionState(raft)} ignored ${typeName} from ${candidate(message)} at term ${raft.term}: ` +
           `lease is not expired (remaining ticks: ${config.electionTick - raft.electionElapsed})`,
       );
       return false;
@@ -127,7 +127,9 @@ function handleLowerTerm(raft: Raft, message: Message): void {
     raft.send({ type: MessageType.MsgAppResp, to });
   } else if (type === MessageType.MsgPreVote) {
     // Without a response, a group that has just enabled pre-vote could deadlock.
-    logger.info?.(`${name} ${standing(raft)} rejected MsgPreVote from ${candidate(message)} at term ${raft.term}`);
+    logger.info?.(
+      `${name} ${describeElectionState(raft)} rejected MsgPreVote from ${candidate(message)} at term ${raft.term}`,
+    );
     raft.send({ type: MessageType.MsgPreVoteResp, to, reject: true });
   } else if (type === MessageType.MsgStorageAppendResp) {
     // The entries may have been replaced since they were handed to storage. A snapshot is committed state, and stays
@@ -150,12 +152,12 @@ function handleVoteRequest(raft: Raft, message: Message): void {
   const { type, from: to, term } = message;
   const { name, logger } = raft;
   const response = type === MessageType.MsgVote ? MessageType.MsgVoteResp : MessageType.MsgPreVoteResp;
-  const free =
+  const canVote =
     raft.vote === to || (raft.vote === 0n && raft.lead === 0n) || (type === MessageType.MsgPreVote && term > raft.term);
   // Learners vote too, because they may have been promoted without knowing it yet.
-  if (free && raft.log.isUpToDate(message.index, message.logTerm)) {
+  if (canVote && raft.log.isUpToDate(message.index, message.logTerm)) {
     logger.info?.(
-      `${name} ${standing(raft)} cast ${nameOf(MessageType, type)} for ${candidate(message)} at term ${raft.term}`,
+      `${name} ${describeElectionState(raft)} cast ${nameOf(MessageType, type)} for ${candidate(message)} at term ${raft.term}`,
     );
     // Use the request's term, because a pre-candidate would ignore a response with an older one.
     raft.send({ type: response, to, term });
@@ -166,7 +168,7 @@ function handleVoteRequest(raft: Raft, message: Message): void {
     return;
   }
   logger.info?.(
-    `${name} ${standing(raft)} rejected ${nameOf(MessageType, type)} from ${candidate(message)} at term ${raft.term}`,
+    `${name} ${describeElectionState(raft)} rejected ${nameOf(MessageType, type)} from ${candidate(message)} at term ${raft.term}`,
   );
   raft.send({ type: response, to, term: raft.term, reject: true });
 }

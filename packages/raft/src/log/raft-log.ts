@@ -101,11 +101,11 @@ export class RaftLog {
       throw error;
     }
     if (hi <= unstable.offset || entries.length < Number(cut - lo)) return entries;
-    const room = maxBytes === Infinity ? Infinity : maxBytes - entriesSize(entries);
-    if (room <= 0) return entries;
-    const more = this.#unstableSlice(unstable.offset, hi, room);
+    const remaining = maxBytes === Infinity ? Infinity : maxBytes - entriesSize(entries);
+    if (remaining <= 0) return entries;
+    const more = this.#unstableSlice(unstable.offset, hi, remaining);
     // A slice has at least one entry even if that is too large. Drop it, because the result is not empty.
-    if (more.length === 1 && entrySize(more[0]!) > room) return entries;
+    if (more.length === 1 && entrySize(more[0]!) > remaining) return entries;
     for (const entry of more) entries.push(entry);
     return entries;
   }
@@ -205,14 +205,14 @@ export class RaftLog {
    */
   nextCommittedEntries(allowUnstable: boolean): Entry[] {
     if (!this.hasNextCommittedEntries(allowUnstable)) return [];
-    const room = this.maxApplyingBytes - this.#applyingBytes;
-    if (this.maxApplyingBytes !== Infinity && room <= 0) {
+    const remaining = this.maxApplyingBytes - this.#applyingBytes;
+    if (this.maxApplyingBytes !== Infinity && remaining <= 0) {
       throw new RaftInvariantError(
-        `applying entry size (${this.maxApplyingBytes}-${this.#applyingBytes})=${room} not positive`,
+        `applying entry size (${this.maxApplyingBytes}-${this.#applyingBytes})=${remaining} not positive`,
       );
     }
     const lo = this.applying + 1n;
-    const entries = this.slice(lo, this.#maxAppliable(allowUnstable) + 1n, room);
+    const entries = this.slice(lo, this.#maxAppliable(allowUnstable) + 1n, remaining);
     if (entries === undefined) {
       throw new RaftInvariantError(
         `unexpected error when getting unapplied entries (${new RaftError('COMPACTED').message})`,

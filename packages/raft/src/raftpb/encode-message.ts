@@ -3,7 +3,7 @@ import { entrySize } from './entry-size.js';
 import type { Message } from './messages.js';
 
 /** The maximum size of a tag and a varint. */
-const field = 11;
+const maxFieldBytes = 11;
 
 /**
  * Encodes a message directly into one buffer, because the general writer is too slow for this hot path. `encodePart`
@@ -17,10 +17,10 @@ export function encodeMessage(
   const snapshotBytes = snapshot === undefined ? undefined : encodePart(snapshot);
   const responseBytes = responses.map(encodePart);
 
-  let room = 14 * field + context.length + (snapshotBytes?.length ?? 0);
-  for (const entry of entries) room += field + entrySize(entry);
-  for (const response of responseBytes) room += field + response.length;
-  const out = Buffer.allocUnsafe(room);
+  let maxBytes = 14 * maxFieldBytes + context.length + (snapshotBytes?.length ?? 0);
+  for (const entry of entries) maxBytes += maxFieldBytes + entrySize(entry);
+  for (const response of responseBytes) maxBytes += maxFieldBytes + response.length;
+  const out = Buffer.allocUnsafe(maxBytes);
 
   let at = putNumber(out, putTag(out, 0, 0x08), message.type);
   at = putId(out, at, 0x10, message.to);

@@ -18,7 +18,7 @@ import type { Arg, Command } from './script-command.js';
  * invalid.
  */
 export function performInteraction(env: InteractionEnv, { name, args, input }: Command): string {
-  const run = commands[name] ?? more[name];
+  const run = commands[name] ?? extensions[name];
   let failure = '';
   try {
     if (run === undefined) throw new CommandError('unknown command');
@@ -139,7 +139,7 @@ const commands: Readonly<Record<string, Run>> = {
 };
 
 /** Commands that etcd's scripts do not have. */
-const more: Readonly<Record<string, Run>> = {
+const extensions: Readonly<Record<string, Run>> = {
   'read-index': onFirst((_, { node }, [context]) => node.readIndex(new TextEncoder().encode(context?.name))),
   'report-snapshot': onFirst((_, { node }, [about, status]) => {
     node.reportSnapshot(id(about?.name ?? ''), status?.values[0] === 'failure' ? 'failure' : 'finish');

@@ -19,12 +19,12 @@ export function parseChanges(text: string): ConfChangeSingle[] {
     const type = types[token[0]!];
     if (type === undefined) throw new CommandError(`unknown input: ${token}`);
     const number = token.slice(1);
-    const refuse = (why: string): never => {
+    const invalid = (why: string): never => {
       throw new CommandError(`strconv.ParseUint: parsing ${JSON.stringify(number)}: ${why}`);
     };
-    if (!/^\d+$/.test(number)) refuse('invalid syntax');
+    if (!/^\d+$/.test(number)) invalid('invalid syntax');
     const nodeId = BigInt(number);
-    if (nodeId > maxId) refuse('value out of range');
+    if (nodeId > maxId) invalid('value out of range');
     return { type, nodeId };
   });
 }

@@ -102,7 +102,7 @@ export class InteractionEnv {
   /** Delivers or drops the messages queued for one member, and returns their number. */
   deliver(to: bigint, type?: MessageType, drop = false): number {
     const chosen = (message: Message): boolean =>
-      message.to === to && !(drop && staysInside(message)) && (type === undefined || message.type === type);
+      message.to === to && !(drop && isNodeLocal(message)) && (type === undefined || message.type === type);
     const messages = this.#messages.filter(chosen);
     this.#messages = this.#messages.filter((message) => !chosen(message));
     for (const message of messages) {
@@ -125,12 +125,12 @@ export class InteractionEnv {
 
   /** Duplicates the messages queued for one member. */
   duplicate(to: bigint): void {
-    this.#messages.push(...this.#messages.filter((message) => message.to === to && !staysInside(message)));
+    this.#messages.push(...this.#messages.filter((message) => message.to === to && !isNodeLocal(message)));
   }
 
   /** Restarts a member from its storage. Its pending messages to itself are lost. */
   restart(member: Member): void {
-    this.#messages = this.#messages.filter((message) => message.to !== member.id || !staysInside(message));
+    this.#messages = this.#messages.filter((message) => message.to !== member.id || !isNodeLocal(message));
     member.restart();
   }
 
@@ -181,6 +181,6 @@ export class InteractionEnv {
 }
 
 /** Returns whether a message stays within one node, so that the network cannot drop or duplicate it. */
-function staysInside({ from, to }: Message): boolean {
+function isNodeLocal({ from, to }: Message): boolean {
   return from === to || isLocalThread(from) || isLocalThread(to);
 }

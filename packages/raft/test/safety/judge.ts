@@ -8,7 +8,7 @@ interface Committed {
 }
 
 /** Checks Raft's safety properties (figure 3 of the paper) against everything that members write and apply. */
-export class Judge {
+export class SafetyChecker {
   readonly #leaders = new Map<bigint, bigint>();
   readonly #entries = new Map<string, string>();
   readonly #committed = new Map<bigint, Committed>();

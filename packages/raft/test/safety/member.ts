@@ -1,16 +1,16 @@
 import { confChangeOf, localApplyThread, MemoryStorage, RaftError, RawNode } from '../../src/index.js';
 import type { ConfState, Entry, HardState, Message, RaftConfig, Ready, Snapshot } from '../../src/index.js';
 import { fold, stateOf } from './judge.js';
-import type { Judge } from './judge.js';
+import type { SafetyChecker } from './judge.js';
 
 /** Thrown to simulate a crash, which loses all unsynced writes. */
 export class Crash extends Error {}
 
 export interface Surroundings {
-  readonly judge: Judge;
+  readonly checker: SafetyChecker;
   readonly random: { below(bound: number): number };
   /** May throw a `Crash`. */
-  danger(): void;
+  maybeCrash(): void;
   send(messages: readonly Message[]): void;
 }
 
@@ -94,7 +94,7 @@ export class Member {
     this.#state = stateOf(snapshot);
     this.#applied = snapshot.metadata.index;
     this.#confState = snapshot.metadata.confState;
-    if (this.#applied > 0n) this.#around.judge.holds(this.id, this.#applied, this.#state);
+    if (this.#applied > 0n) this.#around.checker.holds(this.id, this.#applied, this.#state);
   }
 
   /** Simulates a crash and a restart. */
@@ -128,7 +128,7 @@ export class Member {
 
   read(): void {
     const context = `${this.id}-${this.#nextRead++}`;
-    this.#reads.set(context, this.#around.judge.lastCommitted);
+    this.#reads.set(context, this.#around.checker.lastCommitted);
     this.#node.readIndex(Buffer.from(context));
   }
 
@@ -139,11 +139,11 @@ export class Member {
       if (!node.hasReady()) return false;
       const ready = node.ready();
       this.#observe(ready);
-      this.#around.danger();
+      this.#around.maybeCrash();
       this.#write(ready.hardState, ready.entries, ready.snapshot, ready.mustSync);
-      this.#around.danger();
+      this.#around.maybeCrash();
       this.#around.send(ready.messages);
-      this.#around.danger();
+      this.#around.maybeCrash();
       this.#apply(ready.committedEntries);
       node.advance(ready);
       return true;
@@ -180,10 +180,10 @@ export class Member {
     const message = this.#appendWork.shift();
     if (message === undefined) return false;
     const { term, vote, commit, entries, snapshot, responses } = message;
-    this.#around.danger();
+    this.#around.maybeCrash();
     const changed = term > 0n || vote > 0n || commit > 0n;
     this.#write(changed ? { term, vote, commit } : undefined, entries, snapshot, responses.length > 0);
-    this.#around.danger();
+    this.#around.maybeCrash();
     for (const response of responses) {
       if (response.to === this.id) this.#inbox.push(response);
       else this.#around.send([response]);
@@ -205,7 +205,7 @@ export class Member {
     snapshot: Snapshot | undefined,
     mustSync: boolean,
   ): void {
-    const { judge } = this.#around;
+    const { checker } = this.#around;
     if (state !== undefined) this.#storage.setHardState(state);
     if (snapshot !== undefined) {
       this.#storage.applySnapshot(snapshot);
@@ -214,10 +214,10 @@ export class Member {
     const [first] = entries;
     if (first !== undefined) {
       this.#storage.append(entries);
-      judge.appends(this.id, entries, this.#termAt(first.index - 1n) ?? 0n);
+      checker.appends(this.id, entries, this.#termAt(first.index - 1n) ?? 0n);
     }
     if (mustSync || snapshot !== undefined) this.#sync();
-    if (this.#elected) judge.leads(this.id, this.#term, (index) => this.#termAt(index));
+    if (this.#elected) checker.leads(this.id, this.#term, (index) => this.#termAt(index));
     this.#elected = false;
   }
 
@@ -232,8 +232,8 @@ export class Member {
   }
 
   #apply(entries: readonly Entry[]): void {
-    const { judge } = this.#around;
-    judge.commits(this.id, entries, this.#term);
+    const { checker } = this.#around;
+    checker.commits(this.id, entries, this.#term);
     for (const entry of entries) {
       // In asynchronous mode, a snapshot can overtake entries that were handed out for applying.
       if (entry.index <= this.#applied) continue;
@@ -243,7 +243,7 @@ export class Member {
       if (change !== undefined) this.#confState = this.#node.applyConfChange(change);
       this.#state = fold(this.#state, entry);
       this.#applied = entry.index;
-      judge.holds(this.id, entry.index, this.#state);
+      checker.holds(this.id, entry.index, this.#state);
     }
   }
 
@@ -252,7 +252,7 @@ export class Member {
     if (softState !== undefined) this.#elected = softState.raftState === 'StateLeader';
     for (const { index, requestContext } of readStates) {
       const before = this.#reads.get(Buffer.from(requestContext).toString());
-      if (before !== undefined) this.#around.judge.reads(this.id, index, before);
+      if (before !== undefined) this.#around.checker.reads(this.id, index, before);
     }
   }
 

@@ -1,7 +1,7 @@
 import type { Scenario, World } from '@tikv-client/simulator';
 import { ConfChangeTransition, ConfChangeType } from '../../src/index.js';
 import type { ConfChangeSingle, Message } from '../../src/index.js';
-import { Judge } from './judge.js';
+import { SafetyChecker } from './judge.js';
 import { Crash, Member } from './member.js';
 import type { MemberConfig } from './member.js';
 
@@ -11,7 +11,7 @@ const everybody = [1n, 2n, 3n, 4n, 5n];
 /**
  * The fault rates and options of a run. Each seed picks its own, because a setting that hides one bug exposes another.
  */
-export interface Dangers extends MemberConfig {
+export interface FaultProfile extends MemberConfig {
   readonly voters: number;
   /** The maximum number of messages delivered per step. */
   readonly deliveries: number;
@@ -31,19 +31,19 @@ export interface Dangers extends MemberConfig {
  * Runs a group for 1,000 steps with lost, duplicated, delayed and reordered messages, crashes and membership changes,
  * and then heals it. `faults` overrides the values that the seed picks.
  */
-export function safetyScenario(dangers: Partial<Dangers> = {}): Scenario {
+export function safetyScenario(faults: Partial<FaultProfile> = {}): Scenario {
   return {
     name: 'raft',
     async run(world) {
-      const group = new Group(world, { ...drawDangers(world.random), ...dangers });
+      const group = new Group(world, { ...drawDangers(world.random), ...faults });
       for (let step = 0; step < steps; step++) group.step();
       group.heal();
-      world.countOperations(group.judge.entriesCommitted);
+      world.countOperations(group.checker.entriesCommitted);
     },
   };
 }
 
-function drawDangers(random: World['random']): Dangers {
+function drawDangers(random: World['random']): FaultProfile {
   const pick = <T>(...choices: readonly T[]): T => choices[random.below(choices.length)]!;
   return {
     voters: pick(3, 4, 5),
@@ -65,39 +65,39 @@ function drawDangers(random: World['random']): Dangers {
 }
 
 /** The keys of `FaultProfile` that are not options of a member. */
-const ownDangers = new Set(['voters', 'deliveries', 'loss', 'crashes', 'elections', 'changes', 'cuts']);
+const scenarioKeys = new Set(['voters', 'deliveries', 'loss', 'crashes', 'elections', 'changes', 'cuts']);
 
-function configOf(dangers: Dangers): MemberConfig {
-  return Object.fromEntries(Object.entries(dangers).filter(([name]) => !ownDangers.has(name)));
+function configOf(faults: FaultProfile): MemberConfig {
+  return Object.fromEntries(Object.entries(faults).filter(([name]) => !scenarioKeys.has(name)));
 }
 
 class Group {
-  readonly judge = new Judge();
+  readonly checker = new SafetyChecker();
   readonly #world: World;
   readonly #members = new Map<bigint, Member>();
   readonly #cut = new Set<bigint>();
-  readonly #dangers: Dangers;
+  readonly #faults: FaultProfile;
   readonly #acts: readonly (readonly [number, () => void])[];
   #network: Message[] = [];
   #calm = false;
   #proposals = 0;
 
-  constructor(world: World, dangers: Dangers) {
+  constructor(world: World, faults: FaultProfile) {
     this.#world = world;
-    this.#dangers = dangers;
-    this.#acts = this.#weights(dangers);
-    world.note(JSON.stringify(dangers));
-    const voters = everybody.slice(0, dangers.voters);
+    this.#faults = faults;
+    this.#acts = this.#weights(faults);
+    world.note(JSON.stringify(faults));
+    const voters = everybody.slice(0, faults.voters);
     const confState = { voters, learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
     const first = { data: Buffer.alloc(0), metadata: { confState, index: 1n, term: 1n } };
     for (const id of everybody) {
       const around = {
-        judge: this.judge,
+        checker: this.checker,
         random: world.random,
-        danger: () => this.#danger(),
+        maybeCrash: () => this.#danger(),
         send: (messages: readonly Message[]) => this.#network.push(...messages),
       };
-      this.#members.set(id, new Member(id, configOf(dangers), voters.includes(id) ? first : undefined, around));
+      this.#members.set(id, new Member(id, configOf(faults), voters.includes(id) ? first : undefined, around));
     }
   }
 
@@ -110,7 +110,7 @@ class Group {
   }
 
   #danger(): void {
-    if (!this.#calm && this.#chance(this.#dangers.crashes)) throw new Crash();
+    if (!this.#calm && this.#chance(this.#faults.crashes)) throw new Crash();
   }
 
   #member(): Member {
@@ -125,11 +125,11 @@ class Group {
       act();
       return;
     }
-    for (let count = 1 + this.#below(this.#dangers.deliveries); count > 0; count--) this.#deliver();
+    for (let count = 1 + this.#below(this.#faults.deliveries); count > 0; count--) this.#deliver();
   }
 
   /** The actions, weighted in steps per thousand. The remaining steps deliver messages. */
-  #weights({ elections, changes, cuts }: Dangers): readonly (readonly [number, () => void])[] {
+  #weights({ elections, changes, cuts }: FaultProfile): readonly (readonly [number, () => void])[] {
     return [
       [elections, () => this.#member().node.campaign()],
       [changes, () => this.#changeMembers()],
@@ -170,7 +170,7 @@ class Group {
     const at = this.#chance(4) ? this.#below(this.#network.length) : 0;
     const message = this.#network[at]!;
     if (!this.#chance(20)) this.#network.splice(at, 1);
-    if (this.#cut.has(message.to) !== this.#cut.has(message.from) || this.#chance(this.#dangers.loss)) {
+    if (this.#cut.has(message.to) !== this.#cut.has(message.from) || this.#chance(this.#faults.loss)) {
       this.#world.countFaults();
       return;
     }
@@ -243,7 +243,7 @@ class Group {
     this.#calm = true;
     this.#cut.clear();
     let goal: bigint | undefined;
-    for (let round = 0; round < (this.#dangers.changes > 0 ? 200 : 2_000); round++) {
+    for (let round = 0; round < (this.#faults.changes > 0 ? 200 : 2_000); round++) {
       for (const member of this.#members.values()) {
         member.node.tick();
         while (member.work());
@@ -259,14 +259,14 @@ class Group {
       // A removed leader must transfer leadership. If it just stopped, the others might need its vote.
       if (!voters.includes(leader.id)) leader.node.transferLeader(voters[round % voters.length]!);
       if (goal === undefined || round % 100 === 0) {
-        const before = this.judge.lastCommitted;
+        const before = this.checker.lastCommitted;
         if (leader.propose((node) => node.propose(Buffer.from('healed')))) goal = before + 1n;
       }
       if (goal !== undefined && [...voters, ...learners].every((id) => this.#members.get(id)!.applied >= goal!)) return;
     }
     // Raft does not guarantee liveness after a membership change. A member that has not learned of the commit may need
     // the vote of a removed member, which rejects it if its own log is longer.
-    if (this.#dangers.changes > 0) return;
+    if (this.#faults.changes > 0) return;
     throw new Error('the group does not heal');
   }
 }
