@@ -137,10 +137,10 @@ test('a promotion through a follower waits no longer than seven seconds, as in e
   const joined = await join(cluster, 'm5');
   await cluster.run(joined.node!.publish([]));
   const leader = cluster.leader()!;
-  const [asked, ...others] = cluster.members.filter((one) => one !== leader && one !== joined);
+  const [follower, ...others] = cluster.members.filter((one) => one !== leader && one !== joined);
   for (const { member: other } of others) cluster.cutOff.add(other.name);
   const begun = cluster.clock.monotonic();
-  const promoted = asked!.node!.promoteMember(member.id, { deadline: begun + 30_000 });
+  const promoted = follower!.node!.promoteMember(member.id, { deadline: begun + 30_000 });
   await expect(cluster.run(promoted)).rejects.toMatchObject({ code: expect.stringMatching(/^timeout/) });
   expect(cluster.clock.monotonic() - begun).toBeCloseTo(7_000, -2);
   await cluster.close();

@@ -4,11 +4,11 @@ import { peerPaths } from '../src/peers/peer-protocol.js';
 import { LedgerCluster } from './ledger-cluster.js';
 
 /** A lower message limit than the real 256 MiB, which would make the test slow. */
-const longestTaken = 4 * 1024 * 1024;
+const maxMessageBytes = 4 * 1024 * 1024;
 
 test('a member that is behind by more than the message limit catches up in several messages', async () => {
   const cluster = new LedgerCluster(3);
-  let refused = 0;
+  let rejected = 0;
   cluster.peerPort = (handlers) => {
     const serve = handlers.stream![peerPaths.messages]!;
     return {
@@ -20,8 +20,8 @@ test('a member that is behind by more than the message limit catches up in sever
           return {
             ...taker,
             onMessage(batch) {
-              if (batch.length <= longestTaken) return taker.onMessage(batch);
-              refused += 1;
+              if (batch.length <= maxMessageBytes) return taker.onMessage(batch);
+              rejected += 1;
               throw new StatusError(StatusCode.RESOURCE_EXHAUSTED, 'grpc: received message larger than max');
             },
           };
@@ -39,6 +39,6 @@ test('a member that is behind by more than the message limit catches up in sever
   await cluster.run(cluster.startMember(away));
   await cluster.run(away.node!.linearize());
   expect(away.ledger.lines).toHaveLength(40);
-  expect(refused).toBe(0);
+  expect(rejected).toBe(0);
   await cluster.close();
 });

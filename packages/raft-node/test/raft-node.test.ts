@@ -123,7 +123,10 @@ test.each([
 
 test.each([
   ['a proposal that got lost with its leader goes to the next one', false],
-  ['a proposal that an earlier version lost fails soon after the next term starts, because it may still be applied', true],
+  [
+    'a proposal that an earlier version lost fails soon after the next term starts, because it may still be applied',
+    true,
+  ],
 ])('%s', async (_, isEarlier) => {
   const cluster = new LedgerCluster(3, { electionMs: 1_000 });
   if (isEarlier) cluster.peerPort = asEarlierVersion;
@@ -172,14 +175,14 @@ test('during repeated leadership transfers under load, no write fails, is duplic
   await cluster.start();
   await leaderOf(cluster);
   const written: string[] = [];
-  let longest = 0;
+  let maxLatency = 0;
   let isOver = false;
   const writers = Array.from({ length: 32 }, async (_, writer) => {
     const { node } = cluster.members[writer % 3]!;
     for (let number = 0; !isOver; number += 1) {
       const began = cluster.clock.monotonic();
       await node!.propose(bytes(`${writer}-${number}`));
-      longest = Math.max(longest, cluster.clock.monotonic() - began);
+      maxLatency = Math.max(maxLatency, cluster.clock.monotonic() - began);
       written.push(`${writer}-${number}`);
     }
   });
@@ -195,7 +198,7 @@ test('during repeated leadership transfers under load, no write fails, is duplic
   await cluster.run(Promise.all(cluster.members.map(({ node }) => node!.linearize())));
   for (const { ledger } of cluster.members) expect(ledger.lines.toSorted()).toEqual(written.toSorted());
   // With 1 ms links, the vote takes 3 ms, committing the first entry 3 more, and a write 4 to 8 with group commit.
-  expect(longest).toBeLessThan(16);
+  expect(maxLatency).toBeLessThan(16);
   await cluster.close();
 });
 
@@ -282,16 +285,16 @@ test('a member whose disk fails stops acknowledging and reports the cause, and t
   await cluster.start();
   const leader = await leaderOf(cluster);
   full.path = leader.member.name;
-  const told: (bigint | undefined)[] = [];
-  leader.node!.onLeaderChange((lead) => told.push(lead));
-  const refused = await cluster.run(leader.node!.propose(bytes('lost')).catch((error: unknown) => error));
-  expect(refused).toMatchObject({ code: 'storage-failed', message: expect.stringContaining('no space') as string });
+  const notified: (bigint | undefined)[] = [];
+  leader.node!.onLeaderChange((lead) => notified.push(lead));
+  const rejected = await cluster.run(leader.node!.propose(bytes('lost')).catch((error: unknown) => error));
+  expect(rejected).toMatchObject({ code: 'storage-failed', message: expect.stringContaining('no space') as string });
   expect(leader.node!.status.failure).toMatchObject({
     code: 'failed',
     file: expect.stringContaining('log/') as string,
   });
   // It no longer knows a leader, and its listeners must be notified.
-  expect([leader.node!.status.leader, told]).toEqual([undefined, [undefined]]);
+  expect([leader.node!.status.leader, notified]).toEqual([undefined, [undefined]]);
   await cluster.until(() =>
     cluster.members.some(({ node, member }) => node !== leader.node && node!.status.leader === member.id),
   );
@@ -330,20 +333,20 @@ test('leader listeners are notified of a disk failure even while there is no lea
   await cluster.start();
   const leader = await leaderOf(cluster);
   const follower = cluster.members.find((one) => one !== leader)!;
-  const told: unknown[] = [];
-  follower.node!.onLeaderChange((lead) => told.push([lead, follower.node!.status.failure !== undefined]));
+  const notified: unknown[] = [];
+  follower.node!.onLeaderChange((lead) => notified.push([lead, follower.node!.status.failure !== undefined]));
   // Its next write is its vote for the next leader.
   full.path = follower.member.name;
   await cluster.kill(leader);
   await cluster.until(() => follower.node!.status.failure !== undefined);
-  expect(told.at(-1)).toEqual([undefined, true]);
+  expect(notified.at(-1)).toEqual([undefined, true]);
   await cluster.close();
 });
 
 test('the uncommitted log is bounded while the disks of a quorum are stalled', async () => {
   const still = new Set<string>();
-  let goOn!: () => void;
-  const later = new Promise<void>((resolve) => (goOn = resolve));
+  let resume!: () => void;
+  const later = new Promise<void>((resolve) => (resume = resolve));
   const cluster = new LedgerCluster(3, { maxPendingBytes: 7_500 }, (name) => ({
     before: (step) => (step === 'append' && still.has(name) ? later : undefined),
   }));
@@ -359,7 +362,7 @@ test('the uncommitted log is bounded while the disks of a quorum are stalled', a
   }
   expect(leader.node!.status.leader).toBe(leader.member.id);
   still.clear();
-  goOn();
+  resume();
   await cluster.run(leader.node!.propose(bytes('last')));
   expect(leader.ledger.lines.length).toBeLessThanOrEqual(6);
   expect(leader.ledger.lines.at(-1)).toBe('last');

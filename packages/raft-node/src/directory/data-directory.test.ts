@@ -45,7 +45,7 @@ test.each([
 });
 
 test('after any bit flip, a directory is rejected or has the same identity', async () => {
-  let refused = 0;
+  let rejected = 0;
   for (let seed = 0; seed < 200; seed += 1) {
     const disk = new MemoryDisk();
     const directory = await openDataDirectory(disk);
@@ -56,10 +56,10 @@ test('after any bit flip, a directory is rejected or has the same identity', asy
       expect((await openDataDirectory(disk)).identity).toEqual(identity);
     } catch (error) {
       expect(error).toMatchObject({ name: 'StorageError', code: 'corrupt' });
-      refused += 1;
+      rejected += 1;
     }
   }
-  expect(refused).toBeGreaterThan(150);
+  expect(rejected).toBeGreaterThan(150);
 });
 
 test("etcd's data directory is rejected and left unchanged", async () => {

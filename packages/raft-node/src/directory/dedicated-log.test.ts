@@ -37,7 +37,7 @@ async function moveLog(from: MemoryDisk, to: MemoryDisk): Promise<void> {
 
 describe('a log on a separate disk', () => {
   test('after a power failure at any step, a member bootstraps again or has all acknowledged writes', async () => {
-    const seen = { anew: 0, begun: 0, confirmed: 0 };
+    const seen = { fresh: 0, begun: 0, confirmed: 0 };
     for (let diesAt = 1; diesAt <= 60; diesAt += 1) {
       for (let seed = 0; seed < 10; seed += 1) {
         let step = 0;
@@ -65,7 +65,7 @@ describe('a log on a separate disk', () => {
           expect(confirmed).toBe(0n);
           await directory.release();
           await begin(after);
-          seen.anew += 1;
+          seen.fresh += 1;
           continue;
         }
         const { recovered } = await openLog(directory, after.data);

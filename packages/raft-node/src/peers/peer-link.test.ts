@@ -34,7 +34,7 @@ function openLink(takesMore = true) {
     link,
     left,
     events,
-    answer: () => {
+    accept: () => {
       for (const [, options] of calls) options.onMetadata?.([]);
     },
     drain: () => {
@@ -51,10 +51,10 @@ const vote = createMessage({ type: MessageType.MsgVote, to: 2n, from: 1n, term: 
 
 // Otherwise, if the peer's response were lost, they would be proposed again although they may have arrived.
 test('proposals are held back until the peer accepts the stream', () => {
-  const { link, left, events, answer, breakOff } = openLink();
+  const { link, left, events, accept, breakOff } = openLink();
   expect(link.send([proposal, vote])).toBe(false);
   expect(left.map(({ type }) => type)).toEqual([MessageType.MsgVote]);
-  answer();
+  accept();
   expect(link.send([proposal])).toBe(true);
   expect(left).toHaveLength(2);
   breakOff();
@@ -63,8 +63,8 @@ test('proposals are held back until the peer accepts the stream', () => {
 });
 
 test('the queue of a blocked connection is bounded', () => {
-  const { link, events, answer, drain } = openLink(false);
-  answer();
+  const { link, events, accept, drain } = openLink(false);
+  accept();
   const large = [{ ...entries[0]!, data: new Uint8Array(1024 * 1024) }];
   const messages = Array.from({ length: 50 }, () => ({ ...proposal, entries: large }));
   // One of them has been sent, and is not in the queue.
@@ -78,8 +78,8 @@ test('the queue of a blocked connection is bounded', () => {
 const append = createMessage({ type: MessageType.MsgApp, to: 2n, from: 1n, term: 3n, index: 5n, entries });
 
 test('the queue counts the memory of tiny messages, and logs when it drops them', () => {
-  const { link, events, answer } = openLink(false);
-  answer();
+  const { link, events, accept } = openLink(false);
+  accept();
   let queued = 0;
   while (link.send([append])) queued += 1;
   expect(queued).toBeLessThan((32 * 1024 * 1024) / 256);
@@ -87,8 +87,8 @@ test('the queue counts the memory of tiny messages, and logs when it drops them'
 });
 
 test('an append is repeated without its entries until the follower responds', () => {
-  const { link, left, answer } = openLink();
-  answer();
+  const { link, left, accept } = openLink();
+  accept();
   link.send([append, append]);
   link.onAppendResponse();
   link.send([append, { ...append, term: 4n }]);

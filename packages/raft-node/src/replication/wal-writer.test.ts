@@ -27,8 +27,8 @@ function create(append: () => Promise<void> = () => Promise.resolve()) {
     },
     new MemoryStorage(),
   );
-  const push = (asked: Partial<Message>): void =>
-    writer.push(createMessage({ type: MessageType.MsgStorageAppend, ...asked }));
+  const push = (fields: Partial<Message>): void =>
+    writer.push(createMessage({ type: MessageType.MsgStorageAppend, ...fields }));
   return { writer, push, written, delivered };
 }
 

@@ -34,10 +34,11 @@ export function checkLedgers(operations: readonly LedgerOperation[], ledgers: re
     throw new LedgerViolation(`${line} was confirmed as number ${count}, and is ${places.get(line) ?? 'lost'}`);
   }
   // Each call must take effect between its begin and its end, in the order of the responses.
-  const answered = operations.filter(({ count }) => count !== undefined).sort((a, b) => a.ended - b.ended);
+  const completed = operations.filter(({ count }) => count !== undefined).sort((a, b) => a.ended - b.ended);
   const highest: { ended: number; count: number }[] = [];
-  for (const { count, ended } of answered) highest.push({ ended, count: Math.max(count!, highest.at(-1)?.count ?? 0) });
-  for (const { line, began, count } of answered) {
+  for (const { count, ended } of completed)
+    highest.push({ ended, count: Math.max(count!, highest.at(-1)?.count ?? 0) });
+  for (const { line, began, count } of completed) {
     const before = highest.findLast(({ ended }) => ended < began)?.count ?? 0;
     const isOld = line === undefined ? count! < before : count! <= before;
     if (isOld)

@@ -48,7 +48,7 @@ class LedgerRun implements MachineProgram {
   readonly #names: readonly string[];
   readonly #running = new Map<string, Running>();
   /** The members whose disk failed during startup. */
-  readonly #stillborn = new Set<string>();
+  readonly #failedAtStartup = new Set<string>();
   readonly #faults: MachineFaults;
   readonly #operations: LedgerOperation[] = [];
 
@@ -97,7 +97,7 @@ class LedgerRun implements MachineProgram {
     } catch (error) {
       // The process exits immediately, and is restarted.
       if ((error as NodeJS.ErrnoException).code !== 'EIO') throw error;
-      this.#stillborn.add(machine.name);
+      this.#failedAtStartup.add(machine.name);
     }
   }
 
@@ -130,12 +130,12 @@ class LedgerRun implements MachineProgram {
   }
 
   hasFailed(machine: string): boolean {
-    return this.#stillborn.has(machine) || this.#running.get(machine)?.node.status.failure !== undefined;
+    return this.#failedAtStartup.has(machine) || this.#running.get(machine)?.node.status.failure !== undefined;
   }
 
   onCrash(machine: string): void {
     this.#running.delete(machine);
-    this.#stillborn.delete(machine);
+    this.#failedAtStartup.delete(machine);
   }
 
   #moveLeader(to: bigint): void {
@@ -181,16 +181,16 @@ class LedgerRun implements MachineProgram {
     const line = nextLine();
     const operation: LedgerOperation = { line, began: clock.monotonic(), ended: Infinity, count: undefined };
     this.#operations.push(operation);
-    const answered = (count: number): void => {
+    const responded = (count: number): void => {
       operation.count = count;
       operation.ended = clock.monotonic();
     };
     const call =
       line === undefined
         ? (this.#bug === 'read-without-asking' ? Promise.resolve() : node.linearize({ deadline })).then(() =>
-            answered(ledger.lines.length),
+            responded(ledger.lines.length),
           )
-        : node.propose(Buffer.from(line), { deadline }).then(answered);
+        : node.propose(Buffer.from(line), { deadline }).then(responded);
     // A member that has crashed never responds.
     const ended = call.catch((error: unknown) => {
       if (!(error instanceof ReplicationError)) throw error;
