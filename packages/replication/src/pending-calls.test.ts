@@ -9,21 +9,21 @@ function callsOf(clock = new SimulatedClock()) {
 test('a lazy signal is not created for a quick call, and aborts a slow one', async () => {
   const { calls } = callsOf();
   const caller = new AbortController();
-  let asked = 0;
+  let signalRequests = 0;
   const signal = (): AbortSignal => {
-    asked += 1;
+    signalRequests += 1;
     return caller.signal;
   };
   const quick = calls.begin<string>({ signal });
   const slow = calls.begin<string>({ signal });
   const lost = calls.begin<string>({ signal: () => AbortSignal.abort(new Error('gone before')) });
   quick.resolve('done');
-  expect(asked).toBe(0);
+  expect(signalRequests).toBe(0);
   calls.tick();
-  expect(asked).toBe(0);
+  expect(signalRequests).toBe(0);
   calls.tick();
   calls.tick();
-  expect(asked).toBe(1);
+  expect(signalRequests).toBe(1);
   await expect(lost.promise).rejects.toThrow('gone before');
   caller.abort(new Error('given up'));
   await expect(slow.promise).rejects.toThrow('given up');
