@@ -1,5 +1,5 @@
 import type { Method } from '@tikv-client/etcd-proto';
-import { followSignals } from '@tikv-client/runtime';
+import { shareSignal } from '@tikv-client/runtime';
 import type { CallLimits, Clock, Timer } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/http2';
 import type { Channel, Metadata, Status, UnaryDone } from '@tikv-client/http2';
@@ -9,39 +9,39 @@ import type { EtcdClientSettings } from './options.js';
 import { firstResponse } from './streams.js';
 import type { Verdict } from './verdict.js';
 
-/** How a call may be made. */
+/** How a call may be sent and retried. */
 export interface CallManner {
-  /** What it is called in errors: `put`. */
+  /** The name of the call in errors, such as `put`. */
   readonly operation: string;
-  /** Carrying it out twice is the same as once, so it is repeated when no answer came. */
+  /** Whether the call is idempotent, so that it can be sent again when no response arrives. */
   readonly repeatable: boolean;
-  /** A member that sees no leader may answer. @default false */
+  /** Whether a member without a leader may respond. @default false */
   readonly leaderless?: boolean | undefined;
   /** The method is a bidirectional stream, on which one request gets one response. @default false */
   readonly isStream?: boolean | undefined;
-  /** Only this member is asked. */
+  /** The only member to call. */
   readonly endpoint?: string | undefined;
   /** Called with the monotonic time at which the successful attempt started. */
   readonly onAnswered?: ((startedAt: number) => void) | undefined;
 }
 
-/** How long one member is waited for before the next one is asked. */
-export interface Patience {
-  /** Until there is a connection, in which time nothing is sent. */
+/** How long to wait for one member before trying the next. */
+export interface AttemptTimeouts {
+  /** The wait for a connection, during which nothing is sent. */
   readonly connectMs: number;
-  /** Until the response begins, and then for each pause in it. */
-  readonly answerMs: number;
+  /** The wait for the start of the response, and then for each pause in it. */
+  readonly responseMs: number;
 }
 
-export interface Answered<Res> {
+export interface Success<Res> {
   readonly response: Res;
   readonly startedAt: number;
 }
 
-/** `hasty`: the member had less time than `attemptTimeoutMs`. */
-type Outcome<Res> = Answered<Res> | { readonly verdict: Verdict; readonly hasty?: boolean };
+/** `cutShort` means that the member had less time than `attemptTimeoutMs`. */
+export type Outcome<Res> = Success<Res> | { readonly verdict: Verdict; readonly cutShort?: boolean };
 
-interface AttemptDeps {
+export interface AttemptDeps {
   readonly endpoints: Endpoints;
   readonly clock: Clock;
   readonly settings: EtcdClientSettings;
@@ -61,104 +61,140 @@ interface Call<Req, Res> {
 }
 
 /**
- * The attempts of one call, at most one per member at a time. An attempt that was sent is never cancelled for being slow: a repeatable
- * call goes to the next member as well, and the first response counts.
+ * The attempts of one call, at most one per member at a time. An attempt that was sent is never cancelled for being
+ * slow: a repeatable call goes to the next member as well, and the first response counts.
+ *
+ * Attempts are cancelled directly. An `AbortController` costs as much as the rest of a call, so one is created only
+ * when a backoff or a token renewal needs a signal.
  */
 export class Attempts<Req, Res> {
-  /** The call's limits, with a signal that `end` aborts too. */
-  readonly limits: CallLimits;
+  readonly deadline: number;
   readonly hasOthers: boolean;
-  /** Resolves with the first response or final rejection of an attempt that `ask` has stopped waiting for. */
-  readonly lateOutcome: Promise<Outcome<Res>>;
   readonly #deps: AttemptDeps;
   readonly #call: Call<Req, Res>;
-  readonly #overdue = new Map<string, Promise<void>>();
-  readonly #ended = new AbortController();
-  readonly #release: (() => void) | undefined;
-  #onLateOutcome: (outcome: Outcome<Res>) => void = () => {};
-  #wasOverdue = false;
+  /** The functions that cancel the attempts in flight. */
+  readonly #inFlight = new Set<() => void>();
+  /** The attempts that `send` has stopped waiting for, by endpoint. */
+  #overdue: Map<string, Promise<void>> | undefined;
+  #aborted: { readonly reason: unknown } | undefined;
+  #controller: AbortController | undefined;
+  #isOver = false;
+  /** Receives the response or final rejection of an attempt that `send` has stopped waiting for. */
+  onLateOutcome: ((outcome: Outcome<Res>) => void) | undefined;
 
   constructor(deps: AttemptDeps, call: Call<Req, Res>) {
     this.#deps = deps;
     this.#call = call;
+    this.deadline = call.limits.deadline;
     this.hasOthers = call.manner.endpoint === undefined && deps.endpoints.addresses.length > 1;
-    // Only a hedged attempt can outlive its call, and signals are expensive to create.
-    const canHedge = this.hasOthers && call.manner.repeatable;
-    const either = canHedge ? followSignals(call.limits.signal, this.#ended.signal) : undefined;
-    this.limits = either === undefined ? call.limits : { deadline: call.limits.deadline, signal: either.signal };
-    this.#release = either?.release;
-    this.lateOutcome = new Promise((resolve) => (this.#onLateOutcome = resolve));
+    const { signal } = call.limits;
+    if (signal?.aborted === true) this.abort(signal.reason);
+    else if (signal !== undefined) shareSignal(signal).addEventListener('abort', this.#onSignal);
+  }
+
+  /** Returns the call's limits, with a signal that `abort` and `end` trigger too. */
+  limits(): CallLimits {
+    this.#controller ??= new AbortController();
+    if (this.#aborted !== undefined) this.#controller.abort(this.#aborted.reason);
+    return { deadline: this.deadline, signal: this.#controller.signal };
   }
 
   /** Resolves with the member's outcome, or with a verdict that it is slow while its attempt keeps running. */
-  async ask(endpoint: string, patience: Patience): Promise<Outcome<Res>> {
-    const { endpoints, clock, settings } = this.#deps;
-    this.limits.signal?.throwIfAborted();
-    if (this.#overdue.has(endpoint)) return this.#slow(endpoint, 'no response yet', true);
-    const { repeatable } = this.#call.manner;
-    const waitMs = repeatable ? patience.answerMs : settings.attemptTimeoutMs;
-    const outcome = await new Promise<Outcome<Res>>((resolve, reject) => {
-      const onSilence = (): void => {
-        const hasty = waitMs < settings.attemptTimeoutMs;
-        // Later calls need not wait for the same member. A write stays where it was sent.
-        if (!hasty) endpoints.noteUnable(endpoint);
-        if (!repeatable) return;
-        this.#keepRunning(endpoint, attempt);
-        resolve(this.#slow(endpoint, `no response within ${Math.round(waitMs)} ms`, hasty));
-      };
-      let silence: Pick<Timer, 'cancel'> | undefined =
-        this.hasOthers && Number.isFinite(waitMs) ? clock.setTimer(waitMs, onSilence) : undefined;
-      // While the response keeps arriving, asking another member would only compete with it for bandwidth.
-      const onHeaders = (channel: Channel): void => {
-        if (silence === undefined || this.#overdue.has(endpoint)) return;
-        silence.cancel();
-        silence = whenStalled(clock, channel, waitMs, onSilence);
-      };
-      const attempt = this.#attempt(endpoint, patience.connectMs, onHeaders);
-      attempt.finally(() => silence?.cancel()).then(resolve, reject);
-    });
-    this.limits.signal?.throwIfAborted();
+  async send(endpoint: string, timeouts: AttemptTimeouts): Promise<Outcome<Res>> {
+    this.#throwIfAborted();
+    if (this.#overdue?.has(endpoint) === true) return this.#slow(endpoint, 'no response yet', true);
+    const outcome = await (this.hasOthers
+      ? this.#watchedAttempt(endpoint, timeouts)
+      : this.#attempt(endpoint, timeouts.connectMs, undefined));
+    this.#throwIfAborted();
     return outcome;
   }
 
   async allEnded(): Promise<void> {
-    await Promise.all(this.#overdue.values());
+    await Promise.all(this.#overdue?.values() ?? []);
   }
 
-  /** Cancels the attempts that are still running. */
+  /** Cancels the attempts in flight, and makes the call reject with `reason`. */
+  abort(reason: unknown): void {
+    if (this.#aborted !== undefined) return;
+    this.#aborted = { reason };
+    for (const cancel of this.#inFlight) cancel();
+    this.#controller?.abort(reason);
+  }
+
+  /** Releases the caller's signal, and stops whatever a hedged call has left running. */
   end(): void {
-    if (this.#wasOverdue) this.#ended.abort();
-    this.#release?.();
+    this.#isOver = true;
+    this.#call.limits.signal?.removeEventListener('abort', this.#onSignal);
+    if (this.#overdue !== undefined) this.abort(new Error('the call has finished'));
+  }
+
+  readonly #onSignal = (): void => this.abort(this.#call.limits.signal?.reason);
+
+  #throwIfAborted(): void {
+    if (this.#aborted !== undefined) throw this.#aborted.reason;
+  }
+
+  /** Runs an attempt with a timer that notices a silent member. */
+  #watchedAttempt(endpoint: string, timeouts: AttemptTimeouts): Promise<Outcome<Res>> {
+    const { endpoints, clock, settings } = this.#deps;
+    const { repeatable } = this.#call.manner;
+    const waitMs = repeatable ? timeouts.responseMs : settings.attemptTimeoutMs;
+    return new Promise((resolve, reject) => {
+      const onSilence = (): void => {
+        const cutShort = waitMs < settings.attemptTimeoutMs;
+        // Later calls need not wait for the same member. A write stays where it was sent.
+        if (!cutShort) endpoints.noteUnable(endpoint);
+        if (!repeatable) return;
+        this.#keepRunning(endpoint, attempt);
+        resolve(this.#slow(endpoint, `no response within ${Math.round(waitMs)} ms`, cutShort));
+      };
+      let silence: Pick<Timer, 'cancel'> | undefined = Number.isFinite(waitMs)
+        ? clock.setTimer(waitMs, onSilence)
+        : undefined;
+      // While the response keeps arriving, a request to another member would only compete with it for bandwidth.
+      const onHeaders = (channel: Channel): void => {
+        if (silence === undefined || this.#overdue?.has(endpoint) === true) return;
+        silence.cancel();
+        silence = whenStalled(clock, channel, waitMs, onSilence);
+      };
+      const attempt = this.#attempt(endpoint, timeouts.connectMs, onHeaders);
+      attempt.finally(() => silence?.cancel()).then(resolve, reject);
+    });
   }
 
   #keepRunning(endpoint: string, attempt: Promise<Outcome<Res>>): void {
-    this.#wasOverdue = true;
+    const overdue = (this.#overdue ??= new Map());
     const onOutcome = (outcome: Outcome<Res>): void => {
       const isFinal =
         'response' in outcome || (outcome.verdict.kind === 'refuse' && outcome.verdict.reason.kind !== 'unimplemented');
-      if (isFinal) this.#onLateOutcome(outcome);
+      if (isFinal) this.onLateOutcome?.(outcome);
     };
     // It rejects only when the call has been aborted, which the caller sees by itself.
-    const ended = attempt.then(onOutcome, () => {}).finally(() => this.#overdue.delete(endpoint));
-    this.#overdue.set(endpoint, ended);
+    const ended = attempt.then(onOutcome, () => {}).finally(() => overdue.delete(endpoint));
+    overdue.set(endpoint, ended);
   }
 
-  #slow(endpoint: string, message: string, hasty: boolean): Outcome<Res> {
+  #slow(endpoint: string, message: string, cutShort: boolean): Outcome<Res> {
     const reason = new EtcdError({ kind: 'unavailable', message, endpoint }, { trace: false });
-    return { verdict: { kind: 'unknown', reason }, hasty };
+    return { verdict: { kind: 'unknown', reason }, cutShort };
   }
 
-  async #attempt(endpoint: string, connectMs: number, onHeaders: (channel: Channel) => void): Promise<Outcome<Res>> {
+  async #attempt(
+    endpoint: string,
+    connectMs: number,
+    onHeaders: ((channel: Channel) => void) | undefined,
+  ): Promise<Outcome<Res>> {
     const { caller, endpoints, clock, settings } = this.#deps;
     const { method, request, manner } = this.#call;
     const startedAt = clock.monotonic();
     const channel = endpoints.channel(endpoint);
-    const onMetadata = (): void => onHeaders(channel);
-    const options = { ...this.limits, metadata: caller.metadata(manner.leaderless), onMetadata };
+    const onMetadata = onHeaders === undefined ? undefined : (): void => onHeaders(channel);
+    const options = { deadline: this.deadline, metadata: caller.metadata(manner.leaderless), onMetadata };
     const receivedBefore = channel.bytesReceived;
     let isTooSlow = false;
     const [failure, bytes] = await new Promise<[Status | undefined, Uint8Array | undefined]>((resolve) => {
-      // What waits for a connection was not sent, so it may still go elsewhere.
+      // A request that waits for a connection has not been sent, so it can still go to another member.
       const connecting =
         this.hasOthers && channel.state !== 'ready'
           ? clock.setTimer(connectMs, () => {
@@ -169,17 +205,19 @@ export class Attempts<Req, Res> {
           : undefined;
       const done: UnaryDone = (...outcome) => {
         connecting?.cancel();
+        this.#inFlight.delete(cancel);
         resolve(outcome);
       };
       const cancel =
         manner.isStream === true
           ? firstResponse(channel, method.path, request, options, done)
           : channel.unary(method.path, request, options, done);
+      this.#inFlight.add(cancel);
     });
     // The transport checks a silent connection when a call on it times out, which a cancelled attempt never does.
-    const isOutrun = this.#overdue.has(endpoint) && this.#ended.signal.aborted;
+    const isOutrun = this.#isOver && this.#overdue?.has(endpoint) === true;
     if (isOutrun && channel.state === 'ready' && channel.bytesReceived === receivedBefore) caller.probe(channel);
-    this.limits.signal?.throwIfAborted();
+    this.#throwIfAborted();
     if (bytes === undefined) {
       const waitedMs = Math.round(clock.monotonic() - startedAt);
       const status: Status =
@@ -188,15 +226,15 @@ export class Attempts<Req, Res> {
           : (failure ?? { code: StatusCode.INTERNAL, message: 'the call returned neither a response nor a status' });
       const verdict = caller.judge(status, endpoint);
       const timedOut = status.code === StatusCode.DEADLINE_EXCEEDED || status.code === StatusCode.CANCELLED;
-      // A caller in a hurry says nothing of the member.
-      const hasty = (isTooSlow || timedOut) && waitedMs < settings.attemptTimeoutMs;
+      // A short deadline proves nothing about the member.
+      const cutShort = (isTooSlow || timedOut) && waitedMs < settings.attemptTimeoutMs;
       const { kind } = verdict.reason;
-      if (!hasty && (kind === 'unavailable' || kind === 'noLeader')) {
+      if (!cutShort && (kind === 'unavailable' || kind === 'noLeader')) {
         // Replacing the connection would cancel the other calls on it. Keepalive finds a dead one.
         if (timedOut && status.unsent !== true) endpoints.noteUnable(endpoint);
         else caller.noteFailure(endpoint, verdict, channel);
       }
-      return { verdict, hasty };
+      return { verdict, cutShort };
     }
     endpoints.noteSuccess(endpoint);
     try {

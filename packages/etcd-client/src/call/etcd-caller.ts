@@ -8,7 +8,7 @@ import type { CallLimits, CallOptions, Clock, Random, Timer } from '@tikv-client
 import type { Channel, Metadata, Status } from '@tikv-client/http2';
 import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import { Attempts } from './attempts.js';
-import type { Answered, CallManner, Patience } from './attempts.js';
+import type { AttemptDeps, AttemptTimeouts, CallManner, Outcome, Success } from './attempts.js';
 import { EtcdError } from './etcd-error.js';
 import { connectPatienceMs } from './options.js';
 import type { EtcdClientSettings } from './options.js';
@@ -34,20 +34,22 @@ const betweenRounds: BackoffKind = {
   label: 'etcd',
 };
 
-/** A server that takes no token however new it is refuses for another reason. */
+/** After this many new tokens, the server is rejecting the call for another reason. */
 const maxRenewals = 3;
 
-/** Makes unary calls to whichever member answers, until one does or the caller's deadline has passed. */
+/** Sends unary calls to one member after another, until one responds or the deadline passes. */
 export class EtcdCaller {
   readonly #deps: CallerDeps;
+  readonly #attemptDeps: AttemptDeps;
   readonly #closing = new AbortController();
-  /** Not listeners of `#closing`: adding or removing one of those takes time in proportion to their number. */
-  readonly #running = new Set<AbortController>();
+  /** The calls that `close` aborts. Adding or removing a listener on `#closing` would take linear time. */
+  readonly #running = new Set<{ abort(reason: unknown): void }>();
   readonly #probed = new Set<Channel>();
   readonly tokens: Tokens;
 
   constructor(deps: CallerDeps) {
     this.#deps = deps;
+    this.#attemptDeps = { ...deps, caller: this };
     const { user, password, token } = deps.settings;
     this.tokens = new Tokens(user === undefined ? undefined : () => this.#authenticate(user, password ?? ''), token);
   }
@@ -57,7 +59,7 @@ export class EtcdCaller {
     return this.#closing.signal;
   }
 
-  /** Runs `work` under the limits of one user call; `close` ends it too. `defaultTimeoutMs` is the client's unless given. */
+  /** Runs `work` with the deadline and signal of one user call. `close` aborts the signal too. */
   async within<T>(
     options: CallOptions | undefined,
     work: (limits: CallLimits) => Promise<T>,
@@ -71,7 +73,7 @@ export class EtcdCaller {
     }
   }
 
-  /** The limits of a user call, for one that is no promise: `release` them when it is over. */
+  /** Like `within`, for a call that is not a promise. Call `release` when it has finished. */
   begin(
     options: CallOptions | undefined,
     defaultTimeoutMs: number,
@@ -79,32 +81,42 @@ export class EtcdCaller {
     const closing = this.#closing.signal;
     closing.throwIfAborted();
     const { clock } = this.#deps;
-    const { deadline, signal: asked } = resolveCall(clock, options, defaultTimeoutMs, InvalidArgumentError.of);
+    const { deadline, signal: given } = resolveCall(clock, options, defaultTimeoutMs, InvalidArgumentError.of);
     const call = new AbortController();
-    const onAbort = (): void => call.abort(asked?.reason);
-    if (asked?.aborted === true) onAbort();
-    else if (asked !== undefined) shareSignal(asked).addEventListener('abort', onAbort);
+    const onAbort = (): void => call.abort(given?.reason);
+    if (given?.aborted === true) onAbort();
+    else if (given !== undefined) shareSignal(given).addEventListener('abort', onAbort);
     this.#running.add(call);
     const release = (): void => {
       this.#running.delete(call);
-      asked?.removeEventListener('abort', onAbort);
+      given?.removeEventListener('abort', onAbort);
     };
     return { limits: { deadline, signal: call.signal }, release };
   }
 
-  /** One call under its own limits. */
-  call<Req, Res>(
+  /** Makes one call with its own deadline. `close` aborts it. */
+  async call<Req, Res>(
     method: Method<Req, Res>,
     fields: DeepPartial<Req>,
     options: CallOptions | undefined,
     manner: CallManner,
   ): Promise<Res> {
-    return this.within(options, (limits) => this.callWithin(method, fields, limits, manner));
+    this.#closing.signal.throwIfAborted();
+    const { clock, settings } = this.#deps;
+    const limits = resolveCall(clock, options, settings.timeoutMs, InvalidArgumentError.of);
+    const attempts = this.#attempts(method, fields, limits, manner);
+    this.#running.add(attempts);
+    try {
+      return await this.#respond(attempts, manner);
+    } finally {
+      this.#running.delete(attempts);
+    }
   }
 
   /**
-   * One call as part of another. Throws `EtcdError` (the server refuses), `UndeterminedError` (a write was sent and not answered),
-   * `DeadlineExceededError` or the signal's reason.
+   * Makes one call as part of a longer operation.
+   * @throws `EtcdError` if the server rejects it, `UndeterminedError` if a write was sent and got no response,
+   * `DeadlineExceededError`, or the signal's reason.
    */
   async callWithin<Req, Res>(
     method: Method<Req, Res>,
@@ -112,68 +124,85 @@ export class EtcdCaller {
     limits: CallLimits,
     manner: CallManner,
   ): Promise<Res> {
+    return this.#respond(this.#attempts(method, fields, limits, manner), manner);
+  }
+
+  #attempts<Req, Res>(
+    method: Method<Req, Res>,
+    fields: DeepPartial<Req>,
+    limits: CallLimits,
+    manner: CallManner,
+  ): Attempts<Req, Res> {
     const request = method.request.encode(method.request.fromPartial(fields));
-    const attempts = new Attempts({ ...this.#deps, caller: this }, { method, request, limits, manner });
+    return new Attempts(this.#attemptDeps, { method, request, limits, manner });
+  }
+
+  /** Resolves with the first response, whether it belongs to the current attempt or to an overdue one. */
+  async #respond<Req, Res>(attempts: Attempts<Req, Res>, manner: CallManner): Promise<Res> {
     try {
-      const answered = await Promise.race([this.#askInTurn(attempts, manner), attempts.lateOutcome]);
-      if ('verdict' in answered) throw traced(answered.verdict.reason);
-      manner.onAnswered?.(answered.startedAt);
-      return answered.response;
+      const outcome = await new Promise<Outcome<Res>>((resolve, reject) => {
+        attempts.onLateOutcome = resolve;
+        this.#tryMembers(attempts, manner).then(resolve, reject);
+      });
+      if ('verdict' in outcome) throw traced(outcome.verdict.reason);
+      manner.onAnswered?.(outcome.startedAt);
+      return outcome.response;
     } finally {
       attempts.end();
     }
   }
 
-  async #askInTurn<Req, Res>(attempts: Attempts<Req, Res>, manner: CallManner): Promise<Answered<Res>> {
+  async #tryMembers<Req, Res>(attempts: Attempts<Req, Res>, manner: CallManner): Promise<Success<Res>> {
     const { clock, endpoints, random, settings } = this.#deps;
     const { operation } = manner;
-    const { limits } = attempts;
-    const backoffer = new Backoffer({ maxSleepMs: 0 }, { clock, random, operation, ...limits });
-    let patience: Patience = { connectMs: connectPatienceMs, answerMs: settings.attemptTimeoutMs };
+    const { deadline } = attempts;
+    let backoffer: Backoffer | undefined;
+    let timeouts: AttemptTimeouts = { connectMs: connectPatienceMs, responseMs: settings.attemptTimeoutMs };
     let renewals = 0;
     let round: string[] = [];
-    const hasty = new Set<string>();
+    const cutShort: string[] = [];
     for (;;) {
-      if (this.tokens.missing) await this.#renewToken(undefined, limits, operation);
+      if (this.tokens.missing) await this.#renewToken(undefined, attempts.limits(), operation);
       if (round.length === 0) round = manner.endpoint === undefined ? endpoints.inOrder() : [manner.endpoint];
       const endpoint = round.shift() as string;
       const token = this.tokens.current;
-      // A short call too has to reach the next member when this one hangs.
-      const leftMs = limits.deadline - clock.monotonic();
-      const longestMs = round.length === 0 ? leftMs : leftMs / 2;
-      const outcome = await attempts.ask(endpoint, {
-        connectMs: Math.min(patience.connectMs, longestMs),
-        answerMs: Math.min(patience.answerMs, longestMs),
+      // Even a call with a short deadline must reach the next member if this one hangs.
+      const leftMs = deadline - clock.monotonic();
+      const maxMs = round.length === 0 ? leftMs : leftMs / 2;
+      const outcome = await attempts.send(endpoint, {
+        connectMs: Math.min(timeouts.connectMs, maxMs),
+        responseMs: Math.min(timeouts.responseMs, maxMs),
       });
       if ('response' in outcome) {
-        // Somebody else has answered where they did not.
-        for (const one of hasty) if (one !== endpoint) endpoints.noteUnable(one);
+        // Another member responded, so the short deadline was not the only cause.
+        for (const one of cutShort) if (one !== endpoint) endpoints.noteUnable(one);
         return outcome;
       }
       const { kind, reason } = outcome.verdict;
-      if (outcome.hasty === true) hasty.add(endpoint);
+      if (outcome.cutShort === true && !cutShort.includes(endpoint)) cutShort.push(endpoint);
       if ((kind === 'unknown' || kind === 'fault') && !manner.repeatable) {
         throw new UndeterminedError(operation, { cause: reason });
       }
       if (reason.kind === 'unimplemented' && round.length > 0) {
-        // Something else than a member answers there, or an older one.
+        // The endpoint is not an etcd member, or runs an older version.
         endpoints.noteUnable(endpoint);
         continue;
       }
       const isOnlyLearner = outcome.verdict.isLearner === true && !attempts.hasOthers;
       if (kind === 'refuse' || kind === 'fault' || isOnlyLearner) throw traced(reason);
-      if (clock.monotonic() >= limits.deadline) throw late(operation, reason, backoffer, clock);
+      if (clock.monotonic() >= deadline) throw late(operation, reason, backoffer, clock);
       if (kind === 'authenticate') {
         if (outcome.verdict.isOvertaken !== true) renewals += 1;
         if (renewals > maxRenewals) throw traced(reason);
-        await this.#renewToken(token, limits, operation);
+        await this.#renewToken(token, attempts.limits(), operation);
         round.unshift(endpoint);
         continue;
       }
       if (round.length > 0) continue;
-      patience = { connectMs: patience.connectMs * 2, answerMs: patience.answerMs * 2 };
+      timeouts = { connectMs: timeouts.connectMs * 2, responseMs: timeouts.responseMs * 2 };
+      backoffer ??= new Backoffer({ maxSleepMs: 0 }, { clock, random, operation, ...attempts.limits() });
       await backoffer.backoff(betweenRounds, reason).catch(async (error: unknown) => {
-        // No time is left for another round, but an attempt that is still running may be answered.
+        // No time is left for another round, but an attempt that is still running may get a response.
         await attempts.allEnded();
         throw error;
       });
@@ -217,17 +246,17 @@ export class EtcdCaller {
     }
   }
 
-  /** What streams carry: the token, and the wish to hear when the member has lost the leader. */
+  /** Returns the token and, unless `leaderless`, the header that makes a member without a leader fail the call. */
   metadata(leaderless = false): Metadata {
     return leaderless ? this.tokens.metadata() : [['hasleader', 'true'], ...this.tokens.metadata()];
   }
 
-  /** What a status that is not OK means to this client. */
+  /** Classifies a status that is not OK. */
   judge(status: Status, endpoint: string): Verdict {
     return judgeStatus(status, endpoint, this.tokens.canRenew);
   }
 
-  /** The next calls go to others first. Only a member that did not answer for itself gets a new connection. */
+  /** Makes later calls prefer other members. The connection is replaced unless the error came from etcd itself. */
   noteFailure(endpoint: string, { reason }: Verdict, channel?: Channel): void {
     const { endpoints } = this.#deps;
     if (reason.text.startsWith('etcdserver: ')) endpoints.noteUnable(endpoint);
@@ -255,7 +284,7 @@ export class EtcdCaller {
     return waitWithin(this.tokens.renew(stale), clock, limits, tooLate);
   }
 
-  /** Undefined where authentication is off. Asks on its own account: many calls may wait for it. */
+  /** Fetches a token, or undefined if authentication is off. It has its own deadline, because many calls may wait for it. */
   async #authenticate(name: string, password: string): Promise<string | undefined> {
     const { clock, settings, endpoints, random } = this.#deps;
     const { user: _user, password: _password, ...anonymous } = settings;
@@ -271,12 +300,12 @@ export class EtcdCaller {
   }
 }
 
-/** A reason that becomes the caller's error shows where the call was made. */
+/** Copies an error with a stack trace, which the errors of single attempts lack. */
 function traced({ kind, text, endpoint, compactRevision }: EtcdError): EtcdError {
   return new EtcdError({ kind, message: text, endpoint, compactRevision });
 }
 
-function late(operation: string, reason: Error, backoffer: Backoffer, clock: Clock): DeadlineExceededError {
+function late(operation: string, reason: Error, backoffer: Backoffer | undefined, clock: Clock): DeadlineExceededError {
   const last = { kind: undefined, reason, time: clock.now() };
-  return new DeadlineExceededError({ what: operation, attempts: [...backoffer.latestAttempts(), last] });
+  return new DeadlineExceededError({ what: operation, attempts: [...(backoffer?.latestAttempts() ?? []), last] });
 }
