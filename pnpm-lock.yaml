@@ -25,7 +25,7 @@ catalogs:
       specifier: 7.60.1
       version: 7.60.1
     '@opentelemetry/api':
-      specifier: 1.9.0
+      specifier: ^1.7.0
       version: 1.9.0
     '@opentelemetry/context-async-hooks':
       specifier: 2.12.2
@@ -192,7 +192,7 @@ importers:
         specifier: 5.2.5
         version: 5.2.5(@types/node@20.19.25)
       '@opentelemetry/api':
-        specifier: 1.9.0
+        specifier: ^1.7.0
         version: 1.9.0
       '@peculiar/x509':
         specifier: 1.14.3

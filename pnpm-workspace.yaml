@@ -22,7 +22,8 @@ catalog:
   '@changesets/cli': 2.31.1
   '@grpc/grpc-js': 1.14.7
   '@inquirer/password': 5.2.5
-  '@opentelemetry/api': 1.9.0
+  # A range, so that an application's own version supplies the types of `Tracer` and `Meter`.
+  '@opentelemetry/api': ^1.7.0
   '@opentelemetry/context-async-hooks': 2.12.2
   '@opentelemetry/sdk-metrics': 2.12.2
   '@opentelemetry/sdk-trace-base': 2.12.2

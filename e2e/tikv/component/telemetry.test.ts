@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { context } from '@opentelemetry/api';
-import type { Meter } from '@opentelemetry/api';
+import { ROOT_CONTEXT, context, trace } from '@opentelemetry/api';
+import type { Meter, Span, SpanOptions, Tracer } from '@opentelemetry/api';
 import { AsyncLocalStorageContextManager } from '@opentelemetry/context-async-hooks';
 import { MeterProvider, MetricReader } from '@opentelemetry/sdk-metrics';
 import { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } from '@opentelemetry/sdk-trace-base';
@@ -28,11 +28,11 @@ class Collector extends MetricReader {
   protected override async onShutdown(): Promise<void> {}
 }
 
-/** A meter of OpenTelemetry's own, and what it has gathered: `name label…` with counts of histograms and sums of counters. */
-function meterOf(): { readonly meter: Meter; readonly gathered: () => Promise<ReadonlyMap<string, unknown>> } {
+/** Returns a meter of OpenTelemetry's SDK, and its measurements: `name label…` with counts of histograms and sums of counters. */
+function meterOf(): { readonly meter: Meter; readonly collected: () => Promise<ReadonlyMap<string, unknown>> } {
   const reader = new Collector();
   const provider = new MeterProvider({ readers: [reader] });
-  const gathered = async (): Promise<ReadonlyMap<string, unknown>> => {
+  const collected = async (): Promise<ReadonlyMap<string, unknown>> => {
     const { resourceMetrics, errors } = await reader.collect();
     expect(errors).toEqual([]);
     const found = new Map<string, unknown>();
@@ -44,7 +44,7 @@ function meterOf(): { readonly meter: Meter; readonly gathered: () => Promise<Re
     }
     return found;
   };
-  return { meter: provider.getMeter('test'), gathered };
+  return { meter: provider.getMeter('test'), collected };
 }
 
 /** A transaction that writes these keys. */
@@ -58,20 +58,20 @@ describe('a meter', () => {
   test('sees the changes, lag and memory of an open change feed', async () => {
     const own = await createEmbeddedCluster({ stores: 1, cdcResolvedTsIntervalMs: 20 });
     onTestFinished(() => own.close());
-    const { meter, gathered } = meterOf();
+    const { meter, collected } = meterOf();
     await using client = await createTikvClient({ pd: own.pdEndpoints }, { meter });
     const feed = await client.txn.watch({ end: 'c' });
     await write(client, ['a', 'b']);
     await feed[Symbol.asyncIterator]().next();
-    expect(Object.fromEntries(await gathered())).toMatchObject({
+    expect(Object.fromEntries(await collected())).toMatchObject({
       change_feed_changes_total: 2,
       change_feed_buffered_bytes: 0,
       change_feed_lag_seconds: expect.toSatisfy((seconds: number) => seconds >= 0 && seconds < 60) as number,
     });
   });
 
-  test('sees calls, commits by their way, and what got in the way', async () => {
-    const { meter, gathered } = meterOf();
+  test('sees calls, commits by protocol, and conflicts', async () => {
+    const { meter, collected } = meterOf();
     const client = await connect({ meter });
     await client.raw.put('k', 'four');
     await client.raw.get('k');
@@ -93,7 +93,7 @@ describe('a meter', () => {
     await large.put('p', 'value');
     await large.commit();
     await client.txn.backgroundIdle();
-    const seen = await gathered();
+    const seen = await collected();
     expect(Object.fromEntries(seen)).toMatchObject({
       'rawkv_cmd_seconds put': 1,
       'rawkv_cmd_seconds get': 1,
@@ -148,7 +148,7 @@ describe('a tracer', () => {
   beforeAll(() => context.setGlobalContextManager(new AsyncLocalStorageContextManager().enable()));
   afterAll(() => context.disable());
 
-  /** Names of spans below the names of those that they belong to. */
+  /** Returns `parent > child` for each span. */
   async function spansOf(traceCategories?: readonly TraceCategory[]): Promise<ReadonlySet<string>> {
     const exporter = new InMemorySpanExporter();
     const provider = new BasicTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
@@ -178,7 +178,7 @@ describe('a tracer', () => {
     );
   });
 
-  test('sees what it is to see', async () => {
+  test('sees only the selected categories', async () => {
     const names = async (category: TraceCategory): Promise<string[]> =>
       [...(await spansOf([category]))].map((line) => line.replace(/.* > /, ''));
     expect(await names('commits')).toEqual(['tikv.commit']);
@@ -186,4 +186,21 @@ describe('a tracer', () => {
     expect(await names('requests')).not.toContain('tikv.commit');
     await expect(connect({ traceCategories: ['everything' as 'locks'] })).rejects.toMatchObject({ code: 'CONFIG' });
   });
+});
+
+test("spans nest through the application's own copy of OpenTelemetry's API", async () => {
+  // This context manager is not registered globally, like one that an older copy of the API has registered.
+  const manager = new AsyncLocalStorageContextManager().enable();
+  const exporter = new InMemorySpanExporter();
+  const sdk = new BasicTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] }).getTracer('test');
+  const tracer = {
+    startSpan: (name, options, parent = manager.active()) => sdk.startSpan(name, options, parent),
+    startActiveSpan(name: string, options: SpanOptions, run: (span: Span) => unknown) {
+      const span = tracer.startSpan(name, options);
+      return manager.with(trace.setSpan(ROOT_CONTEXT, span), () => run(span));
+    },
+  } as Tracer;
+  await write(await connect({ tracer }), ['nested']);
+  const named = (name: string) => exporter.getFinishedSpans().find((span) => span.name === name);
+  expect(named('tikv.KvPrewrite')?.parentSpanContext?.spanId).toBe(named('tikv.commit')!.spanContext().spanId);
 });

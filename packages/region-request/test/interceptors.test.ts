@@ -41,15 +41,18 @@ const hangs: readonly (readonly [string, boolean, (call: RpcCall, next: Next) =>
 ];
 
 describe('interceptors that never settle', () => {
-  test.each(hangs)('%s: the call fails at its deadline, and names what it waited for', async (_name, sent, intercept) => {
-    const { cluster, call, outcome } = setUp(intercept);
-    const error = await outcome(call());
-    expect(error).toBeInstanceOf(DeadlineExceededError);
-    expect((error as Error).message).toContain('RawGet: waiting for interceptors (limiter, inner)');
-    expect(cluster.clock.monotonic()).toBeGreaterThanOrEqual(500);
-    expect(cluster.clock.monotonic()).toBeLessThanOrEqual(520);
-    expect(cluster.seen).toHaveLength(sent ? 1 : 0);
-  });
+  test.each(hangs)(
+    '%s: the call fails at its deadline, and names what it waited for',
+    async (_name, sent, intercept) => {
+      const { cluster, call, outcome } = setUp(intercept);
+      const error = await outcome(call());
+      expect(error).toBeInstanceOf(DeadlineExceededError);
+      expect((error as Error).message).toContain('RawGet: waiting for interceptors (limiter, inner)');
+      expect(cluster.clock.monotonic()).toBeGreaterThanOrEqual(500);
+      expect(cluster.clock.monotonic()).toBeLessThanOrEqual(520);
+      expect(cluster.seen).toHaveLength(sent ? 1 : 0);
+    },
+  );
 
   test.each(hangs)('%s: the signal cancels the call', async (_name, _sent, intercept) => {
     const { cluster, call } = setUp(intercept);

@@ -1,4 +1,5 @@
-import type { Attributes, Meter, Tracer } from '@opentelemetry/api';
+import { trace } from '@opentelemetry/api';
+import type { Attributes, Context, Meter, Tracer } from '@opentelemetry/api';
 import { ServerError } from '@tikv-client/errors';
 import { commands, kvrpcpb } from '@tikv-client/kvproto';
 import { describe, expect, test } from 'vitest';
@@ -9,6 +10,7 @@ import type { Reply } from './scripted-cluster.js';
 import { ScriptedCluster } from './scripted-cluster.js';
 
 interface Span {
+  readonly parent?: string;
   readonly name: string;
   readonly attributes: Attributes;
   status: { code: number; message?: string } | undefined;
@@ -16,10 +18,18 @@ interface Span {
 }
 
 function fakeTracer(spans: Span[]): Tracer {
-  const startSpan = (name: string, options: { attributes: Attributes }) => {
-    const span: Span = { name, attributes: { ...options.attributes }, status: undefined, ended: 0 };
+  const startSpan = (name: string, options: { attributes: Attributes }, context?: Context) => {
+    const parent = (context && (trace.getSpan(context) as { name?: string } | undefined))?.name;
+    const span: Span = {
+      name,
+      attributes: { ...options.attributes },
+      status: undefined,
+      ended: 0,
+      ...(parent && { parent }),
+    };
     spans.push(span);
     return {
+      name,
       setAttribute: (key: string, value: string) => (span.attributes[key] = value),
       setStatus: (status: Span['status']) => (span.status = status),
       end: () => (span.ended += 1),
@@ -98,10 +108,10 @@ describe('a tracer', () => {
     const key = Buffer.from('k');
     const request = commands.KvGet.request.fromPartial({ key, version: 5n });
     await cluster.clock.runUntil(requester.send(commands.KvGet, request, { key, deadline: 900 }, () => 1));
-    expect(spans.map(({ name, ended }) => [name, ended])).toEqual([
-      ['tikv.KvGet', 1],
-      ['tikv.RPC', 1],
-      ['tikv.Wait', 1],
+    expect(spans.map(({ name, parent, ended }) => [name, parent, ended])).toEqual([
+      ['tikv.KvGet', undefined, 1],
+      ['tikv.RPC', 'tikv.KvGet', 1],
+      ['tikv.Wait', 'tikv.RPC', 1],
     ]);
   });
 });

@@ -1,5 +1,4 @@
-import { SpanKind, SpanStatusCode, context, trace } from '@opentelemetry/api';
-import type { Context, Tracer } from '@opentelemetry/api';
+import type { Context, Span, SpanKind, SpanStatusCode, Tracer } from '@opentelemetry/api';
 import type { errorpb, kvrpcpb } from '@tikv-client/kvproto';
 import { regionErrorKind } from '@tikv-client/region-cache';
 import type { Clock } from '@tikv-client/runtime';
@@ -7,10 +6,16 @@ import type { RpcInterceptor } from './intercepted.js';
 import { storeSpan } from './store-spans.js';
 import type { StoreSpan } from './store-spans.js';
 
+// OpenTelemetry's API is imported for its types only. A second copy of it ignores an older one that the application has registered.
+const clientKind: SpanKind.CLIENT = 2;
+const errorStatus: SpanStatusCode.ERROR = 2;
+/** The key of the active span in a context. It is a registered symbol, so that all versions of the API share it. */
+const spanKey = Symbol.for('OpenTelemetry Context Key SPAN');
+
 /**
- * A span per attempt: `tikv.<command>` with the attributes `rpc.system`, `rpc.method`, `server.address`, `tikv.store_id`,
- * `tikv.region_id`, `tikv.attempt`, and `tikv.region_error` (its kind) where the store answered with one. Below it what the store says of
- * the time that it took.
+ * Creates a span named `tikv.<command>` for each attempt. Its attributes are `rpc.system`, `rpc.method`,
+ * `server.address`, `tikv.store_id`, `tikv.region_id`, `tikv.attempt` and, after a region error, `tikv.region_error`.
+ * The phases whose durations the store reports become child spans.
  */
 export function tracingInterceptor(tracer: Tracer, clock: Pick<Clock, 'now'>): RpcInterceptor {
   return {
@@ -18,7 +23,7 @@ export function tracingInterceptor(tracer: Tracer, clock: Pick<Clock, 'now'>): R
     async intercept(call, next) {
       const beganAt = clock.now();
       const span = tracer.startSpan(`tikv.${call.command.name}`, {
-        kind: SpanKind.CLIENT,
+        kind: clientKind,
         attributes: {
           'rpc.system': 'grpc',
           'rpc.method': call.command.name,
@@ -29,18 +34,19 @@ export function tracingInterceptor(tracer: Tracer, clock: Pick<Clock, 'now'>): R
         },
       });
       try {
-        const answer = await next(call);
-        const did = storeSpan(detailsIn(answer));
-        if (did !== undefined) tell(tracer, did, beganAt, trace.setSpan(context.active(), span));
-        const error = regionErrorIn(answer);
+        const response = await next(call);
+        const reported = storeSpan(detailsIn(response));
+        // Children of a suppressed span would start new traces.
+        if (reported !== undefined && span.isRecording?.() !== false) record(tracer, reported, beganAt, span);
+        const error = regionErrorIn(response);
         if (error !== undefined) {
           const kind = regionErrorKind(error);
           span.setAttribute('tikv.region_error', kind);
-          span.setStatus({ code: SpanStatusCode.ERROR, message: kind });
+          span.setStatus({ code: errorStatus, message: kind });
         }
-        return answer;
+        return response;
       } catch (error) {
-        span.setStatus({ code: SpanStatusCode.ERROR, message: error instanceof Error ? error.message : String(error) });
+        span.setStatus({ code: errorStatus, message: error instanceof Error ? error.message : String(error) });
         throw error;
       } finally {
         span.end();
@@ -49,22 +55,29 @@ export function tracingInterceptor(tracer: Tracer, clock: Pick<Clock, 'now'>): R
   };
 }
 
-/** Times of spans are those of the wall clock, in milliseconds. */
-function tell(tracer: Tracer, { name, startMs, endMs, parts }: StoreSpan, beganAt: number, parent: Context): void {
-  const span = tracer.startSpan(name, { startTime: beganAt + startMs }, parent);
-  const within = trace.setSpan(parent, span);
-  for (const part of parts) tell(tracer, part, beganAt, within);
+/** Records a phase and its parts. `beganAt` is the start of the attempt on the wall clock, in milliseconds. */
+function record(tracer: Tracer, { name, startMs, endMs, parts }: StoreSpan, beganAt: number, parent: Span): void {
+  const span = tracer.startSpan(name, { startTime: beganAt + startMs }, contextOf(new Map([[spanKey, parent]])));
+  for (const part of parts) record(tracer, part, beganAt, span);
   span.end(beganAt + endMs);
 }
 
-function detailsIn(answer: unknown): kvrpcpb.ExecDetailsV2 | undefined {
-  return typeof answer === 'object' && answer !== null && 'execDetailsV2' in answer
-    ? (answer.execDetailsV2 as kvrpcpb.ExecDetailsV2 | undefined)
+function contextOf(values: ReadonlyMap<symbol, unknown>): Context {
+  return {
+    getValue: (key) => values.get(key),
+    setValue: (key, value) => contextOf(new Map(values).set(key, value)),
+    deleteValue: (key) => contextOf(new Map(values).set(key, undefined)),
+  };
+}
+
+function detailsIn(response: unknown): kvrpcpb.ExecDetailsV2 | undefined {
+  return typeof response === 'object' && response !== null && 'execDetailsV2' in response
+    ? (response.execDetailsV2 as kvrpcpb.ExecDetailsV2 | undefined)
     : undefined;
 }
 
-function regionErrorIn(answer: unknown): errorpb.Error | undefined {
-  return typeof answer === 'object' && answer !== null && 'regionError' in answer
-    ? (answer.regionError as errorpb.Error | undefined)
+function regionErrorIn(response: unknown): errorpb.Error | undefined {
+  return typeof response === 'object' && response !== null && 'regionError' in response
+    ? (response.regionError as errorpb.Error | undefined)
     : undefined;
 }

@@ -1,21 +1,25 @@
-import type { Attributes, Tracer } from '@opentelemetry/api';
-import { SpanStatusCode, context, trace } from '@opentelemetry/api';
+import type { Attributes, Span, SpanStatusCode, Tracer } from '@opentelemetry/api';
 import type { CommitResult, ObserveWork, ObservedWork } from '@tikv-client/txnkv';
 
 /** A kind of work that can be traced. The categories follow client-go's. */
 export type TraceCategory =
-  /** `tikv.commit` and `tikv.flush`: what the requests of a transaction's end belong to. */
+  /** `tikv.commit` and `tikv.flush`, the parents of a transaction's write requests. */
   | 'commits'
-  /** `tikv.resolveLocks`: what locks of others cost. */
+  /** `tikv.resolveLocks`, the time spent on other transactions' locks. */
   | 'locks'
-  /** Every attempt of every request, with what its store says of it. */
+  /** Every attempt of every request, with the phases that its store reports. */
   | 'requests'
-  /** Questions to the placement driver about regions and stores. */
+  /** Lookups of regions and stores in PD. */
   | 'regions';
 
 export const traceCategories: readonly TraceCategory[] = ['commits', 'locks', 'requests', 'regions'];
 
-/** Runs `work` in a span that what it does belongs to, as far as the program has a context manager. */
+const errorStatus: SpanStatusCode.ERROR = 2;
+
+/**
+ * Runs `work` in a span. If the application has a context manager, spans that `work` starts are its children. The
+ * tracer activates the span, so the application's own copy of OpenTelemetry's API is the only one in use.
+ */
 export async function inSpan<T>(
   tracer: Tracer,
   name: string,
@@ -23,20 +27,25 @@ export async function inSpan<T>(
   work: () => Promise<T>,
   describe?: (result: T) => Attributes,
 ): Promise<T> {
-  const span = tracer.startSpan(name, { attributes });
-  try {
-    const result = await context.with(trace.setSpan(context.active(), span), work);
-    if (describe !== undefined) span.setAttributes(describe(result));
-    return result;
-  } catch (error) {
-    span.setStatus({ code: SpanStatusCode.ERROR, message: error instanceof Error ? error.message : String(error) });
-    throw error;
-  } finally {
-    span.end();
-  }
+  const run = async (span: Span): Promise<T> => {
+    try {
+      const result = await work();
+      if (describe !== undefined) span.setAttributes(describe(result));
+      return result;
+    } catch (error) {
+      span.setStatus({ code: errorStatus, message: error instanceof Error ? error.message : String(error) });
+      throw error;
+    } finally {
+      span.end();
+    }
+  };
+  // A custom tracer needs only `startSpan`.
+  return 'startActiveSpan' in (tracer as Pick<Tracer, 'startSpan'>)
+    ? tracer.startActiveSpan(name, { attributes }, run)
+    : run(tracer.startSpan(name, { attributes }));
 }
 
-/** Traces what transactions do beyond single requests, in these categories. */
+/** Traces commits, flushes and lock resolution, if `categories` includes them. */
 export function txnSpans(tracer: Tracer, categories: readonly TraceCategory[]): ObserveWork {
   const [commits, locks] = [categories.includes('commits'), categories.includes('locks')];
   return async (about, work) => {
@@ -55,7 +64,7 @@ function attributesOf(about: ObservedWork): Attributes {
     : { 'tikv.start_ts': startTs };
 }
 
-/** How a commit went. */
+/** Returns the timestamp and protocol of a commit, or nothing for other work. */
 function outcomeOf(result: unknown): Attributes {
   const { commitTs, mode }: Partial<CommitResult> = result ?? {};
   return commitTs === undefined ? {} : { 'tikv.commit_ts': commitTs.toString(), 'tikv.commit_mode': mode };
