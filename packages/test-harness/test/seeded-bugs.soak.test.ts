@@ -13,7 +13,7 @@ import type { DemoInput, Target } from '../src/index.js';
 import { openEmbeddedEtcdTarget } from '../src/target/etcd/etcd-target.js';
 
 /** Runs a workload on a whole cluster under faults, in simulated time. Returns the invariants that did not hold. */
-async function brokenPromises(input: DemoInput, open: (world: World) => Promise<Target>): Promise<string[]> {
+async function violatedInvariants(input: DemoInput, open: (world: World) => Promise<Target>): Promise<string[]> {
   let broken: string[] | undefined;
   const seeded = await runSeed(1, {
     name: 'workload',
@@ -67,7 +67,7 @@ describe('workloads on whole clusters under faults detect a seeded bug, and pass
       { maxTsNotRaisedByRead: true },
       'every read is the one of its timestamp',
     ],
-  ])('TiKV: %s', async (_, input, seededBugs, promise) => {
+  ])('TiKV: %s', async (_, input, seededBugs, invariant) => {
     const on =
       (bugs: SeededBugs) =>
       ({ clock, random, network }: World): Promise<Target> =>
@@ -76,10 +76,10 @@ describe('workloads on whole clusters under faults detect a seeded bug, and pass
           { clock, random: random.fork('cluster'), network, seededBugs: bugs },
         );
     const limits = { durationMs: 1500, operations: 2500 };
-    expect(await brokenPromises({ ...limits, ...input }, on({}))).toEqual([]);
+    expect(await violatedInvariants({ ...limits, ...input }, on({}))).toEqual([]);
     // About one seed in four exposes the second bug. Any change in scheduling changes which seeds do.
     for (let seed = 1; seed <= 30; seed++) {
-      if ((await brokenPromises({ ...limits, ...input, seed }, on(seededBugs))).includes(promise)) return;
+      if ((await violatedInvariants({ ...limits, ...input, seed }, on(seededBugs))).includes(invariant)) return;
     }
     expect.fail('no seed finds it');
   });
@@ -89,7 +89,7 @@ describe('workloads on whole clusters under faults detect a seeded bug, and pass
       openEmbeddedTarget({ apiVersion: 1, stores: 3, regions: 4 }, { clock, random: random.fork('cluster'), network });
     const input: DemoInput = { mode: 'txn', faults: ['tso-step-back'], durationMs: 1500, seed: 2 };
     for (const workload of ['bank', 'F'])
-      expect(await brokenPromises({ ...input, workloads: [workload] }, open)).toEqual([]);
+      expect(await violatedInvariants({ ...input, workloads: [workload] }, open)).toEqual([]);
   });
 
   test.each([
@@ -109,8 +109,8 @@ describe('workloads on whole clusters under faults detect a seeded bug, and pass
         return { ...target, connect };
       };
     const input: DemoInput = { mode: 'txn', apiVersion, workloads: ['feed'], durationMs: 2500, concurrency: 4 };
-    expect(await brokenPromises(input, on(false))).toEqual([]);
-    expect(await brokenPromises(input, on(true))).toContain('every committed write is delivered exactly once');
+    expect(await violatedInvariants(input, on(false))).toEqual([]);
+    expect(await violatedInvariants(input, on(true))).toContain('every committed write is delivered exactly once');
   });
 
   test('etcd: a lagging member serves serializable reads', async () => {
@@ -126,7 +126,7 @@ describe('workloads on whole clusters under faults detect a seeded bug, and pass
       durationMs: 2500,
       operations: 1500,
     };
-    expect(await brokenPromises(input, on(false))).toEqual([]);
-    expect(await brokenPromises(input, on(true))).toEqual(['the history of every key is linearizable']);
+    expect(await violatedInvariants(input, on(false))).toEqual([]);
+    expect(await violatedInvariants(input, on(true))).toEqual(['the history of every key is linearizable']);
   });
 });

@@ -57,14 +57,17 @@ describe('configuration', () => {
     expect(() => parseConfig('c.json', text)).toThrow(why);
   });
 
-  test.each(['utf8', 'utf16le'] as const)('reads a file in %s with a byte order mark, and trims a host name', async (encoding) => {
-    const folder = mkdtempSync(join(tmpdir(), 'harness-config-'));
-    const name = join(folder, 'c.json');
-    writeFileSync(name, Buffer.from('\ufeff{"server":{"host":" db "}}', encoding));
-    const file = await readConfigFile(name);
-    rmSync(folder, { recursive: true });
-    expect(resolveConfig(serverSettings, given({ file })).values['server.host']).toBe('db');
-  });
+  test.each(['utf8', 'utf16le'] as const)(
+    'reads a file in %s with a byte order mark, and trims a host name',
+    async (encoding) => {
+      const folder = mkdtempSync(join(tmpdir(), 'harness-config-'));
+      const name = join(folder, 'c.json');
+      writeFileSync(name, Buffer.from('\ufeff{"server":{"host":" db "}}', encoding));
+      const file = await readConfigFile(name);
+      rmSync(folder, { recursive: true });
+      expect(resolveConfig(serverSettings, given({ file })).values['server.host']).toBe('db');
+    },
+  );
 
   test.each<[name: string, parts: Partial<Given>, server: unknown]>([
     ['nothing', {}, { given: false, options: { host: '127.0.0.1', port: 4000, user: 'root' } }],

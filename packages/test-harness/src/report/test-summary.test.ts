@@ -44,15 +44,15 @@ function run(tests: readonly TestResult[]): TestRunResult {
 }
 
 test("a failure lists the sessions' statements, so that it can be repeated by hand", () => {
-  const asked = { session: 'A', startedMs: 0, durationMs: 1 };
+  const sent = { session: 'A', startedMs: 0, durationMs: 1 };
   const text = formatTestSummary(
     run([
       failed('x-1', [
-        { ...asked, session: 'schema', statement: 'CREATE DATABASE x' },
-        { ...asked, statement: 'INSERT INTO t\n  VALUES (1)', affectedRows: 1 },
-        { ...asked, session: 'B', statement: 'SELECT 1 FROM t FOR UPDATE', errno: 1205, error: 'too long' },
+        { ...sent, session: 'schema', statement: 'CREATE DATABASE x' },
+        { ...sent, statement: 'INSERT INTO t\n  VALUES (1)', affectedRows: 1 },
+        { ...sent, session: 'B', statement: 'SELECT 1 FROM t FOR UPDATE', errno: 1205, error: 'too long' },
         { session: 'B', startedMs: 2, statement: 'SELECT 2', rows: undefined },
-        { ...asked, statement: 'SELECT * FROM t', rows: 2 },
+        { ...sent, statement: 'SELECT * FROM t', rows: 2 },
       ]),
     ]),
   );
@@ -90,9 +90,9 @@ test('a failure that many tests share before their first statement is reported o
 });
 
 test('describes a TiDB build and its non-default settings', () => {
-  const told =
+  const versionText =
     'Release Version: v8.1.0\nEdition: Community\nGit Commit Hash: 945d07c5d5c7a1ae212f6013adfb187f2de24b23\nStore: tikv';
-  expect(buildFacts(told)).toEqual(['commit 945d07c5d5c7', 'store tikv']);
+  expect(buildFacts(versionText)).toEqual(['commit 945d07c5d5c7', 'store tikv']);
   expect(buildFacts('')).toEqual([]);
   const settings = [
     ['autocommit', 'ON'],

@@ -47,17 +47,20 @@ describe('the limits of a workload', () => {
     expect(limitsOf({ operations: 10 }, progress)).toEqual({ durationMs: undefined, operations: 10 });
   });
 
-  test.each([1, 3, 8, 16])('otherwise let %i workloads finish within a minute, despite the time for loading and checking', (count) => {
-    for (const overheadMs of [100, 1000, 2500]) {
-      const done: { seconds: number }[] = [];
-      let elapsedMs = 500;
-      for (let left = count; left > 0; left--) {
-        const { durationMs = Infinity } = limitsOf({}, { left, done, elapsedMs });
-        done.push({ seconds: durationMs / 1000 });
-        elapsedMs += durationMs + overheadMs;
-        expect(durationMs).toBeLessThanOrEqual(5000);
+  test.each([1, 3, 8, 16])(
+    'otherwise let %i workloads finish within a minute, despite the time for loading and checking',
+    (count) => {
+      for (const overheadMs of [100, 1000, 2500]) {
+        const done: { seconds: number }[] = [];
+        let elapsedMs = 500;
+        for (let left = count; left > 0; left--) {
+          const { durationMs = Infinity } = limitsOf({}, { left, done, elapsedMs });
+          done.push({ seconds: durationMs / 1000 });
+          elapsedMs += durationMs + overheadMs;
+          expect(durationMs).toBeLessThanOrEqual(5000);
+        }
+        expect(elapsedMs).toBeLessThan(60_000);
       }
-      expect(elapsedMs).toBeLessThan(60_000);
-    }
-  });
+    },
+  );
 });

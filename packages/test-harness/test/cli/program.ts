@@ -16,7 +16,7 @@ export interface Program {
   readonly folder: string;
   readonly write: (name: string, text: string | Uint8Array) => void;
   /** The lines that the last call wrote to standard error. */
-  readonly said: readonly string[];
+  readonly statusLines: readonly string[];
   /**
    * Runs a command line in this process. `CLOSED` represents a free loopback port, both in the command line and in
    * error messages.
@@ -32,18 +32,18 @@ export interface Program {
 export function programInFolder(): Program {
   const folder = mkdtempSync(join(tmpdir(), 'harness-cli-'));
   afterAll(() => rmSync(folder, { recursive: true }));
-  const said: string[] = [];
+  const statusLines: string[] = [];
   return {
     folder,
-    said,
+    statusLines,
     write: (name, text) => writeFileSync(join(folder, name), text),
     async call(words, environment = {}, signal = new AbortController().signal) {
       const lines: string[] = [];
-      said.length = 0;
+      statusLines.length = 0;
       const port = words.includes('CLOSED') ? String((await freePorts(1))[0]) : undefined;
       const args = words.split(' ').map((word) => word.replace('@', `${folder}/`).replace('CLOSED', port ?? ''));
       const print = (line: string): void => void lines.push(line);
-      const printStatus = (line: string): void => void said.push(line);
+      const printStatus = (line: string): void => void statusLines.push(line);
       try {
         return { code: await runHarness(args, { print, printStatus, environment, signal, interactive: false }), lines };
       } catch (error) {

@@ -23,13 +23,13 @@ describe('a report of two sessions', () => {
 
   test("becomes a test once a server's results are written into it", async () => {
     write('nowait.txt', report);
-    const asked = await call(`run @nowait.txt ${server}`);
-    expect([asked.code, asked.lines]).toEqual([
+    const unrecorded = await call(`run @nowait.txt ${server}`);
+    expect([unrecorded.code, unrecorded.lines]).toEqual([
       2,
       [expect.stringContaining('nowait.txt: no line has an expected result')],
     ]);
-    const played = await call(`run @nowait.txt ${server} --write-answers`);
-    expect([played.code, played.lines[0]]).toEqual([0, expect.stringContaining("saved this server's results")]);
+    const recorded = await call(`run @nowait.txt ${server} --write-answers`);
+    expect([recorded.code, recorded.lines[0]]).toEqual([0, expect.stringContaining("saved this server's results")]);
     const written = readFileSync(join(folder, 'nowait.txt'), 'utf8');
     expect(written.split('\n').filter((line) => line.includes('=>'))).toEqual([
       'Client1: SELECT * FROM t WHERE id = 1 FOR UPDATE => (1, 1)',
@@ -68,9 +68,9 @@ finally: SELECT COUNT(*) FROM t => `;
     const held = await call('run @held.txt --interleavings 5 -v', target);
     expect([held.code, held.lines.join('\n')]).toEqual([0, expect.stringContaining('2 interleavings tried')]);
     const broken = await call('run @broken.txt --interleavings 5', target);
-    const told = broken.lines.join('\n');
-    expect([broken.code, told]).toEqual([1, expect.stringContaining('expected 3, got 2')]);
-    expect(told).toMatch(/^rerun: .*tikv-harness run \S+broken\.smallest\.txt$/m);
+    const output = broken.lines.join('\n');
+    expect([broken.code, output]).toEqual([1, expect.stringContaining('expected 3, got 2')]);
+    expect(output).toMatch(/^rerun: .*tikv-harness run \S+broken\.smallest\.txt$/m);
     expect((await call('run @broken.smallest.txt', target)).lines.join('\n')).toContain('expected 3, got 2');
   });
 

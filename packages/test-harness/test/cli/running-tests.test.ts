@@ -100,9 +100,11 @@ describe('running tests', () => {
     const [code] = (await once(program, 'exit')) as [number];
     expect(code).toBe(1);
     const run = JSON.parse(readFileSync(join(folder, 'strays.json'), 'utf8')) as TestRunResult;
-    const said = Object.fromEntries(run.tests.map(({ id, failure }) => [id, `${failure?.kind}: ${failure?.message}`]));
+    const outcomes = Object.fromEntries(
+      run.tests.map(({ id, failure }) => [id, `${failure?.kind}: ${failure?.message}`]),
+    );
     const forgotten = 'the test did not await this; check for a missing await';
-    expect(said).toEqual({
+    expect(outcomes).toEqual({
       query: expect.stringMatching(/^error: 1049 .*Unknown database 'nowhere'/) as string,
       refusal: `assertion: a key that is taken: expected error 1062, got no error; ${forgotten}`,
       timer: `error: too late; ${forgotten}`,
@@ -112,8 +114,10 @@ describe('running tests', () => {
 
   test('comparing runs before and after an upgrade reports the changes', async () => {
     const after = join(import.meta.dirname, '../../../sql-test/test/recordings/mysql-9.6.jsonl');
-    const asked = '--tests deadlock,T25,T27 --scale 1';
-    expect(await call(`run txn ${asked} --target replay:${recording} --json @before.json`)).toMatchObject({ code: 0 });
+    const selection = '--tests deadlock,T25,T27 --scale 1';
+    expect(await call(`run txn ${selection} --target replay:${recording} --json @before.json`)).toMatchObject({
+      code: 0,
+    });
     // The baseline supplies the selection of tests, the seed and the scale.
     const same = await call(`run --compare @before.json --target replay:${recording} --json @same.json`);
     expect([same.code, same.lines.join('\n')]).toEqual([
@@ -124,16 +128,16 @@ describe('running tests', () => {
       `run --compare @before.json --target replay:${after} --json @after.json --junit @c.xml --report @c.html`,
     );
     expect(other.code).toBe(1);
-    const told = [
+    const difference = [
       '  C: SELECT balance FROM accounts WHERE id = 1 FOR UPDATE NOWAIT',
       '     before: error 1205',
       '     now:    error 3572',
     ];
-    expect(other.lines.join('\n')).toContain(told.join('\n'));
+    expect(other.lines.join('\n')).toContain(difference.join('\n'));
     for (const file of ['c.xml', 'c.html', 'after.json'])
       expect(readFileSync(join(folder, file), 'utf8')).toContain('error 3572');
     const compared = await call('compare @before.json @after.json');
-    expect([compared.code, compared.lines.join('\n')]).toEqual([1, expect.stringContaining(told.join('\n'))]);
+    expect([compared.code, compared.lines.join('\n')]).toEqual([1, expect.stringContaining(difference.join('\n'))]);
     expect(await call('compare @before.json @same.json')).toMatchObject({ code: 0 });
     // Tests that the user deselected are not reported as gone.
     expect(await call(`run --tests T27 --compare @before.json --target replay:${recording}`)).toMatchObject({
@@ -149,8 +153,8 @@ describe('running tests', () => {
     const { code } = await call('python @plugins --json @plugins.json', { PATH: process.env['PATH'] ?? '' });
     expect(code).toBe(1);
     const { tests } = JSON.parse(readFileSync(join(folder, 'plugins.json'), 'utf8')) as TestRunResult;
-    const said = tests.map(({ outcome, reason }) => `${outcome} ${reason}`).toSorted();
-    expect(said).toEqual([
+    const outcomes = tests.map(({ outcome, reason }) => `${outcome} ${reason}`).toSorted();
+    expect(outcomes).toEqual([
       expect.stringContaining("test_broken.py cannot be loaded: line 1: ModuleNotFoundError: No module named 'nothing"),
       'passed undefined',
     ]);
@@ -234,9 +238,9 @@ describe('running tests', () => {
           .split('\n'),
       )
       .map((line) => JSON.parse(line) as Record<string, unknown>);
-    const said = (message: string): number => lines.filter((line) => line['message'] === message).length;
-    expect([said('begin'), said('end'), said('workload')]).toEqual([1, 1, 1]);
-    expect(said('statement')).toBeGreaterThanOrEqual(300);
+    const countLogged = (message: string): number => lines.filter((line) => line['message'] === message).length;
+    expect([countLogged('begin'), countLogged('end'), countLogged('workload')]).toEqual([1, 1, 1]);
+    expect(countLogged('statement')).toBeGreaterThanOrEqual(300);
     expect(lines.find((line) => line['message'] === 'statement')).toMatchObject({
       level: 'debug',
       time: expect.any(String),

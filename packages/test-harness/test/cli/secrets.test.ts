@@ -6,7 +6,7 @@ import { formatRecording, parseRecording, recordServer, replayServer, startImpor
 import type { SqlServer } from '../../src/index.js';
 import { programInFolder } from './program.js';
 
-const { call, folder, write, said } = programInFolder();
+const { call, folder, write, statusLines } = programInFolder();
 
 const outputFlags = (name: string): string =>
   `-v --show-sql --json @${name}.json --junit @${name}.xml --report @${name}.html --record @${name}.jsonl --log-file @${name}.log --log-level debug`;
@@ -15,7 +15,7 @@ const outputFlags = (name: string): string =>
 function outputs(name: string, lines: readonly string[]): string[] {
   const files = readdirSync(folder).filter((file) => file.startsWith(`${name}.`));
   expect(files).toHaveLength(5);
-  return [[...lines, ...said].join('\n'), ...files.map((file) => readFileSync(join(folder, file), 'utf8'))];
+  return [[...lines, ...statusLines].join('\n'), ...files.map((file) => readFileSync(join(folder, file), 'utf8'))];
 }
 
 test('a password in a statement reaches no output, and its recording still replays', async () => {

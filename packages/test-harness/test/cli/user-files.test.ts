@@ -5,7 +5,7 @@ import { startImportServer } from '../../src/index.js';
 import { programInFolder } from './program.js';
 import { testModule } from './test-module.js';
 
-const { call, folder, write, said } = programInFolder();
+const { call, folder, write, statusLines } = programInFolder();
 const recording = join(import.meta.dirname, '../../../sql-test/test/recordings/mariadb-10.11.jsonl');
 const asWindowsSavesIt = (text: string): Buffer => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le');
 const oneTest = '--tests T22 --scale 1';
@@ -95,7 +95,7 @@ describe('encodings and limits', () => {
 
 test('a run reports each test on standard error when that is not a terminal', async () => {
   await call(`run ${oneTest} --repeat 2 --target replay:${recording}`);
-  expect(said).toEqual([expect.stringMatching(/^\[\d+ s\] ok +T22 /)]);
+  expect(statusLines).toEqual([expect.stringMatching(/^\[\d+ s\] ok +T22 /)]);
 });
 
 test('generate-data escapes formulas only on request', async () => {

@@ -8,16 +8,16 @@ import { openSqlServer, startImportServer } from '../../src/index.js';
 const folder = mkdtempSync(join(tmpdir(), 'harness-commands-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-async function call(...args: readonly string[]): Promise<{ code: number; printed: string[]; said: string[] }> {
-  const [printed, said]: [string[], string[]] = [[], []];
+async function call(...args: readonly string[]): Promise<{ code: number; printed: string[]; statusLines: string[] }> {
+  const [printed, statusLines]: [string[], string[]] = [[], []];
   const code = await runHarness(args, {
     print: (line) => void printed.push(line),
-    printStatus: (line) => void said.push(line),
+    printStatus: (line) => void statusLines.push(line),
     environment: {},
     signal: new AbortController().signal,
     interactive: false,
   });
-  return { code, printed, said };
+  return { code, printed, statusLines };
 }
 
 test('generate-data writes the same people for the same seed, and monitor follows their import', async () => {
@@ -36,7 +36,10 @@ test('generate-data writes the same people for the same seed, and monitor follow
   const jobs = await startImportServer();
   const server = await openSqlServer(jobs.url);
   try {
-    expect(await call('monitor', '--target', jobs.url)).toMatchObject({ code: 0, said: ['no import job is running'] });
+    expect(await call('monitor', '--target', jobs.url)).toMatchObject({
+      code: 0,
+      statusLines: ['no import job is running'],
+    });
     const connection = await server.connect();
     for (const statement of [
       'CREATE DATABASE shop',

@@ -59,12 +59,12 @@ function open(file: string, mode: KeyMode, environment: WorkloadEnvironment): Wo
       if (records === 0) throw new RecordError(file, { line: 1, column: 1 }, 'the file has no records');
     },
     async run(client, limits, statistics) {
-      const [keys, chooser, draws] = [sample.keys(), scrambledZipfian(), random.fork('reads')];
-      const draw = (): string => keys[chooser.next(draws, keys.length)]!;
+      const [keys, chooser, choices] = [sample.keys(), scrambledZipfian(), random.fork('reads')];
+      const randomKey = (): string => keys[chooser.next(choices, keys.length)]!;
       const workers = Array.from({ length: settings.concurrency });
       await runWorkers(workers, { ...limits, signal }, { clock, statistics }, () => {
         // One read in ten is a batch.
-        const wanted = draws.below(10) === 0 ? [...new Set(Array.from({ length: 10 }, draw))] : [draw()];
+        const wanted = choices.below(10) === 0 ? [...new Set(Array.from({ length: 10 }, randomKey))] : [randomKey()];
         const work = async (): Promise<void> => compare(wanted, await access(client).read(wanted.map(bytesOf)));
         return { kind: wanted.length === 1 ? 'get' : 'batchGet', work };
       });

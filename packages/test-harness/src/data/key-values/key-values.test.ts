@@ -137,7 +137,7 @@ describe('a workload on a file', () => {
     writeFileSync(file, Array.from({ length: 1500 }, (_, at) => `k${at}\t${at}\n`).join(''));
     const store = new MemoryTarget();
     const client = { raw: store } as unknown as OpenedClient;
-    const said: string[] = [];
+    const messages: string[] = [];
     const job = fileWorkload(file, 'raw').open({
       clock: new SimulatedClock(),
       settings: { records: 1, valueBytes: 1, accounts: 2, concurrency: 4, maxHistory: 1, seed: 1 },
@@ -145,10 +145,10 @@ describe('a workload on a file', () => {
       prefix: Buffer.from('p/'),
       random: new SeededRandom(1),
       signal: new AbortController().signal,
-      say: (what) => said.push(what),
+      say: (what) => messages.push(what),
     });
     await job.load(client);
-    expect([store.keys().length, said.at(-1)]).toEqual([1500, expect.stringMatching(/^1500 records loaded/)]);
+    expect([store.keys().length, messages.at(-1)]).toEqual([1500, expect.stringMatching(/^1500 records loaded/)]);
     const results = async (): Promise<string[]> => (await job.verify(client)).map(({ result }) => result);
     expect(await results()).toEqual(['held', 'held']);
     await store.delete(Buffer.from('p/k77'));

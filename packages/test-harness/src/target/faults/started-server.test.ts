@@ -15,9 +15,9 @@ test('a server counts as started once it sends its greeting, also after it was k
   await using server = await startServer(command, [`127.0.0.1:${port}`], { greets: true });
   const greeting = async (): Promise<string> => {
     const socket = connect(port, '127.0.0.1');
-    const [said] = (await once(socket, 'data')) as [Buffer];
+    const [data] = (await once(socket, 'data')) as [Buffer];
     socket.destroy();
-    return said.toString();
+    return data.toString();
   };
   expect(await greeting()).toBe('hello');
   const heal = await server.faults.draw('kill-server', new SeededRandom(1), 'txn', []).perform();

@@ -3,7 +3,7 @@ import type { KeyMode, Target, TargetFaults } from '@tikv-client/workloads';
 import type { TikvClientDeps } from 'tikv-client';
 import type { Logger } from '@tikv-client/runtime';
 import { openClient } from './client-target.js';
-import { borderKey, wirePrefix } from './wire-key.js';
+import { boundaryKey, wirePrefix } from './wire-key.js';
 
 /** The shape of an embedded TiKV cluster. */
 export interface EmbeddedTargetOptions {
@@ -57,9 +57,9 @@ export async function startEmbeddedTarget(
   const faults: TargetFaults = {
     names: tikvFaults.map(({ name }) => name),
     draw(name, random, mode, keys) {
-      const borders = keys.map((key) => borderKey(mode, keyspaceId, key));
+      const boundaries = keys.map((key) => boundaryKey(mode, keyspaceId, key));
       const row = tikvFault(name);
-      const fault = row.draw(random, { storeIds, pds, keys: borders, methods: methods[mode] });
+      const fault = row.draw(random, { storeIds, pds, keys: boundaries, methods: methods[mode] });
       return { name, text: fault.text, lasts: row.lasts, perform: () => fault.perform(cluster) };
     },
   };
@@ -74,10 +74,10 @@ export async function startEmbeddedTarget(
         logger,
         transport: network,
       }),
-    split: (mode, borders) =>
+    split: (mode, boundaries) =>
       spread(
         cluster,
-        borders.map((border) => borderKey(mode, keyspaceId, border)),
+        boundaries.map((boundary) => boundaryKey(mode, keyspaceId, boundary)),
       ),
     faults,
     truth: async (key) => {
@@ -90,11 +90,11 @@ export async function startEmbeddedTarget(
 }
 
 /** Splits regions at these keys and spreads the leaders over the stores. */
-async function spread(cluster: EmbeddedCluster, borders: readonly Uint8Array[]): Promise<void> {
+async function spread(cluster: EmbeddedCluster, boundaries: readonly Uint8Array[]): Promise<void> {
   const { stores } = cluster;
-  for (const [at, border] of borders.entries()) {
-    await cluster.splitRegion(border);
-    const region = cluster.regions().findLast(({ startKey }) => Buffer.compare(startKey, border) <= 0);
+  for (const [at, boundary] of boundaries.entries()) {
+    await cluster.splitRegion(boundary);
+    const region = cluster.regions().findLast(({ startKey }) => Buffer.compare(startKey, boundary) <= 0);
     const store = stores[at % stores.length];
     if (region !== undefined && store !== undefined) cluster.transferLeader(region.id, store.id);
   }

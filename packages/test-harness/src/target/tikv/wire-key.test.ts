@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { borderKey, wirePrefix } from './wire-key.js';
+import { boundaryKey, wirePrefix } from './wire-key.js';
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
@@ -17,7 +17,7 @@ describe('keys on the wire', () => {
     ['txn', undefined, 'abcdefgh', '6162636465666768ff0000000000000000f7'],
     ['raw', 0, 'abc', '7200000061626300fe'],
     ['txn', 1, 'abcde', '7800000161626364ff6500000000000000f8'],
-  ] as const)('region boundary for %s in keyspace %s at %j: %s', (mode, keyspace, key, border) => {
-    expect(hex(borderKey(mode, keyspace, Buffer.from(key)))).toBe(border);
+  ] as const)('region boundary for %s in keyspace %s at %j: %s', (mode, keyspace, key, boundary) => {
+    expect(hex(boundaryKey(mode, keyspace, Buffer.from(key)))).toBe(boundary);
   });
 });

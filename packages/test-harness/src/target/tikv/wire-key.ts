@@ -13,7 +13,7 @@ export function wirePrefix(mode: KeyMode, keyspaceId: number | undefined): Uint8
 /**
  * A key as it appears in region boundaries: unchanged for raw keys under API version 1, and otherwise memcomparable.
  */
-export function borderKey(mode: KeyMode, keyspaceId: number | undefined, key: Uint8Array): Uint8Array {
+export function boundaryKey(mode: KeyMode, keyspaceId: number | undefined, key: Uint8Array): Uint8Array {
   if (mode === 'raw' && keyspaceId === undefined) return key;
   return memcomparable(Buffer.concat([wirePrefix(mode, keyspaceId), key]));
 }
