@@ -14,9 +14,9 @@ function rows(values: readonly unknown[]): Partial<SqlResult> {
 }
 
 /** Runs a test that sends each statement in `answers` to a server that returns the given result. */
-async function asked(
+async function runWith(
   answers: Answers,
-  { id = 'x-1', tags = [], ask }: { id?: string; tags?: string[]; ask?: (t: TestContext) => Promise<void> } = {},
+  { id = 'x-1', tags = [], body }: { id?: string; tags?: string[]; body?: (t: TestContext) => Promise<void> } = {},
 ): Promise<ComparedRun['tests'][number]> {
   const server = new ScriptedServer((statement) => {
     const answer = answers[statement];
@@ -28,19 +28,24 @@ async function asked(
     for (const statement of Object.keys(answers)) await A.start(statement).outcome();
     t.expect.holds(true, 'it was asked');
   };
-  return runTest(defineTest({ id, suite: 'x', title: 'x', tags, run: ask ?? run }), server);
+  return runTest(defineTest({ id, suite: 'x', title: 'x', tags, run: body ?? run }), server);
 }
 
 function compare(before: ComparedRun['tests'], now: ComparedRun['tests'], again?: ComparedRun['tests']): RunComparison {
   return compareRuns({ server: 'old', tests: before }, { server: 'new', tests: now, again });
 }
 
-const refusal = (errno: number, serverMessage = ''): SqlError =>
+const sqlError = (errno: number, serverMessage = ''): SqlError =>
   new SqlError({ errno, sqlState: 'HY000', serverMessage, statement: '' });
 
 test('changed rows, counts and errors are reported by statement', async () => {
-  const before = await asked({ 'SELECT a ORDER BY v': [1, 2], 'UPDATE a': 1, 'INSERT a': 1, 'SELECT b': [1] });
-  const now = await asked({ 'SELECT a ORDER BY v': [2, 1], 'UPDATE a': 2, 'INSERT a': refusal(1062), 'SELECT b': [1] });
+  const before = await runWith({ 'SELECT a ORDER BY v': [1, 2], 'UPDATE a': 1, 'INSERT a': 1, 'SELECT b': [1] });
+  const now = await runWith({
+    'SELECT a ORDER BY v': [2, 1],
+    'UPDATE a': 2,
+    'INSERT a': sqlError(1062),
+    'SELECT b': [1],
+  });
   expect(compare([before], [now])).toMatchObject({
     changes: [
       {
@@ -58,9 +63,9 @@ test('changed rows, counts and errors are reported by statement', async () => {
 test('one changed row in a large result is a difference', async () => {
   const many = Array.from({ length: 5000 }, (_, at) => at);
   const [before, same, now] = [
-    await asked({ 'SELECT a': many }),
-    await asked({ 'SELECT a': many.toReversed() }),
-    await asked({ 'SELECT a': many.with(4321, -1) }),
+    await runWith({ 'SELECT a': many }),
+    await runWith({ 'SELECT a': many.toReversed() }),
+    await runWith({ 'SELECT a': many.with(4321, -1) }),
   ];
   expect(compare([before], [same]).changes).toEqual([]);
   expect(compare([before], [now]).changes).toHaveLength(1);
@@ -70,11 +75,11 @@ test.each<[what: string, before: Answers, now: Answers]>([
   ['row orders without ORDER BY', { 'SELECT v': [1, 2] }, { 'SELECT v': [2, 1] }],
   ['connection ids', { 'SELECT CONNECTION_ID()': [7] }, { 'SELECT CONNECTION_ID()': [8] }],
   ['times', { 'SELECT NOW(6)': ['10:00'] }, { 'SELECT NOW(6)': ['11:00'] }],
-  ['error messages', { INSERT: refusal(1062, 'old') }, { INSERT: refusal(1062, 'new') }],
+  ['error messages', { INSERT: sqlError(1062, 'old') }, { INSERT: sqlError(1062, 'new') }],
   ['schemas', { 'SELECT DATABASE()': ['th_x1_aaaaaaaa'] }, { 'SELECT DATABASE()': ['th_x1_bbbbbbbb'] }],
   ['statements that only one run sends', { 'SELECT 1': [1], 'SELECT 2': [2] }, { 'SELECT 3': [3], 'SELECT 2': [2] }],
 ])('%s are not differences', async (_, before, now) => {
-  expect(compare([await asked(before)], [await asked(now)]).changes).toEqual([]);
+  expect(compare([await runWith(before)], [await runWith(now)]).changes).toEqual([]);
 });
 
 test('a test that polls may repeat a statement more often in one run', async () => {
@@ -96,20 +101,20 @@ test('a test that polls may repeat a statement more often in one run', async () 
 
 test('a result that is new in each run is not a difference, and its test is listed as varying', async () => {
   const [one, two, three] = [
-    await asked({ 'SELECT v': [1] }),
-    await asked({ 'SELECT v': [2] }),
-    await asked({ 'SELECT v': [3] }),
+    await runWith({ 'SELECT v': [1] }),
+    await runWith({ 'SELECT v': [2] }),
+    await runWith({ 'SELECT v': [3] }),
   ];
   expect(compare([one], [two]).changes).toHaveLength(1);
   for (const comparison of [compare([one, two], [three]), compare([one], [two], [three])])
     expect(comparison).toMatchObject({ changes: [], varying: ['x-1'] });
   const tags = ['nondeterministic'];
-  const racing = [await asked({ 'SELECT v': [1] }, { tags }), await asked({ 'SELECT v': [2] }, { tags })] as const;
+  const racing = [await runWith({ 'SELECT v': [1] }, { tags }), await runWith({ 'SELECT v': [2] }, { tags })] as const;
   expect(compare([racing[0]], [racing[1]])).toMatchObject({ changes: [], varying: ['x-1'] });
 });
 
 test.each<
-  [before: string, now: string, told: [before: string, now: string, share?: string] | 'same' | 'new in each run']
+  [before: string, now: string, expected: [before: string, now: string, share?: string] | 'same' | 'new in each run']
 >([
   ['aaa', 'bbbab', ['a', 'b', '4 of 5']],
   ['aaa', 'aabaa', ['a', 'b', '1 of 5']],
@@ -123,21 +128,21 @@ test.each<
   ['ab', 'aaaaa', 'same'],
   ['abc', 'defgh', 'new in each run'],
   ['a', 'bcdef', 'new in each run'],
-])('runs that returned %s before and %s now: %j', async (before, now, told) => {
+])('runs that returned %s before and %s now: %j', async (before, now, expected) => {
   const runs = (answers: string): Promise<ComparedRun['tests'][number]>[] =>
-    answers.split('').map((answer) => asked({ 'SELECT v': [answer] }));
+    answers.split('').map((answer) => runWith({ 'SELECT v': [answer] }));
   const [first, ...again] = await Promise.all(runs(now));
   const { changes, varying } = compare(await Promise.all(runs(before)), [first!], again);
   const answers = changes.flatMap((change) => change.answers);
-  expect(varying).toEqual(told === 'new in each run' ? ['x-1'] : []);
+  expect(varying).toEqual(expected === 'new in each run' ? ['x-1'] : []);
   expect(answers.map((one) => [one.before, one.now, one.share && `${one.share.runs} of ${one.share.of}`])).toEqual(
-    typeof told === 'string' ? [] : [[`'${told[0]}'`, `'${told[1]}'`, told[2]]],
+    typeof expected === 'string' ? [] : [[`'${expected[0]}'`, `'${expected[1]}'`, expected[2]]],
   );
 });
 
 test('times near the current time are not differences, but other times are', async () => {
   const at = async (...values: readonly string[]): Promise<ComparedRun['tests'][number]> =>
-    asked({ 'SELECT created_at FROM t': values });
+    runWith({ 'SELECT created_at FROM t': values });
   const { startedAt: now } = await at();
   const [early, late] = [now - 5_000_000, now].map((ms) => new Date(ms).toISOString().slice(0, 19).replace('T', ' '));
   const [one, two] = [await at(early!, '1999-01-01 00:00:00'), await at(late!, '1999-01-01 00:00:00')];
@@ -146,11 +151,11 @@ test('times near the current time are not differences, but other times are', asy
 });
 
 test('changed outcomes, and tests that only one run has, are reported', async () => {
-  const passed = await asked({ 'SELECT 1': [1] });
-  const failed = await asked({}, { ask: async (t) => t.expect.equal(1, 2, 'one') });
+  const passed = await runWith({ 'SELECT 1': [1] });
+  const failed = await runWith({}, { body: async (t) => t.expect.equal(1, 2, 'one') });
   const others = [
-    await asked({ 'SELECT 1': [1] }, { id: 'x-2' }),
-    await asked({ 'SELECT 1': [1] }, { id: 'x-3' }),
+    await runWith({ 'SELECT 1': [1] }, { id: 'x-2' }),
+    await runWith({ 'SELECT 1': [1] }, { id: 'x-3' }),
   ] as const;
   expect(compare([passed, others[0]], [failed, others[1]])).toMatchObject({
     changes: [{ id: 'x-1', verdicts: ['passed', 'failed: one: expected 2, got 1'], answers: [] }],

@@ -15,9 +15,9 @@ import { defineTest, runTest } from '../src/index.js';
 /**
  * Records the statements that `work` sends to a scripted server, and round-trips the recording through its file format.
  */
-async function recordingOf(server: ScriptedServer, ask: (server: SqlServer) => Promise<unknown>): Promise<Recording> {
+async function recordingOf(server: ScriptedServer, work: (server: SqlServer) => Promise<unknown>): Promise<Recording> {
   const recorded = recordServer(server);
-  await ask(recorded.server);
+  await work(recorded.server);
   return parseRecording(formatRecording(recorded.recording()));
 }
 
@@ -35,11 +35,11 @@ test('every kind of value and result field is replayed unchanged', async () => {
     warnings: 2,
     info: 'Records: 1',
   };
-  const ask = async (server: SqlServer): Promise<SqlResult> =>
+  const work = async (server: SqlServer): Promise<SqlResult> =>
     (await server.connect({ name: 'A' })).query('SELECT ?', { parameters: [1n, 'x'] });
   const server = new ScriptedServer(() => answer);
-  const recording = await recordingOf(server, ask);
-  expect(await ask(replayServer(recording))).toEqual(await ask(server));
+  const recording = await recordingOf(server, work);
+  expect(await work(replayServer(recording))).toEqual(await work(server));
 });
 
 test('a statement that was not recorded fails with an error that names it', async () => {
@@ -54,27 +54,27 @@ test('a statement that was not recorded fails with an error that names it', asyn
   await expect(connection.query('SELECT 1')).rejects.toThrow('the recorded session ends before statement 2');
   await expect(replayServer(recording).connect({ name: 'B' })).rejects.toThrow(NotRecordedError);
 
-  const asksMore = defineTest({
+  const sendsMore = defineTest({
     id: 'X1',
     suite: 'x',
     title: 'x',
     run: async (t) => void (await (await t.sessions('A')).A.query('SELECT 3')),
   });
-  expect(await runTest(asksMore, replayServer(recording))).toMatchObject({
+  expect(await runTest(sendsMore, replayServer(recording))).toMatchObject({
     outcome: 'failed',
     failure: { kind: 'error' },
   });
 });
 
 test('recorded schema names are mapped to those of the current run', async () => {
-  const ask = (schema: string) => async (server: SqlServer) =>
+  const work = (schema: string) => async (server: SqlServer) =>
     (await server.connect({ name: 'A', database: schema })).query(`SHOW TABLES FROM ${schema}_b`);
   const answer = {
     columns: ['Tables_in_th_d01_aaaaaaaa_b'],
     rows: [{ Tables_in_th_d01_aaaaaaaa_b: 'with_th_d01_aaaaaaaa' }],
   };
-  const recording = await recordingOf(new ScriptedServer(() => answer), ask('th_d01_aaaaaaaa'));
-  expect(await ask('th_d01_bbbbbbbb')(replayServer(recording))).toMatchObject({
+  const recording = await recordingOf(new ScriptedServer(() => answer), work('th_d01_aaaaaaaa'));
+  expect(await work('th_d01_bbbbbbbb')(replayServer(recording))).toMatchObject({
     columns: ['Tables_in_th_d01_bbbbbbbb_b'],
     rows: [{ Tables_in_th_d01_bbbbbbbb_b: 'with_th_d01_bbbbbbbb' }],
   });
@@ -108,31 +108,31 @@ test('a response that waited for another session waits again, and appears in loc
 test('a wait that timed out lasts until lockWaits has reported it', async () => {
   const late = new SqlError({ errno: 1205, sqlState: 'HY000', serverMessage: 'Lock wait timeout', statement: 'wants' });
   const server = new ScriptedServer(async () => {
-    await looked;
+    await observed;
     return late;
   });
-  let look = (): void => {};
-  const looked = new Promise<void>((resolve) => {
-    look = resolve;
+  let markObserved = (): void => {};
+  const observed = new Promise<void>((resolve) => {
+    markObserved = resolve;
   });
-  const ask = async (asked: SqlServer): Promise<unknown> => {
-    const connection = await asked.connect({ name: 'A' });
+  const work = async (target: SqlServer): Promise<unknown> => {
+    const connection = await target.connect({ name: 'A' });
     server.waits = [{ waiter: connection.serverId, blockers: [], kind: 'row' }];
     const wants = connection.query('wants').catch((error: unknown) => error);
-    expect(await asked.lockWaits()).toHaveLength(1);
-    look();
+    expect(await target.lockWaits()).toHaveLength(1);
+    markObserved();
     return wants;
   };
-  const recording = await recordingOf(server, ask);
-  expect(await ask(replayServer(recording))).toMatchObject({ errno: 1205 });
+  const recording = await recordingOf(server, work);
+  expect(await work(replayServer(recording))).toMatchObject({ errno: 1205 });
 });
 
 test('LOAD DATA with a different file does not match the recording', async () => {
-  const ask = (text: string) => async (server: SqlServer) =>
+  const work = (text: string) => async (server: SqlServer) =>
     (await server.connect({ name: 'A' })).query('LOAD DATA', { infile: bytes(text) });
   const reading = new ScriptedServer();
-  const recording = await recordingOf(reading, ask('1,2'));
-  await expect(ask('1,3')(replayServer(recording))).rejects.toThrow('the file differs');
+  const recording = await recordingOf(reading, work('1,2'));
+  await expect(work('1,3')(replayServer(recording))).rejects.toThrow('the file differs');
 });
 
 test('the error for a damaged recording names the line', () => {

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { defineTest, runTest } from '../src/index.js';
 import type { TestContext, TestDefinition, TestResult } from '../src/index.js';
 
-const refusal = (errno: number): SqlError =>
+const sqlError = (errno: number): SqlError =>
   new SqlError({ errno, sqlState: 'HY000', serverMessage: 'no', statement: '' });
 
 function testOf(run: (t: TestContext) => Promise<void>, more: Partial<TestDefinition> = {}) {
@@ -51,7 +51,7 @@ test('a failed assertion stops the test, and reports the values and the step', a
 });
 
 test('a rejection passes only with the expected error number or class', async () => {
-  const server = new ScriptedServer((statement) => (statement === 'bad' ? refusal(1062) : undefined));
+  const server = new ScriptedServer((statement) => (statement === 'bad' ? sqlError(1062) : undefined));
   const result = await run(
     async (t) => {
       const { A } = await t.sessions('A');
@@ -100,13 +100,13 @@ test('an interrupted test is skipped, and leaves nothing on the server', async (
 });
 
 test('a test that hangs times out, and its signal aborts with the reason', async () => {
-  let told: unknown;
+  let abortReason: unknown;
   const result = await run(async (t) => {
-    t.signal.addEventListener('abort', () => (told = t.signal.reason));
+    t.signal.addEventListener('abort', () => (abortReason = t.signal.reason));
     await new Promise(() => {});
   });
   expect(result).toMatchObject({ failure: { kind: 'timeout', message: 'the test took longer than 1000 ms' } });
-  expect(String(told)).toContain('took longer');
+  expect(String(abortReason)).toContain('took longer');
 });
 
 test('a test that times out reports its lock waits as they were before the teardown', async () => {
@@ -135,7 +135,7 @@ test('a test that times out reports its lock waits as they were before the teard
 });
 
 test('a failed clean-up is reported beside the verdict, and the remaining steps still run', async () => {
-  const server = new ScriptedServer((statement) => (statement.startsWith('DROP') ? refusal(1010) : undefined));
+  const server = new ScriptedServer((statement) => (statement.startsWith('DROP') ? sqlError(1010) : undefined));
   const result = await run(
     async (t) => {
       t.afterwards('DROP USER ann');
@@ -151,7 +151,7 @@ test('a failed clean-up is reported beside the verdict, and the remaining steps 
 });
 
 test('a user that may not create the schema is shown the grant, and nothing is dropped', async () => {
-  const server = new ScriptedServer((statement) => (statement.includes('DATABASE') ? refusal(1044) : undefined));
+  const server = new ScriptedServer((statement) => (statement.includes('DATABASE') ? sqlError(1044) : undefined));
   const result = await run(async (t) => t.expect.equal(1, 1, 'one'), { server });
   expect([result.outcome, result.cleanupFailures]).toEqual(['failed', undefined]);
   expect(result.warnings).toEqual([expect.stringContaining('GRANT ALL ON `th\\_%`.*')]);
@@ -187,7 +187,7 @@ test('a scaled-down test reports its reduced size, and never gets fewer rows tha
 });
 
 test('statements are recorded with their sessions, results and errors', async () => {
-  const server = new ScriptedServer((statement) => (statement === 'bad' ? refusal(1064) : { affectedRows: 2 }));
+  const server = new ScriptedServer((statement) => (statement === 'bad' ? sqlError(1064) : { affectedRows: 2 }));
   const { statements } = await run(
     async (t) => {
       const { A } = await t.sessions('A');
@@ -205,7 +205,7 @@ test('statements are recorded with their sessions, results and errors', async ()
 test('a leftover fault is healed before the schema is dropped, on a new connection if the old one broke', async () => {
   const faults = new KillSwitch();
   const server = new ScriptedServer((statement, serverId) =>
-    faults.isDown || (statement.startsWith('DROP') && serverId === 1) ? refusal(2013) : undefined,
+    faults.isDown || (statement.startsWith('DROP') && serverId === 1) ? sqlError(2013) : undefined,
   );
   const test_ = testOf(
     async (t) => {

@@ -9,9 +9,9 @@ import { workloadTests } from '../src/suites/workloads/workload-tests.js';
 /**
  * A server of the given product that discards all writes. The statement `fatal` fails with an error that stops the run.
  */
-function forgetful(product: SqlProduct, refuses?: string): ScriptedServer & SqlServer {
+function forgetful(product: SqlProduct, fatal?: string): ScriptedServer & SqlServer {
   const server = new ScriptedServer((statement) => {
-    if (statement === refuses) return failure(1064);
+    if (statement === fatal) return failure(1064);
     return statement.startsWith('SELECT elements') ? { columns: ['elements'], rows: [{ elements: '' }] } : undefined;
   });
   return Object.assign(server, { product, has: () => false });

@@ -59,7 +59,7 @@ export async function mutateTest(
   // Tests mostly assert on their last statements, so start there to find a catch sooner.
   for (const { place, session, statement, possible } of seen.toReversed()) {
     for (const wrong of possible) {
-      const { outcome } = await runTest(test, answeringWrongly(await open(), place, wrong), options);
+      const { outcome } = await runTest(test, withCorruptedResponse(await open(), place, wrong), options);
       if (outcome === 'failed') caught += 1;
       else survivors.push({ wrong: wrong.name, session, statement });
       if (untilCaught && caught > 0) return { test: test.id, caught, survivors };
@@ -72,28 +72,28 @@ export async function mutateTest(
 const ownSession = /\/schema$/;
 
 function watching(server: SqlServer, seen: Seen[]): SqlServer {
-  return answering(server, (answer, place, session, statement) => {
+  return mapResponses(server, (answer, place, session, statement) => {
     const possible = wrongAnswers.filter((wrong) => wrong.of(answer) !== undefined);
     seen.push({ place, session, statement, possible });
     return answer;
   });
 }
 
-function answeringWrongly(server: SqlServer, at: number, wrong: WrongAnswer): SqlServer {
-  return answering(server, (answer, place) => (place === at ? (wrong.of(answer) ?? answer) : answer));
+function withCorruptedResponse(server: SqlServer, at: number, wrong: WrongAnswer): SqlServer {
+  return mapResponses(server, (answer, place) => (place === at ? (wrong.of(answer) ?? answer) : answer));
 }
 
 type Change = (answer: Answer, place: number, session: string, statement: string) => Answer;
 
 /** Numbers a test's statements in sending order, and passes each response through `change`. */
-function answering(server: SqlServer, change: Change): SqlServer {
-  let asked = 0;
+function mapResponses(server: SqlServer, change: Change): SqlServer {
+  let sent = 0;
   return interceptServer(server, {
     connected:
       (_, { name = '' }) =>
       async (call, next) => {
         if (ownSession.test(name)) return next(call);
-        const place = asked++;
+        const place = sent++;
         const answer = await next(call).then(
           (result): Answer => ({ result }),
           (error: unknown): Answer => {

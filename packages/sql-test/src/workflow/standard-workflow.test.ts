@@ -16,7 +16,7 @@ async function closedPort(): Promise<number> {
   return port;
 }
 
-function answering(version = '10.11.0-MariaDB'): ScriptedServer {
+function healthyServer(version = '10.11.0-MariaDB'): ScriptedServer {
   return new ScriptedServer((statement) => {
     if (statement === 'SELECT 1 AS answer') return { columns: ['answer'], rows: [{ answer: 1 }] };
     if (statement.includes('VERSION')) return { columns: ['version'], rows: [{ version }] };
@@ -26,7 +26,7 @@ function answering(version = '10.11.0-MariaDB'): ScriptedServer {
 
 describe('the standard workflow', () => {
   it('connects, and reports the state that failed', async () => {
-    const server = answering();
+    const server = healthyServer();
     const run = await runWorkflow(standardWorkflow, { target: server });
     expect(run).toMatchObject({ outcome: 'completed', context: { serverVersion: '10.11.0-MariaDB' } });
     expect(server.log).toEqual(['1: SELECT 1 AS answer', '1: SELECT VERSION() AS version', '1: close']);
@@ -58,7 +58,7 @@ describe('the standard workflow', () => {
       },
       release: releaseConnection,
     });
-    const server = answering();
+    const server = healthyServer();
     expect((await runWorkflow(shop, { target: server, table: 'orders' })).outcome).toBe('completed');
     expect(server.log.at(-2)).toBe('1: CREATE TABLE orders (id INT)');
   });
@@ -67,7 +67,7 @@ describe('the standard workflow', () => {
 describe('several workflows', () => {
   it('fail independently', async () => {
     const { outcome, runs, statuses } = await runTogether(
-      eachOf(standardWorkflow, { good: { target: answering() }, bad: { target: new ScriptedServer() } }),
+      eachOf(standardWorkflow, { good: { target: healthyServer() }, bad: { target: new ScriptedServer() } }),
     );
     expect([outcome, runs.good.outcome, runs.bad.outcome]).toEqual(['failed', 'completed', 'failed']);
     expect(statuses.map(({ member, state }) => [member, state])).toEqual([

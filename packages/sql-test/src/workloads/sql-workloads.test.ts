@@ -42,11 +42,11 @@ describe('workload checkers', () => {
       ['a', 100],
       ['b', 100],
     ]);
-    const judge = (a: number, b: number, overdraft = false): string[] =>
+    const check = (a: number, b: number, overdraft = false): string[] =>
       new BankPlan({ ...accounts, overdraft })
         .check(transactionsOf(balances(a, b)), { balances: final, records: [] })
         .invariants.map(({ result }) => result);
-    expect([judge(120, 80), judge(120, 70), judge(220, -20), judge(220, -20, true)]).toEqual([
+    expect([check(120, 80), check(120, 70), check(220, -20), check(220, -20, true)]).toEqual([
       ['held', 'held', 'held'],
       ['violated', 'held', 'held'],
       ['held', 'held', 'violated'],
@@ -55,7 +55,7 @@ describe('workload checkers', () => {
   });
 
   it('for lists detect a lost update, and allow write skew unless the level is serializable', () => {
-    const judge = (...history: readonly TransactionStep[][]): string =>
+    const check = (...history: readonly TransactionStep[][]): string =>
       checkAppends(transactionsOf(...history)).invariants[0]!.result;
     const skewed = transactionsOf(
       [list('x'), append('y', 1)],
@@ -67,32 +67,32 @@ describe('workload checkers', () => {
       result: 'violated',
       findings: [expect.stringContaining('write skew')],
     });
-    expect(judge([list('x'), append('x', 1)], [list('x'), append('x', 2)], [list('x', 1, 2)])).toBe('violated');
-    expect(judge([list('x'), append('y', 1)], [list('y'), append('x', 2)], [list('x', 2), list('y', 1)])).toBe('held');
+    expect(check([list('x'), append('x', 1)], [list('x'), append('x', 2)], [list('x', 1, 2)])).toBe('violated');
+    expect(check([list('x'), append('y', 1)], [list('y'), append('x', 2)], [list('x', 2), list('y', 1)])).toBe('held');
   });
 
   it('for growth detect a long fork', () => {
-    const judge = (...history: readonly TransactionStep[][]): string =>
+    const check = (...history: readonly TransactionStep[][]): string =>
       checkGrowth(transactionsOf([append('x', 1)], [append('y', 1)], ...history)).result;
-    expect(judge([list('x', 1), list('y')], [list('x', 1), list('y', 1)], [list('x'), list('y')])).toBe('held');
-    expect(judge([list('x', 1), list('y')], [list('x'), list('y', 1)])).toBe('violated');
+    expect(check([list('x', 1), list('y')], [list('x', 1), list('y', 1)], [list('x'), list('y')])).toBe('held');
+    expect(check([list('x', 1), list('y')], [list('x'), list('y', 1)])).toBe('violated');
   });
 
   it('for sets detect lost elements and elements that were never added', () => {
-    const judge = (...calls: readonly (readonly [SetCall, readonly number[] | undefined])[]): readonly string[] =>
+    const check = (...calls: readonly (readonly [SetCall, readonly number[] | undefined])[]): readonly string[] =>
       checkSet(operationsOf(...calls)).findings;
-    expect(judge([1, []], [2, undefined], ['read', [1]], ['read', [1, 2]])).toEqual([]);
-    expect(judge([1, []], [2, []], ['read', [1]])).toEqual(['1 acknowledged rows lost: 2']);
-    expect(judge([1, []], ['read', [1, 7]])).toEqual(['1 rows that were never added: 7']);
+    expect(check([1, []], [2, undefined], ['read', [1]], ['read', [1, 2]])).toEqual([]);
+    expect(check([1, []], [2, []], ['read', [1]])).toEqual(['1 acknowledged rows lost: 2']);
+    expect(check([1, []], ['read', [1, 7]])).toEqual(['1 rows that were never added: 7']);
   });
 
   it('for counters and chains detect impossible reads', () => {
-    const judge = (...calls: readonly (readonly [CounterCall, number | undefined])[]): string =>
+    const check = (...calls: readonly (readonly [CounterCall, number | undefined])[]): string =>
       checkCounter(operationsOf(...calls)).result;
     expect([
-      judge([2, 0], [3, undefined], ['read', 2], ['read', 5]),
-      judge([2, 0], ['read', 1]),
-      judge([2, 0], ['read', 3]),
+      check([2, 0], [3, undefined], ['read', 2], ['read', 5]),
+      check([2, 0], ['read', 1]),
+      check([2, 0], ['read', 3]),
     ]).toEqual(['held', 'violated', 'violated']);
     const chain = (...there: boolean[]): string => checkChains([{ chain: 1, there }]).result;
     expect([
@@ -108,10 +108,10 @@ describe('a workload run', () => {
   /** A server that stores rows, crashes once, and then loses the last `loses` of them. */
   function forgetful(loses: number): ScriptedServer {
     const kept = new Set<number>();
-    let asked = 0;
+    let statements = 0;
     const server: ScriptedServer = new ScriptedServer((statement) => {
       const id = /^INSERT INTO numbers VALUES \((\d+)\)/.exec(statement)?.[1];
-      if (++asked === 150) {
+      if (++statements === 150) {
         for (const last of [...kept].slice(kept.size - loses)) kept.delete(last);
         return failure(2013);
       }

@@ -74,8 +74,8 @@ export const alterUser = [
       const { A } = await t.sessions('A');
       const user = `'${t.schema}'@'%'`;
       const friend = `'${t.schema}_b'@'%'`;
-      const shown = async (who: string): Promise<string> => {
-        const { columns, rows } = await A.query(`SHOW CREATE USER ${who}`);
+      const shown = async (account: string): Promise<string> => {
+        const { columns, rows } = await A.query(`SHOW CREATE USER ${account}`);
         return rows.map((row) => String(row[columns[0] ?? ''])).join('\n');
       };
       t.afterwards(`DROP USER IF EXISTS ${user}, ${friend}`);

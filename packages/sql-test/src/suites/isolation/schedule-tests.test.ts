@@ -19,7 +19,7 @@ const text = `# One number
 
 describe('the tests of a schedule', () => {
   it('run under every condition that its lines name', async () => {
-    const played: Record<string, readonly [string, string]> = {};
+    const results: Record<string, readonly [string, string]> = {};
     for (const test of scheduleTests('one', text, { suite: 'schedules' })) {
       const server = new ScriptedServer((sql) => {
         if (sql.includes('no_such_variable'))
@@ -27,11 +27,11 @@ describe('the tests of a schedule', () => {
         return sql === 'get' ? { columns: ['n'], rows: [{ n: 1 }] } : undefined;
       });
       const { outcome } = await runTest(test, server);
-      const said = server.log.filter((line) => /: SET /.test(line)).map((line) => line.replace(/^\d+: /, ''));
-      played[test.id] = [outcome, said.join('; ')];
+      const settings = server.log.filter((line) => /: SET /.test(line)).map((line) => line.replace(/^\d+: /, ''));
+      results[test.id] = [outcome, settings.join('; ')];
     }
     const level = 'SET SESSION TRANSACTION ISOLATION LEVEL';
-    expect(played).toEqual({
+    expect(results).toEqual({
       one: ['passed', ''],
       'one.innodb_lock_wait_timeout-1': ['failed', 'SET SESSION innodb_lock_wait_timeout = 1'],
       'one.RC': ['passed', `${level} READ COMMITTED`],
@@ -43,9 +43,9 @@ describe('the tests of a schedule', () => {
   });
 
   it('save the results so far when a session blocks earlier than in the report', async () => {
-    const server = new ScriptedServer((sql, who) => {
+    const server = new ScriptedServer((sql, serverId) => {
       if (sql !== 'lock' || server.log.filter((line) => line.endsWith(': lock')).length === 1) return;
-      server.waits = [{ waiter: who, blockers: [holder()], kind: 'row' }];
+      server.waits = [{ waiter: serverId, blockers: [holder()], kind: 'row' }];
       return new Promise(() => {});
     });
     const holder = (): number => Number(server.log.find((line) => line.endsWith(': lock'))?.split(':')[0]);
@@ -53,7 +53,7 @@ describe('the tests of a schedule', () => {
     const written: string[] = [];
     const [test] = scheduleTests('early', 'A: lock\nB: lock -- hangs\nB: get\nA: COMMIT', {
       suite: 'schedules',
-      rewrite: (played) => void written.push(played),
+      rewrite: (rewritten) => void written.push(rewritten),
     });
     const { reason } = await runTest(test as Test, server);
     expect(written).toEqual(['A: lock => 0 changed\nB: lock => waits for A (row) -- hangs\nB: get\nA: COMMIT']);
@@ -63,30 +63,30 @@ describe('the tests of a schedule', () => {
   });
 
   it('are rerun many times if a session waits, because a race can have the same result for many runs', async () => {
-    const end = { plays: 0, waits: true };
-    const server = new ScriptedServer((sql, who) => {
-      if (sql === 'hold') end.plays += 1;
+    const end = { runs: 0, waits: true };
+    const server = new ScriptedServer((sql, serverId) => {
+      if (sql === 'hold') end.runs += 1;
       if (sql === 'COMMIT') {
         server.waits = [];
         free();
       }
       if (sql !== 'lock' || !end.waits) return;
-      server.waits = [{ waiter: who, blockers: [], kind: 'row' }];
+      server.waits = [{ waiter: serverId, blockers: [], kind: 'row' }];
       return new Promise((resolve) => {
-        free = () => resolve({ affectedRows: end.plays === 9 ? 0 : 1 });
+        free = () => resolve({ affectedRows: end.runs === 9 ? 0 : 1 });
       });
     });
     let free = (): void => {};
-    const played = async (): Promise<string | undefined> => {
-      end.plays = 0;
+    const run = async (): Promise<string | undefined> => {
+      end.runs = 0;
       const [test] = scheduleTests('race', 'A: hold\nB: lock\nA: COMMIT', { suite: 'schedules', rewrite: () => {} });
       return (await runTest(test as Test, server)).reason;
     };
-    expect(await played()).toContain(
+    expect(await run()).toContain(
       'line 4, on rerun 8 (if the sessions race, write: => 1 changed or 0 changed): expected 1 changed, got 0 changed',
     );
     end.waits = false;
-    expect([await played(), end.plays]).toEqual([undefined, 2]);
+    expect([await run(), end.runs]).toEqual([undefined, 2]);
   });
 
   it('are recorded and rerun in schemas with the same options', async () => {

@@ -8,7 +8,7 @@ import type { TestContext } from '../../suite/test.js';
 interface Anomaly {
   readonly name: 'G0' | 'G1a' | 'G1b' | 'G1c' | 'G2-item';
   /** Runs the schedule and returns the balances that it read. */
-  readonly play: (t: TestContext, A: Session, B: Session) => Promise<SqlValue[]>;
+  readonly execute: (t: TestContext, A: Session, B: Session) => Promise<SqlValue[]>;
   /** The balances that are read if the anomaly occurs. `prevented` has those for the other case. */
   readonly happens: readonly SqlValue[];
   readonly prevented: readonly SqlValue[];
@@ -34,7 +34,7 @@ export const anomalies: readonly Anomaly[] = [
   {
     // Dirty write: the final state mixes the writes of two transactions.
     name: 'G0',
-    play: async (t, A, B) => {
+    execute: async (t, A, B) => {
       await begin(A, B);
       await A.query(write(1, 11));
       const overwriting = B.start(write(1, 12));
@@ -52,7 +52,7 @@ export const anomalies: readonly Anomaly[] = [
   {
     // Aborted read: a transaction saw a value that was rolled back.
     name: 'G1a',
-    play: async (_, A, B) => {
+    execute: async (_, A, B) => {
       await begin(A, B);
       await A.query(write(1, 101));
       const seen = await balance(B, 1);
@@ -66,7 +66,7 @@ export const anomalies: readonly Anomaly[] = [
   {
     // Intermediate read: a transaction saw a value that its writer later replaced.
     name: 'G1b',
-    play: async (_, A, B) => {
+    execute: async (_, A, B) => {
       await begin(A, B);
       await A.query(write(1, 101));
       const seen = await balance(B, 1);
@@ -80,7 +80,7 @@ export const anomalies: readonly Anomaly[] = [
   {
     // Circular information flow: each transaction saw the other's write.
     name: 'G1c',
-    play: async (_, A, B) => {
+    execute: async (_, A, B) => {
       await begin(A, B);
       await A.query(write(1, 11));
       await B.query(write(2, 22));
@@ -94,7 +94,7 @@ export const anomalies: readonly Anomaly[] = [
   {
     // Write skew: each transaction read the row that the other then wrote, and both committed.
     name: 'G2-item',
-    play: async (_, A, B) => {
+    execute: async (_, A, B) => {
       await begin(A, B);
       const seen: SqlValue[] = [];
       for (const session of [A, B]) for (const id of [1, 2]) seen.push(await balance(session, id));

@@ -1,6 +1,6 @@
 import { defineTest } from '../../suite/test.js';
 import { makeAccounts, setIsolation } from './accounts.js';
-import { closeCircle } from './deadlock.js';
+import { causeDeadlock } from './deadlock.js';
 
 const suite = 'txn';
 
@@ -23,7 +23,7 @@ export const deadlockDetection = [
       t.expect.value(await B.query(lock('orders')), 0, 'the first lock of B');
       const first = { session: A, statement: lock('orders') };
       const second = { session: B, statement: lock('stock') };
-      const { survivor } = await closeCircle(t, first, second);
+      const { survivor } = await causeDeadlock(t, first, second);
       t.expect.affected(await survivor.session.query('UPDATE stock SET amount = 9'), 1, 'the survivor');
       await survivor.session.query('COMMIT');
       t.expect.value(await A.query('SELECT amount FROM stock'), 9, 'what the survivor wrote');

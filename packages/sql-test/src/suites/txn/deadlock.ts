@@ -2,18 +2,18 @@ import { SqlError } from '@tikv-client/sql-session';
 import type { Session } from '@tikv-client/sql-session';
 import type { TestContext } from '../../suite/test.js';
 
-export interface Wish {
+export interface LockRequest {
   readonly session: Session;
   /** A statement that requests the lock that the other session holds. */
   readonly statement: string;
 }
 
 /** Causes a deadlock between two sessions, and checks that the server aborts exactly one of the transactions. */
-export async function closeCircle(
+export async function causeDeadlock(
   t: TestContext,
-  first: Wish,
-  second: Wish,
-): Promise<{ victim: Wish; survivor: Wish }> {
+  first: LockRequest,
+  second: LockRequest,
+): Promise<{ victim: LockRequest; survivor: LockRequest }> {
   const waiting = first.session.start(first.statement);
   await t.expect.blocked(waiting, `${first.session.name} requests the lock that ${second.session.name} holds`);
   const closing = second.session.start(second.statement);

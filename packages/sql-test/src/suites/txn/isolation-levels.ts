@@ -183,10 +183,10 @@ export const isolationLevels = [
         if (level === 'READ UNCOMMITTED' && !t.server.has('read-uncommitted')) continue;
         await t.step(level, async () => {
           await setIsolation(level, A, B);
-          for (const { name, play, happens, prevented } of anomalies) {
+          for (const { name, execute, happens, prevented } of anomalies) {
             await A.query('UPDATE accounts SET balance = id * 10');
             const isAllowed = (allowed as readonly string[]).includes(name);
-            const seen = await play(t, A, B);
+            const seen = await execute(t, A, B);
             t.expect.equal<readonly SqlValue[]>(
               seen,
               isAllowed ? happens : prevented,

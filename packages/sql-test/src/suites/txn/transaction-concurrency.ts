@@ -43,8 +43,8 @@ export const transactionConcurrency = [
       t.expect.affected(await C.query('UPDATE accounts SET balance = 0 WHERE id >= 2'), 4, 'the other rows');
       // Outside of a transaction TiDB reads without a lock.
       await C.query('BEGIN');
-      const impatient = C.query(`${lock} NOWAIT`);
-      await t.expect.rejects(impatient, t.perProduct({ tidb: 3572, mariadb: 1205 }), 'NOWAIT');
+      const noWait = C.query(`${lock} NOWAIT`);
+      await t.expect.rejects(noWait, t.perProduct({ tidb: 3572, mariadb: 1205 }), 'NOWAIT');
       await C.query('ROLLBACK');
       t.expect.affected(await A.query('UPDATE accounts SET balance = 10 WHERE id = 1'), 1, 'the update of A');
       await A.query('COMMIT');

@@ -1,6 +1,6 @@
 import { defineTest } from '../../suite/test.js';
 import { makeAccounts } from './accounts.js';
-import { closeCircle } from './deadlock.js';
+import { causeDeadlock } from './deadlock.js';
 
 const suite = 'txn';
 
@@ -20,7 +20,7 @@ export const transactionEdgeCases = [
       await A.query(add(1));
       await B.query(add(2));
       t.expect.rows(await reader.query(all), [[100], [200]], 'what the reader sees before');
-      const { survivor } = await closeCircle(t, { session: A, statement: add(2) }, { session: B, statement: add(1) });
+      const { survivor } = await causeDeadlock(t, { session: A, statement: add(2) }, { session: B, statement: add(1) });
       t.expect.rows(await reader.query(all), [[100], [200]], 'what the reader sees before the commit');
       await survivor.session.query('COMMIT');
       t.expect.rows(await reader.query(all), [[101], [201]], 'what the reader sees after it');

@@ -1,6 +1,6 @@
 import { defineTest } from '../../suite/test.js';
 import { makeAccounts } from './accounts.js';
-import { closeCircle } from './deadlock.js';
+import { causeDeadlock } from './deadlock.js';
 
 const suite = 'txn';
 const balances = 'SELECT id, balance FROM accounts ORDER BY id';
@@ -53,11 +53,11 @@ export const transactionErrors = [
       await B.query('BEGIN');
       await A.query(take(1, 1));
       await B.query(take(2, 10));
-      const circle = [
+      const cycle = [
         { session: A, statement: take(2, 1) },
         { session: B, statement: take(1, 10) },
       ] as const;
-      const { victim, survivor } = await closeCircle(t, ...circle);
+      const { victim, survivor } = await causeDeadlock(t, ...cycle);
       await survivor.session.query('COMMIT');
       const amount = victim.session === A ? 1 : 10;
       const survived = victim.session === A ? 10 : 1;
