@@ -94,8 +94,8 @@ export async function findFailingOrder(
     const random = new SeededRandom(String(seed)).fork('orders');
     const seen = new Set<string>();
     // A short schedule may have fewer interleavings than requested.
-    for (let draws = 0; seen.size < orders && draws < orders * 10; draws++) {
-      const order = draws === 0 ? written : { ...written, lines: randomOrder(written.lines, random) };
+    for (let attempts = 0; seen.size < orders && attempts < orders * 10; attempts++) {
+      const order = attempts === 0 ? written : { ...written, lines: randomOrder(written.lines, random) };
       const name = order.lines.map(({ session }) => session).join();
       if (seen.has(name)) continue;
       seen.add(name);

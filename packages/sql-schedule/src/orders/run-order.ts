@@ -102,7 +102,7 @@ export async function runOrder(
       transcript.push(`${session}: ROLLBACK`);
     };
     /** Collects the results of statements that the last line unblocked, before the next line starts. */
-    const settle = async (): Promise<void> => {
+    const collectUnblocked = async (): Promise<void> => {
       for (const { step, line } of waiting.values()) if (!(await step.blocked())) await take(step, line);
       for (const rule of order.always) await check(rule);
     };
@@ -120,7 +120,7 @@ export async function runOrder(
           transcript.push(`${next.text} => ${describeWait(wait, nameOf)}`);
         }
       }
-      await settle();
+      await collectUnblocked();
     }
   }
   if (aborts === 0) for (const rule of order.finally) await check(rule);

@@ -1,5 +1,5 @@
 import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
-import { hintsAtSession, isShortName, saysItWaits, stepIn, trailingLabelIn } from './labels.js';
+import { hintsAtSession, isShortName, reportsWait, stepIn, trailingLabelIn } from './labels.js';
 import { checkCount } from './limits.js';
 import { isResult, isSession } from './model.js';
 import type { Candidate, Ignored, Note, Reported, Section, Statement, Token } from './model.js';
@@ -190,7 +190,7 @@ class Assigner {
     checkCount('sessions', this.#spellings.size - Number(this.#spellings.has('setup')), line);
     const ownStep = statement.step ?? stepIn(statement.remark);
     if (ownStep !== undefined) this.#step = undefined;
-    const remarked = saysItWaits(remark) ? ({ type: 'waits' } as const) : resultIn(remark);
+    const remarked = reportsWait(remark) ? ({ type: 'waits' } as const) : resultIn(remark);
     const result = this.#section === 'expected' ? undefined : remarked;
     // The remark at the end of a line describes the line's last statement.
     const previous = this.candidates.at(-1);

@@ -10,7 +10,7 @@ import { createdTable, isTypicalSetup } from './sql-shape.js';
 const scenario =
   /^(?:(?:scenario|test ?case|case|test|example|variant|experiment|repro\w*)[ #]*(?:\d+|[b-z]|two)\b|(?:an?other|second|next|alternative) (?:scenario|test|case|example|variant|repro)|how to (?:repeat|reproduce)\W*$|steps to reproduce\W*$)/i;
 /** A remark on the statement above it, which can be neither a step nor a label. */
-const saysWhomItBlocks = /^-- this (?:un)?blocks \w+(?: \w)?$/;
+const blockingRemark = /^-- this (?:un)?blocks \w+(?: \w)?$/;
 
 /** The error for a line that names a session or resembles a label, but is not a label. */
 export function notALabel(line: number, text: string): ScheduleSyntaxError {
@@ -74,7 +74,7 @@ export function checkLines(steps: readonly Step[], tokens: readonly Token[], all
       if (misspelt !== undefined)
         throw new ScheduleSyntaxError(line, `"${misspelt}" resembles a label; correct its spelling, or delete it`);
     } else if (token.type === 'text' && token.kind !== 'remark') {
-      if (tokens[at - 1]?.type === 'statement' && saysWhomItBlocks.test(token.text)) continue;
+      if (tokens[at - 1]?.type === 'statement' && blockingRemark.test(token.text)) continue;
       if (!names.isIn(token.text)) continue;
       if (line >= span.line) throw notALabel(line, token.text);
       introduction = token;

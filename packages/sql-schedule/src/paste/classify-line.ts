@@ -1,5 +1,5 @@
 import { hideQuoted } from '../syntax/quoted-text.js';
-import { headingIn, isColumnHeader, saysItWaits, splitPrefix, stepIn, wordHeadingIn } from './labels.js';
+import { headingIn, isColumnHeader, reportsWait, splitPrefix, stepIn, wordHeadingIn } from './labels.js';
 import type { Heading, Prefix } from './labels.js';
 import { remarkMarker } from './mentions.js';
 import type { Section } from './model.js';
@@ -45,7 +45,7 @@ export function classifyLine(text: string, isProse: boolean): LineClass {
   if (prefix.label !== undefined && /^(?:--\s|#)/.test(rest))
     return { type: 'heading', session: prefix.label, step: prefix.step, extra: 'remark' };
   if (prefix.label !== undefined && rest !== '' && !isComment && !isProse)
-    return { type: saysItWaits(rest) ? 'comment' : isSentence(rest) && rest.endsWith(':') ? 'prose' : 'unknown' };
+    return { type: reportsWait(rest) ? 'comment' : isSentence(rest) && rest.endsWith(':') ? 'prose' : 'unknown' };
   const heading = headingIn(text, isComment);
   // `/* session 2, then come back */` is a label in front of a statement, but not alone on a line.
   if (prefix.label !== undefined && rest === '' && (!isComment || /^\/\* *\w+ *\*\/$/.test(text)))

@@ -171,9 +171,9 @@ function placesOf(excerpt: readonly Candidate[], kept: readonly Candidate[]): nu
 }
 
 function differsFromSteps(excerpt: readonly Candidate[], kept: readonly Candidate[]): ScheduleSyntaxError {
-  const stranger = excerpt.find((one) => !kept.some((step) => isSame(step, one))) ?? (excerpt[0] as Candidate);
+  const unmatched = excerpt.find((one) => !kept.some((step) => isSame(step, one))) ?? (excerpt[0] as Candidate);
   return new ScheduleSyntaxError(
-    stranger.line,
+    unmatched.line,
     'the statements in this section of results differ from the steps above; delete them, or move them to the steps',
   );
 }

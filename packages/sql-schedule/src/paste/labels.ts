@@ -202,13 +202,13 @@ export function trailingLabelIn(comment: string): TrailingLabel | undefined {
   const [, name, rest = ''] = trailingName.exec(comment) ?? /^([A-Z])((?:[,.:].*)?)$/.exec(comment) ?? [];
   if (name === undefined) return undefined;
   const remark = rest.replace(/^[\s,.:;-]+/, '');
-  const isSeparated = /^\s*(?:[,.:;(-]|step\b)/i.test(rest) || saysItWaits(remark);
+  const isSeparated = /^\s*(?:[,.:;(-]|step\b)/i.test(rest) || reportsWait(remark);
   if (/^(?:init|setup)$/i.test(name) && remark !== '') return undefined;
   return { session: sessionName(name), form: remark === '' ? 'alone' : isSeparated ? 'remarked' : 'sentence', remark };
 }
 
 /** Whether a remark states that its statement waited. "Should block" is only an expectation, and does not count. */
-export function saysItWaits(remark: string): boolean {
+export function reportsWait(remark: string): boolean {
   return /^(?:[([] ?)?(?:is |it )?(?:block(?:s|ed|ing)?|wait(?:s|ing)?|hangs?|stuck)(?: here)?[.!]*(?: ?[)\]])?$/i.test(
     remark,
   );

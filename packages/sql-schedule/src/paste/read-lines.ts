@@ -5,7 +5,7 @@ import { notALabel, shortened } from './check-lines.js';
 import { classifyLine, isSentence } from './classify-line.js';
 import type { LineClass } from './classify-line.js';
 import { deadlockLogAt } from './deadlock-log.js';
-import { captionIn, isSessionName, saysItWaits, splitPrefix } from './labels.js';
+import { captionIn, isSessionName, reportsWait, splitPrefix } from './labels.js';
 import type { Prefix } from './labels.js';
 import { checkCount } from './limits.js';
 import { mentionsAnySession, remarkMarker } from './mentions.js';
@@ -109,7 +109,7 @@ class LineReader {
       return 1;
     }
     const directive = this.#options.isMysqltest ? this.#directiveAt(text, line) : undefined;
-    if (directive !== undefined) return this.#obey(directive, at);
+    if (directive !== undefined) return this.#applyDirective(directive, at);
     const logLength = deadlockLogAt(this.#lines, at);
     if (logLength > 0) {
       this.#close();
@@ -155,7 +155,7 @@ class LineReader {
     return isInStatement || (this.#options.isProse && !/^--|;$/.test(text)) ? undefined : directiveIn(text, line);
   }
 
-  #obey(directive: Directive, at: number): number {
+  #applyDirective(directive: Directive, at: number): number {
     const { line, text } = this.#lines[at] as SourceLine;
     this.#close();
     if (directive.type === 'switch') this.#tokens.push({ type: 'heading', line, session: directive.session });
@@ -198,7 +198,7 @@ class LineReader {
     // Outside quotes and routines, SQL has no colon before a space, and no full stop.
     if (/: |[a-z]\.$/.test(hideQuoted(splitComment(text)[0]))) return false;
     return (
-      found.type === 'unknown' && !saysItWaits(text) && !readsLikeEnglish(text) && splitPrefix(text).label === undefined
+      found.type === 'unknown' && !reportsWait(text) && !readsLikeEnglish(text) && splitPrefix(text).label === undefined
     );
   }
 
@@ -242,7 +242,7 @@ class LineReader {
       case 'columns':
         throw new ScheduleSyntaxError(line, sideBySide);
       case 'unknown':
-        if (saysItWaits(text)) this.#tokens.push({ type: 'output', line, result: { type: 'waits' } });
+        if (reportsWait(text)) this.#tokens.push({ type: 'output', line, result: { type: 'waits' } });
         else if (this.#isLooseProse(at)) this.#tokens.push({ type: 'text', kind: 'prose', line, text });
         else if (!hasTerminator(text) && mentionsAnySession(text)) throw notALabel(line, text);
         else throw notSql(line, text, this.#options.isProse);
@@ -345,7 +345,7 @@ class LineReader {
     const whole = scanner.sql;
     const aside = / (\([a-z .]+\))$/i.exec(whole.slice(-40))?.[1] ?? '';
     const code = whole.slice(0, -aside.length - 1);
-    const hasAside = saysItWaits(aside) && !/\b(?:values?|in|key|index|by)$/i.test(code);
+    const hasAside = reportsWait(aside) && !/\b(?:values?|in|key|index|by)$/i.test(code);
     const sql = `${hasAside ? code : whole}${expectation}`;
     if (sql === '') {
       if (remark !== '') this.#tokens.push({ type: 'text', kind: 'comment', line, text: `-- ${remark}` });

@@ -1,7 +1,7 @@
 import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import type { Block } from './blocks.js';
 import { classifyLine, withoutCodeSpan } from './classify-line.js';
-import { headingIn, isSessionName, saysItWaits, sessionName } from './labels.js';
+import { headingIn, isSessionName, reportsWait, sessionName } from './labels.js';
 import { remarkMarker } from './mentions.js';
 import type { Token } from './model.js';
 import { readLines, withPlainSpaces } from './read-lines.js';
@@ -120,7 +120,7 @@ function readRow({ line, cells }: Row, columns: readonly Column[]): Token[] {
       'several sessions act in this row, and their order matters; give each its own row',
     );
   const remark = textOf('remarks');
-  const result = saysItWaits(remark) ? ({ type: 'waits' } as const) : resultIn(remark);
+  const result = reportsWait(remark) ? ({ type: 'waits' } as const) : resultIn(remark);
   if (remark === '') return active.flat();
   if (active.length === 0)
     return [{ type: 'text', kind: remark.startsWith(remarkMarker) ? 'remark' : 'comment', line, text: remark }];
@@ -138,7 +138,7 @@ function readCell(cell: readonly string[], line: number, session: string, step: 
   const result = resultIn(first);
   if (result !== undefined && cell.every((part) => classifyLine(part, false).type !== 'sql'))
     return [{ type: 'output', line, result, session }];
-  if (saysItWaits(text)) return [{ type: 'output', line, result: { type: 'waits' }, session }];
+  if (reportsWait(text)) return [{ type: 'output', line, result: { type: 'waits' }, session }];
   // "execute success here" is a remark. "commit the transaction" and "comit" are steps that cannot be run.
   const isRemark =
     cell.every((part) => classifyLine(part, false).type !== 'sql') &&

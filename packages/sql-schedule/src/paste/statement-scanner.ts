@@ -139,10 +139,10 @@ export class StatementScanner {
 
   #append(text: string): void {
     this.#piece += text;
-    const room = headLength - this.#head.length;
-    this.#head += text.slice(0, room);
-    if (room > 0) this.#knownProgram = undefined;
-    if (text.length > room) this.#tail = (this.#tail + text.slice(room)).slice(-tailLength);
+    const capacity = headLength - this.#head.length;
+    this.#head += text.slice(0, capacity);
+    if (capacity > 0) this.#knownProgram = undefined;
+    if (text.length > capacity) this.#tail = (this.#tail + text.slice(capacity)).slice(-tailLength);
   }
 
   /** The blocks that are open at the end of the text so far. */

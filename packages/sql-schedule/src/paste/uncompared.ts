@@ -8,7 +8,8 @@ const resultWords =
  * Matches a single clause that states an expectation. A second clause, as in "expected 10, got 11", may state the
  * actual result.
  */
-const wish = /^(?!.*(?:[,;(]|[.!] |\b(?:but|and|yet|not|instead|actual\w*|got|however)\b))(?=.*\b(?:should|expect))/i;
+const expectationOnly =
+  /^(?!.*(?:[,;(]|[.!] |\b(?:but|and|yet|not|instead|actual\w*|got|however)\b))(?=.*\b(?:should|expect))/i;
 
 /**
  * The lines of prose, comments, skipped blocks and setup output that may state a result. The text is not understood, so
@@ -30,7 +31,7 @@ export function possibleResults(steps: readonly Step[], tokens: readonly Token[]
     if (token.type !== 'text' || token.kind === 'skipped' || token.kind === 'shell') continue;
     const text = token.text.slice(0, 1000);
     // A line that ends in a colon introduces the result below it.
-    const isClaim = (isInScope || resultWords.test(text)) && !text.endsWith(':') && !wish.test(text);
+    const isClaim = (isInScope || resultWords.test(text)) && !text.endsWith(':') && !expectationOnly.test(text);
     if (isClaim || /\berror \d{4}/i.test(text)) lines.push(line);
   }
   return lines;

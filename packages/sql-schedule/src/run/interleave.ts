@@ -53,7 +53,7 @@ export async function interleave<Name extends string>(
     await sessions[session].query('ROLLBACK');
   };
   /** Collects the results of statements that the last move unblocked, before the next move starts. */
-  const settle = async (): Promise<void> => {
+  const collectUnblocked = async (): Promise<void> => {
     const states = await Promise.all(
       [...waiting].map(async ([session, one]) => ({ session, ...one, free: !(await one.step.blocked()) })),
     );
@@ -69,7 +69,7 @@ export async function interleave<Name extends string>(
       if (await step.blocked()) waiting.set(session, { place, step });
       else await finish(session, place, step, false);
     }
-    await settle();
+    await collectUnblocked();
   }
   for (const [session, { place, step }] of waiting) await finish(session, place, step, true);
   return { made, aborted };

@@ -19,30 +19,30 @@ function rows(...list: Readonly<Record<string, SqlValue>>[]): { columns: string[
 function lockingServer(): ScriptedServer {
   let holder: number | undefined;
   let locked = 0;
-  const queue: { readonly who: number; readonly go: () => void }[] = [];
-  const wait = (who: number): void => {
-    server.waits = [...queue.map((one) => one.who), who].map((waiter) => ({
+  const queue: { readonly serverId: number; readonly grant: () => void }[] = [];
+  const wait = (serverId: number): void => {
+    server.waits = [...queue.map((one) => one.serverId), serverId].map((waiter) => ({
       waiter,
       blockers: [holder ?? 0],
       kind: 'row',
     }));
   };
-  const server: ScriptedServer = new ScriptedServer((statement, who) => {
+  const server: ScriptedServer = new ScriptedServer((statement, serverId) => {
     if (statement === 'lock') {
       const take = (): { affectedRows: number } => {
-        holder = who;
+        holder = serverId;
         locked++;
         return { affectedRows: 1 };
       };
-      if (holder === undefined || holder === who) return take();
-      wait(who);
-      return new Promise((resolve) => queue.push({ who, go: () => resolve(take()) }));
+      if (holder === undefined || holder === serverId) return take();
+      wait(serverId);
+      return new Promise((resolve) => queue.push({ serverId, grant: () => resolve(take()) }));
     }
-    if (statement === 'COMMIT' && holder === who) {
+    if (statement === 'COMMIT' && holder === serverId) {
       holder = undefined;
       const next = queue.shift();
       server.waits = [];
-      next?.go();
+      next?.grant();
     }
     if (statement === 'fail') return failure(1213);
     return statement.startsWith('get') ? rows({ n: locked }) : undefined;
@@ -51,7 +51,7 @@ function lockingServer(): ScriptedServer {
   return server;
 }
 
-const refusal = (run: Promise<unknown>): Promise<unknown> =>
+const errorOf = (run: Promise<unknown>): Promise<unknown> =>
   run.then(
     () => 'played',
     (error: unknown) => error,
@@ -91,10 +91,10 @@ describe('expectations', () => {
   });
 
   it('match errors by number and by class', () => {
-    const refused = { ok: false, error: failure(1213) } as const;
-    const judge = (text: string): boolean => fits(refused, parseExpectations(text), new Map());
-    expect(['error 1213', 'error conflict', 'error 1205 or error conflict'].map(judge)).toEqual([true, true, true]);
-    expect(['error 1205', 'done', '0 changed'].map(judge)).toEqual([false, false, false]);
+    const failed = { ok: false, error: failure(1213) } as const;
+    const matches = (text: string): boolean => fits(failed, parseExpectations(text), new Map());
+    expect(['error 1213', 'error conflict', 'error 1205 or error conflict'].map(matches)).toEqual([true, true, true]);
+    expect(['error 1205', 'done', '0 changed'].map(matches)).toEqual([false, false, false]);
   });
 
   it('are formatted in the syntax that they are parsed from', () => {
@@ -192,7 +192,7 @@ describe('a schedule', () => {
       'A, B',
     ],
   ])('reports %s', async (_, text, expected, actual) => {
-    const error = await refusal(runSchedule(lockingServer(), text));
+    const error = await errorOf(runSchedule(lockingServer(), text));
     expect(error).toBeInstanceOf(ScheduleError);
     expect(error).toMatchObject({ expected: expected, actual });
   });
@@ -232,7 +232,7 @@ describe('a recording', () => {
   it('does not record a syntax error, but accepts one that the line expects', async () => {
     const server = (): ScriptedServer => new ScriptedServer((sql) => (sql.includes(';') ? failure(1064) : undefined));
     const text = 'A: BEGIN\nA: set x; begin;';
-    const error = await refusal(recordSchedule(server(), text));
+    const error = await errorOf(recordSchedule(server(), text));
     expect(error).toMatchObject({ line: 2, actual: 'error 1064' });
     expect((error as Error).message).toContain('one statement per line');
     expect(await recordSchedule(server(), `${text} => error 1064`)).toBe(`${text} => error 1064`);

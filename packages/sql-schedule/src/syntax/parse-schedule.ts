@@ -87,7 +87,7 @@ export class ScheduleSyntaxError extends Error {
 interface Entry {
   readonly number: number;
   until: number;
-  readonly who: string;
+  readonly label: string;
   sql: string;
   readonly variants: Variant[];
 }
@@ -109,7 +109,7 @@ export function parseSchedule(text: string): Schedule {
     const head = /^(exactly one of \w+(?:, *\w+)*|\w+):(?:\s+(.*))?$/s.exec(code);
     if (head === null) rejectPastedOutput(code, number);
     const last = entries.at(-1);
-    if (head !== null) entries.push({ number, until: number, who: head[1] ?? '', sql: '', variants: [] });
+    if (head !== null) entries.push({ number, until: number, label: head[1] ?? '', sql: '', variants: [] });
     else if (last === undefined)
       throw new ScheduleSyntaxError(number, 'a line must start with a session name, as in A: SELECT 1');
     const entry = entries.at(-1) as Entry;
@@ -158,18 +158,18 @@ function assemble(title: string, entries: readonly Entry[]): Schedule {
   const always: QueryLine[] = [];
   const exactlyOne: (Line & { sessions: readonly string[] })[] = [];
   const waiters = new Set<string>();
-  for (const { number, until, who, sql, variants } of entries) {
-    const line = { number, until, variants, text: sql === '' ? `${who}:` : `${who}: ${sql}` };
-    const group = /^exactly one of (.+)$/.exec(who)?.[1];
+  for (const { number, until, label, sql, variants } of entries) {
+    const line = { number, until, variants, text: sql === '' ? `${label}:` : `${label}: ${sql}` };
+    const group = /^exactly one of (.+)$/.exec(label)?.[1];
     if (group !== undefined) exactlyOne.push({ ...line, sessions: group.split(/, */) });
-    else if (who === 'needs') {
+    else if (label === 'needs') {
       if (!isCapability(sql)) throw new ScheduleSyntaxError(number, `unknown capability ${sql}`);
       needs.push(sql);
-    } else if (who === 'setup') setup.push({ ...line, sql });
-    else if (who === 'finally') last.push({ ...line, sql });
-    else if (who === 'always') always.push({ ...line, sql });
-    else lines.push({ ...line, ...actionOf(who, sql, number, waiters.has(who)) });
-    if (variants.some(({ expected }) => expected.some(({ type }) => type === 'waits'))) waiters.add(who);
+    } else if (label === 'setup') setup.push({ ...line, sql });
+    else if (label === 'finally') last.push({ ...line, sql });
+    else if (label === 'always') always.push({ ...line, sql });
+    else lines.push({ ...line, ...actionOf(label, sql, number, waiters.has(label)) });
+    if (variants.some(({ expected }) => expected.some(({ type }) => type === 'waits'))) waiters.add(label);
   }
   rejectUnknownSessions(lines, exactlyOne);
   return { title, needs, setup, lines, finally: last, always, exactlyOne };
