@@ -54,12 +54,12 @@ export function recordServer(
   const names = new SessionNames();
   const sessions: Listened[] = [];
   /** The latest response of each test in the form of `after`, and the test's response count. */
-  const newest = new Map<string, { readonly answered: number; readonly after: [string, number] }>();
+  const newest = new Map<string, { readonly responseCount: number; readonly after: [string, number] }>();
 
   const listen = (session: Listened): QueryInterceptor => {
     const group = groupOf(session.session);
     return async (call, next) => {
-      const before = newest.get(group)?.answered ?? 0;
+      const before = newest.get(group)?.responseCount ?? 0;
       const infile = call.options.infile === undefined ? undefined : new InfileDigest(call.options.infile);
       const answer: Growing = recordStatement(call.statement, call.options.parameters, neutralize, secrets);
       const hidden = hiddenTexts(answer, call.statement, call.options.parameters, neutralize) ?? [];
@@ -78,10 +78,10 @@ export function recordServer(
         session.pending = undefined;
         if (infile !== undefined) answer.infile = infile.digest();
         const latest = newest.get(group);
-        if (latest !== undefined && latest.answered > before) answer.after = latest.after;
+        if (latest !== undefined && latest.responseCount > before) answer.after = latest.after;
         session.answers.push(answer);
         newest.set(group, {
-          answered: (latest?.answered ?? 0) + 1,
+          responseCount: (latest?.responseCount ?? 0) + 1,
           after: [session.session, session.answers.length],
         });
       }

@@ -71,7 +71,7 @@ class ReplayServer implements SqlServer {
   readonly #schemas = new SchemaNames();
   /** The secrets that statements have supplied, by the number of their mask. */
   readonly #secrets = new Map<number, string>();
-  readonly #answered = new Map<string, number>();
+  readonly #responseCounts = new Map<string, number>();
   readonly #pending = new Set<Pending>();
   #pollsSinceAnswer = 0;
   readonly #clock: Pick<Clock, 'nextTurn'>;
@@ -89,11 +89,11 @@ class ReplayServer implements SqlServer {
   }
 
   readonly hasRecorded = (statement: string, connectionName: string): boolean => {
-    const ask = this.#schemas.toNeutral(statement);
+    const neutralStatement = this.#schemas.toNeutral(statement);
     return [...this.#sessions.values()].some(
       ({ session, answers }) =>
         connectionNameOf(session) === connectionName &&
-        answers.some((answer) => hiddenTexts(answer, ask, undefined, (text) => text) !== undefined),
+        answers.some((answer) => hiddenTexts(answer, neutralStatement, undefined, (text) => text) !== undefined),
     );
   };
 
@@ -105,7 +105,7 @@ class ReplayServer implements SqlServer {
     if (session === undefined)
       throw new NotRecordedError(name, 'a connection', 'no recorded session with this name remains');
     return new ReplayConnection(session, this.#schemas, this.#secrets, (answer, signal) =>
-      this.#turnOf(session, answer, signal),
+      this.#waitUntilDue(session, answer, signal),
     );
   }
 
@@ -131,7 +131,11 @@ class ReplayServer implements SqlServer {
   async [Symbol.asyncDispose](): Promise<void> {}
 
   /** Waits until this response is due, then counts it. */
-  async #turnOf(session: RecordedSession, answer: RecordedResponse, signal: AbortSignal | undefined): Promise<void> {
+  async #waitUntilDue(
+    session: RecordedSession,
+    answer: RecordedResponse,
+    signal: AbortSignal | undefined,
+  ): Promise<void> {
     signal?.throwIfAborted();
     let leave = (): void => {};
     try {
@@ -149,7 +153,7 @@ class ReplayServer implements SqlServer {
     } finally {
       leave();
       this.#pollsSinceAnswer = 0;
-      this.#answered.set(session.session, (this.#answered.get(session.session) ?? 0) + 1);
+      this.#responseCounts.set(session.session, (this.#responseCounts.get(session.session) ?? 0) + 1);
       this.#releaseReady();
     }
   }
@@ -157,10 +161,10 @@ class ReplayServer implements SqlServer {
   #releaseReady(): void {
     for (const { answer, seenWaiting, release } of this.#pending) {
       const [session, count] = answer.after ?? ['', 0];
-      const isTurn = (this.#answered.get(session) ?? 0) >= count;
+      const isDue = (this.#responseCounts.get(session) ?? 0) >= count;
       // A wait that no other response ended, such as a lock timeout, lasts until it has been observed.
       const hasWaited = answer.waits === undefined || answer.after !== undefined || seenWaiting;
-      if (isTurn && hasWaited) release();
+      if (isDue && hasWaited) release();
     }
   }
 }
@@ -170,26 +174,26 @@ class ReplayConnection implements SqlConnection {
   readonly #session: RecordedSession;
   readonly #schemas: SchemaNames;
   readonly #secrets: Map<number, string>;
-  readonly #turnOf: (answer: RecordedResponse, signal: AbortSignal | undefined) => Promise<void>;
+  readonly #waitUntilDue: (answer: RecordedResponse, signal: AbortSignal | undefined) => Promise<void>;
   #next = 0;
 
   constructor(
     session: RecordedSession,
     schemas: SchemaNames,
     secrets: Map<number, string>,
-    turnOf: (answer: RecordedResponse, signal: AbortSignal | undefined) => Promise<void>,
+    waitUntilDue: (answer: RecordedResponse, signal: AbortSignal | undefined) => Promise<void>,
   ) {
     this.serverId = session.serverId;
     this.#session = session;
     this.#schemas = schemas;
     this.#secrets = secrets;
-    this.#turnOf = turnOf;
+    this.#waitUntilDue = waitUntilDue;
   }
 
   async query(statement: string, options: QueryOptions = {}): Promise<SqlResult> {
     const answer = this.#match(statement, options);
     if (options.infile !== undefined) await this.#checkFile(statement, answer, options.infile);
-    await this.#turnOf(answer, options.signal);
+    await this.#waitUntilDue(answer, options.signal);
     if (answer.error !== undefined) {
       const [errno, sqlState, message] = answer.error;
       throw new SqlError({ errno, sqlState, serverMessage: this.#schemas.toOwn(message), statement });

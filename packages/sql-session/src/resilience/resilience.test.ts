@@ -23,21 +23,21 @@ function flaky(errors: readonly unknown[]): () => Promise<string> {
 describe('the health of a server', () => {
   it('is probed until stop: an error response is not an outage, nor is a lost connection if a new one works', async () => {
     const { clock } = world();
-    let asked = 0;
+    let probes = 0;
     const server = new ScriptedServer(() => {
-      asked += 1;
-      if (asked === 2) return failure(1105);
-      if (asked === 9) return failure(2013);
-      return asked >= 4 && asked <= 7 ? failure(2013) : undefined;
+      probes += 1;
+      if (probes === 2) return failure(1105);
+      if (probes === 9) return failure(2013);
+      return probes >= 4 && probes <= 7 ? failure(2013) : undefined;
     });
-    const said: string[] = [];
-    const say = (message: string): void => void said.push(message);
-    const logger = { debug: say, info: say, warn: say, error: say };
+    const logged: string[] = [];
+    const record = (message: string): void => void logged.push(message);
+    const logger = { debug: record, info: record, warn: record, error: record };
     const health = watchHealth(server, { clock, logger, everyMs: 100 });
     await clock.runUntil(clock.sleep(1_050));
     const { checks, outages } = (await clock.runUntil(health.stop()))!;
     expect([checks, outages]).toEqual([11, [{ atMs: 300, ms: 200 }]]);
-    expect(said).toEqual(['the server is not responding', 'the server is responding again']);
+    expect(logged).toEqual(['the server is not responding', 'the server is responding again']);
   });
 });
 

@@ -127,7 +127,7 @@ export class SessionPool implements AsyncDisposable {
     }
     const { acquireTimeoutMs = 10_000 } = this.#options;
     let wake = (): void => {};
-    const turn = new Promise<void>((resolve) => {
+    const granted = new Promise<void>((resolve) => {
       wake = resolve;
     });
     this.#waiting.push(wake);
@@ -138,7 +138,7 @@ export class SessionPool implements AsyncDisposable {
         `none of the pool's ${this.#size} sessions became available within ${acquireTimeoutMs} ms`,
       );
     try {
-      await waitWithin(turn, this.#clock, limits, late);
+      await waitWithin(granted, this.#clock, limits, late);
     } catch (error) {
       const place = this.#waiting.indexOf(wake);
       // This waiter was granted a slot at the same moment. Pass the slot on.

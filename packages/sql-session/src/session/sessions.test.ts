@@ -119,9 +119,9 @@ describe('a pool', () => {
   it('replaces connections that reach maxStatements or break', async () => {
     const server = new ScriptedServer();
     await using pool = new SessionPool(server, { size: 1, maxStatements: 2 });
-    const use = async (deed: 'query' | 'drop'): Promise<number> => {
+    const use = async (action: 'query' | 'drop'): Promise<number> => {
       await using session = await pool.acquire();
-      if (deed === 'drop') session.drop();
+      if (action === 'drop') session.drop();
       else await session.query('SELECT 1');
       return session.serverId;
     };
