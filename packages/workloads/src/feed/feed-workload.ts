@@ -60,12 +60,12 @@ function open({ clock, settings, target, prefix, random, signal }: WorkloadEnvir
       consumer = { copy, follower: new FeedFollower(feed, prefix, copy, clock) };
     },
     async run(client, limits, statistics) {
-      const draws = random.fork('transactions');
+      const choices = random.fork('transactions');
       const writers = Array.from({ length: Math.min(settings.concurrency, maxWriters) }, (_, at) => at);
       let made = 0;
       await runWorkers(writers, { ...limits, signal }, { clock, statistics }, (writer) => {
         if (acknowledged.length >= settings.maxHistory) return undefined;
-        const writes = randomWrites(draws, keys, `${(made += 1)}`);
+        const writes = randomWrites(choices, keys, `${(made += 1)}`);
         const work = async (): Promise<void> => {
           const { startTs, commitTs = 0n } = await commit(client, writes, writer, () => (statistics.conflicts += 1));
           for (const { key, value } of writes) {

@@ -8,7 +8,9 @@ const shown = 3;
 export function checkRawHistory(
   recorder: HistoryRecorder,
   final: (key: string) => Value,
-  options: { /** The search limit per key. See `checkKeyLinearizability`. */ readonly maxStates?: number | undefined } = {},
+  options: {
+    /** The search limit per key. See `checkKeyLinearizability`. */ readonly maxStates?: number | undefined;
+  } = {},
 ): Invariant[] {
   const keys = recorder.byKey();
   const { keys: all, keptKeys, attempts, keptAttempts } = recorder.coverage();

@@ -12,9 +12,9 @@ export interface Appends {
 }
 
 export function randomAppends(random: Random, lists: readonly string[]): Appends {
-  const drawn = sample(random, lists, 1 + random.below(3));
-  const count = 1 + random.below(drawn.length);
-  return { to: drawn.slice(0, count), reads: drawn.slice(count) };
+  const picked = sample(random, lists, 1 + random.below(3));
+  const count = 1 + random.below(picked.length);
+  return { to: picked.slice(0, count), reads: picked.slice(count) };
 }
 
 /**

@@ -77,8 +77,8 @@ function randomKind(random: Random, mix: RawCallMix): RawCall['kind'] {
 
 /** Picks two to four distinct keys. */
 function randomKeys(random: Random, randomKey: () => string): string[] {
-  const drawn = new Set<string>();
+  const picked = new Set<string>();
   const count = 2 + random.below(3);
-  for (let tries = 0; drawn.size < count && tries < 20; tries++) drawn.add(randomKey());
-  return [...drawn];
+  for (let tries = 0; picked.size < count && tries < 20; tries++) picked.add(randomKey());
+  return [...picked];
 }

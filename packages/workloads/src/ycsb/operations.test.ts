@@ -6,18 +6,22 @@ import { Timeline } from '../measure/timeline.js';
 import { coreWorkloads } from './core-workloads.js';
 
 describe('workloads', () => {
-  test.each(Object.values(coreWorkloads))('$name: the shares add up to one, and the generated operations follow them', (workload) => {
-    expect(Object.values(workload.mix).reduce((sum, share) => sum + share, 0)).toBeCloseTo(1, 12);
-    const source = new OperationSource(workload, 1000, new SeededRandom(1));
-    const seen: Record<string, number> = {};
-    for (let i = 0; i < 20_000; i++) {
-      const operation = source.next();
-      seen[operation.kind] = (seen[operation.kind] ?? 0) + 1;
-      if (operation.kind === 'insert') source.settle(operation.record);
-    }
-    for (const [kind, share] of Object.entries(workload.mix)) expect((seen[kind] ?? 0) / 20_000).toBeCloseTo(share, 1);
-    expect(Object.keys(seen).sort()).toEqual(Object.keys(workload.mix).sort());
-  });
+  test.each(Object.values(coreWorkloads))(
+    '$name: the shares add up to one, and the generated operations follow them',
+    (workload) => {
+      expect(Object.values(workload.mix).reduce((sum, share) => sum + share, 0)).toBeCloseTo(1, 12);
+      const source = new OperationSource(workload, 1000, new SeededRandom(1));
+      const seen: Record<string, number> = {};
+      for (let i = 0; i < 20_000; i++) {
+        const operation = source.next();
+        seen[operation.kind] = (seen[operation.kind] ?? 0) + 1;
+        if (operation.kind === 'insert') source.settle(operation.record);
+      }
+      for (const [kind, share] of Object.entries(workload.mix))
+        expect((seen[kind] ?? 0) / 20_000).toBeCloseTo(share, 1);
+      expect(Object.keys(seen).sort()).toEqual(Object.keys(workload.mix).sort());
+    },
+  );
 
   test('E scans 1 to 100 records, uniformly', () => {
     const source = new OperationSource(coreWorkloads.E, 1000, new SeededRandom(1));

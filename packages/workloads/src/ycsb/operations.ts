@@ -91,6 +91,6 @@ export function recordKeys(records: number): readonly Uint8Array[] {
 }
 
 /** The split keys of four regions with about equally many records. */
-export const recordBorders: readonly Uint8Array[] = ['', 'user2', 'user4', 'user6'].map((border) =>
-  Buffer.from(border),
+export const recordSplitKeys: readonly Uint8Array[] = ['', 'user2', 'user4', 'user6'].map((splitKey) =>
+  Buffer.from(splitKey),
 );

@@ -6,7 +6,7 @@ import type { OpenedClient } from '../target/target.js';
 import type { Workload, WorkloadEnvironment, WorkloadJob } from '../workload/workload.js';
 import { coreWorkloads } from './core-workloads.js';
 import type { CoreWorkload, WorkloadName } from './core-workloads.js';
-import { OperationSource, recordBorders, recordKeys } from './operations.js';
+import { OperationSource, recordSplitKeys, recordKeys } from './operations.js';
 import { loadRecords, performRaw, runOperations } from './run-operations.js';
 import { verifyRaw } from './verify-raw.js';
 
@@ -26,7 +26,7 @@ function open(workload: CoreWorkload, { clock, settings, prefix, random, signal 
   return {
     interceptors: [recordRawAttempts(recorder)],
     atomic: workload.mix.readModifyWrite !== undefined,
-    borders: recordBorders,
+    borders: recordSplitKeys,
     keys: recordKeys(records),
     load: (client) => loadRecords((pairs) => mine(client).batchPut(pairs), { records, valueBytes, signal }, nextStamp),
     run: (client, limits, statistics) => {

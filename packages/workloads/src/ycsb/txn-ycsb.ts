@@ -6,7 +6,7 @@ import type { TxnTarget } from '../target/txn-target.js';
 import type { Workload, WorkloadEnvironment, WorkloadJob } from '../workload/workload.js';
 import { coreWorkloads } from './core-workloads.js';
 import type { CoreWorkload, WorkloadName } from './core-workloads.js';
-import { OperationSource, recordBorders, recordKeys } from './operations.js';
+import { OperationSource, recordSplitKeys, recordKeys } from './operations.js';
 import { performTransaction } from './perform-transaction.js';
 import { loadRecords, runOperations } from './run-operations.js';
 import { TransactionJournal } from './transaction-journal.js';
@@ -32,7 +32,7 @@ function open(
   return {
     interceptors: [],
     atomic: false,
-    borders: recordBorders,
+    borders: recordSplitKeys,
     keys: recordKeys(records),
     load: (client) => {
       const transactions = mine(client);

@@ -27,18 +27,18 @@ export async function verifyTransactions(
   const final = await readBack(target, records, transactions.length);
   // Read the versions after the snapshot, which has resolved the locks that it met.
   const commits = truth === undefined ? undefined : await commitsOf(records, truth);
-  const told = new Map<string, TransactionTruth>();
+  const resolved = new Map<string, TransactionTruth>();
   if (commits !== undefined) {
     for (const one of transactions) {
       const commitTs = one.startTs === undefined ? undefined : commits.get(one.startTs);
-      if (one.outcome === 'info') told.set(one.id, { committed: commitTs !== undefined, commitTs });
+      if (one.outcome === 'info') resolved.set(one.id, { committed: commitTs !== undefined, commitTs });
     }
   }
   const { unjudged } = journal;
-  const judged = unjudged.size === 0 ? transactions : transactions.map((one) => without(one, unjudged));
-  const reads = checkSnapshotReads(judged, { truth: told, maxFindings: shown });
-  const writes = judged.map((one) => ({ ...one, steps: one.steps.filter(({ op }) => op === 'put') }));
-  const state = checkSnapshotReads([...writes, without(final, unjudged)], { truth: told, maxFindings: shown });
+  const checked = unjudged.size === 0 ? transactions : transactions.map((one) => without(one, unjudged));
+  const reads = checkSnapshotReads(checked, { truth: resolved, maxFindings: shown });
+  const writes = checked.map((one) => ({ ...one, steps: one.steps.filter(({ op }) => op === 'put') }));
+  const state = checkSnapshotReads([...writes, without(final, unjudged)], { truth: resolved, maxFindings: shown });
   const acknowledged = writes.reduce((sum, { outcome, steps }) => sum + (outcome === 'ok' ? steps.length : 0), 0);
   const unknown = transactions.reduce((sum, { outcome }) => sum + Number(outcome === 'info'), 0);
   const missed =
@@ -72,11 +72,11 @@ function outcomes(transactions: readonly Transaction[], commits: ReadonlyMap<big
     if (startTs === undefined || outcome === 'info' || !steps.some(({ op }) => op === 'put')) continue;
     compared += 1;
     const truth = commits.get(startTs);
-    const told = outcome === 'ok' ? commitTs : undefined;
-    if (outcome === 'ok' ? truth !== undefined && (told === undefined || told === truth) : truth === undefined)
+    const reported = outcome === 'ok' ? commitTs : undefined;
+    if (outcome === 'ok' ? truth !== undefined && (reported === undefined || reported === truth) : truth === undefined)
       continue;
     findings.push(
-      `${id}, started at ${startTs}, was reported as ${outcome === 'ok' ? `committed at ${told}` : 'failed'}, but is ${truth === undefined ? 'not committed' : `committed at ${truth}`}`,
+      `${id}, started at ${startTs}, was reported as ${outcome === 'ok' ? `committed at ${reported}` : 'failed'}, but is ${truth === undefined ? 'not committed' : `committed at ${truth}`}`,
     );
   }
   return {

@@ -12,11 +12,11 @@ export class KnownKeys {
 
   /** Keys in [from, to). */
   between(from: string, to: string): readonly string[] {
-    this.#settle();
+    this.#mergeFresh();
     return this.#sorted.slice(this.#firstAtLeast(from), this.#firstAtLeast(to));
   }
 
-  #settle(): void {
+  #mergeFresh(): void {
     if (this.#fresh.length > 64) {
       this.#sorted = [...this.#sorted, ...this.#fresh].sort(compare);
     } else {

@@ -6,8 +6,8 @@ import type { AttemptCall, AttemptInterceptor, RawRequestMessage, RawResponseMes
 
 /** Completes the history entries of one attempt. */
 interface Recording {
-  answered(response: RawResponseMessage): void;
-  refused(): void;
+  complete(response: RawResponseMessage): void;
+  markFailed(): void;
 }
 
 /**
@@ -65,13 +65,13 @@ export function recordRawAttempts(
       try {
         response = (await next(call)) as RawResponseMessage;
       } catch (error) {
-        if (isUnsent(error)) recording.refused();
+        if (isUnsent(error)) recording.markFailed();
         throw error;
       }
       if (response.regionError !== undefined) {
-        if (rejections.has(regionErrorKindOf(response.regionError))) recording.refused();
+        if (rejections.has(regionErrorKindOf(response.regionError))) recording.markFailed();
       } else if (response.error === undefined || response.error === '') {
-        recording.answered(response);
+        recording.complete(response);
       }
       return response;
     },
@@ -91,15 +91,17 @@ function begin(recorder: HistoryRecorder, known: KnownKeys, call: AttemptCall): 
       known.add(key);
       return recorder.invoke(process, op, key, op === 'put' ? { value } : {});
     });
-    return ending(attempts, () => ({}));
+    return recordingOf(attempts, () => ({}));
   };
   switch (call.command.name) {
     case 'RawGet':
-      return ending([recorder.invoke(process, 'get', text(request.key))], (response) => ({ value: found(response) }));
+      return recordingOf([recorder.invoke(process, 'get', text(request.key))], (response) => ({
+        value: found(response),
+      }));
     case 'RawBatchGet': {
       const keys = (request.keys ?? []).map(text);
       const attempts = keys.map((key) => recorder.invoke(process, 'get', key));
-      return ending(attempts, (response, at, values) => ({
+      return recordingOf(attempts, (response, at, values) => ({
         value: values(response.pairs, text).get(keys[at] ?? '') ?? null,
       }));
     }
@@ -142,7 +144,7 @@ function swap(
   const expected = request.previousNotExist === true ? null : valueOf(request.previousValue ?? new Uint8Array(0));
   const value = request.delete === true ? null : valueOf(request.value ?? new Uint8Array(0));
   const attempt = recorder.invoke(process, 'compareAndSwap', key, { expected, value });
-  return ending([attempt], (response) => ({
+  return recordingOf([attempt], (response) => ({
     swapped: response.succeed === true,
     value: response.previousNotExist === true ? null : valueOf(response.previousValue ?? new Uint8Array(0)),
   }));
@@ -157,8 +159,8 @@ function scan(
 ): Recording {
   const mark = recorder.mark();
   return {
-    refused: () => undefined,
-    answered(response) {
+    markFailed: () => undefined,
+    complete(response) {
       const pairs = response.kvs ?? [];
       const values = valuesOf(pairs, text);
       const last = pairs.at(-1);
@@ -175,10 +177,10 @@ function scan(
 
 type OutputOf = (response: RawResponseMessage, at: number, values: typeof valuesOf) => RegisterOutput;
 
-function ending(attempts: readonly RecordedAttempt[], outputOf: OutputOf): Recording {
+function recordingOf(attempts: readonly RecordedAttempt[], outputOf: OutputOf): Recording {
   return {
-    refused: () => attempts.forEach((attempt) => attempt.fail()),
-    answered(response) {
+    markFailed: () => attempts.forEach((attempt) => attempt.fail()),
+    complete(response) {
       // Index a response's pairs once, not once per key.
       let values: Map<string, string> | undefined;
       const once: typeof valuesOf = (pairs, text) => (values ??= valuesOf(pairs, text));

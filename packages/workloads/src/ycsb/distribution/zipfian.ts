@@ -56,8 +56,8 @@ export class Zipfian {
     const uz = u * this.#zetan;
     if (uz < 1) return 0;
     if (uz < 1 + 0.5 ** this.#theta) return Math.min(1, this.#items - 1);
-    const drawn = Math.floor(this.#items * (this.#eta * u - this.#eta + 1) ** this.#alpha);
-    return Math.min(drawn, this.#items - 1);
+    const rank = Math.floor(this.#items * (this.#eta * u - this.#eta + 1) ** this.#alpha);
+    return Math.min(rank, this.#items - 1);
   }
 
   #etaOf(): number {
