@@ -8,9 +8,9 @@ describe('a barrier', () => {
   it('blocks every party until the last one arrives, and is reusable', async () => {
     const barrier = new Barrier(3);
     const passed: number[] = [];
-    const walk = async (who: number): Promise<void> => {
+    const walk = async (party: number): Promise<void> => {
       await barrier.arrive();
-      passed.push(who);
+      passed.push(party);
     };
     for (const round of [0, 1]) {
       const early = [walk(1), walk(2)];

@@ -53,8 +53,8 @@ describe('a workflow', () => {
       { maxSteps: 6 },
     );
     expect(run.outcome).toBe('completed');
-    const circle = defineWorkflow({ initial: 'a', states: { a: { execute: () => 'a' } } });
-    expect((await runWorkflow(circle, {}, { maxSteps: 6 })).error).toMatchObject({
+    const loop = defineWorkflow({ initial: 'a', states: { a: { execute: () => 'a' } } });
+    expect((await runWorkflow(loop, {}, { maxSteps: 6 })).error).toMatchObject({
       message: 'a: did not complete within 6 steps (maxSteps)',
     });
   });
