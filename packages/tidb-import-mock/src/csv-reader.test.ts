@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readCsv } from './csv-reader.js';
-import type { CsvForm } from './csv-reader.js';
+import type { CsvFormat } from './csv-reader.js';
 
-const usual: CsvForm = {
+const usual: CsvFormat = {
   separator: ',',
   enclosed: '"',
   escape: '\\',
@@ -18,7 +18,7 @@ function csvField(value: string | null, separator: string): string {
   return text.includes(separator) || /["\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
-async function read(pieces: readonly string[], form: Partial<CsvForm> = {}): Promise<(string | null)[][]> {
+async function read(pieces: readonly string[], form: Partial<CsvFormat> = {}): Promise<(string | null)[][]> {
   async function* stream(): AsyncGenerator<string, void> {
     yield* pieces;
   }

@@ -1,4 +1,4 @@
-export interface CsvForm {
+export interface CsvFormat {
   readonly separator: string;
   readonly enclosed: string;
   readonly escape: string;
@@ -15,7 +15,10 @@ const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', 0
  * Parses chunks of CSV text into rows, as TiDB does. Quotes may be doubled or escaped, and a quoted field may contain
  * separators and line terminators.
  */
-export async function* readCsv(pieces: AsyncIterable<string>, form: CsvForm): AsyncGenerator<(string | null)[], void> {
+export async function* readCsv(
+  pieces: AsyncIterable<string>,
+  form: CsvFormat,
+): AsyncGenerator<(string | null)[], void> {
   const { enclosed, escape, separator, lineEnd } = form;
   let rest = '';
   let skipped = 0;
@@ -36,15 +39,15 @@ export async function* readCsv(pieces: AsyncIterable<string>, form: CsvForm): As
     const ahead = isEnd ? 0 : Math.max(separator.length, lineEnd?.length ?? 2, 2);
     let at = 0;
     while (at < text.length - ahead || (isEnd && at < text.length)) {
-      const letter = text[at] ?? '';
-      if (escape !== '' && letter === escape) {
+      const char = text[at] ?? '';
+      if (escape !== '' && char === escape) {
         const next = text[at + 1] ?? '';
         field += escapes[next] ?? next;
-        raw += letter + next;
+        raw += char + next;
         at += 2;
-      } else if (enclosed !== '' && letter === enclosed && (quoted || raw === '')) {
+      } else if (enclosed !== '' && char === enclosed && (quoted || raw === '')) {
         if (quoted && text[at + 1] === enclosed) {
-          field += letter;
+          field += char;
           at += 1;
         } else {
           quoted = !quoted;
@@ -57,8 +60,8 @@ export async function* readCsv(pieces: AsyncIterable<string>, form: CsvForm): As
       } else {
         const end = quoted ? 0 : lineEndAt(text, at, lineEnd);
         if (end === 0) {
-          field += letter;
-          raw += letter;
+          field += char;
+          raw += char;
           at += 1;
           continue;
         }

@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Clock } from '@tikv-client/runtime';
 import { readCsv } from './csv-reader.js';
-import type { ImportOrder } from './parse-import.js';
+import type { ImportRequest } from './parse-import.js';
 import type { ResultSet } from './select.js';
 import { invalidSource, ServerError } from './server-error.js';
 import { Batch } from './table.js';
@@ -30,7 +30,7 @@ interface Job {
 }
 
 /** The number of rows that a job imports before it yields to the event loop. */
-const rowsPerTurn = 1000;
+const rowsPerYield = 1000;
 
 /**
  * The running and completed import jobs. An import is atomic, except that duplicate keys fail the job after its rows
@@ -51,8 +51,8 @@ export class ImportJobs {
   }
 
   /** Starts an import and returns the job's row. Waits for completion unless it is detached. Throws ServerError. */
-  async start(order: ImportOrder, schema: string, table: Table): Promise<ResultSet> {
-    const sourceBytes = await sizeOf(order.path);
+  async start(request: ImportRequest, schema: string, table: Table): Promise<ResultSet> {
+    const sourceBytes = await sizeOf(request.path);
     // Another import may have started during the await.
     this.checkOpen(table);
     if (sourceBytes === 0)
@@ -60,7 +60,7 @@ export class ImportJobs {
     if (table.rows.length > 0) throw precheckFailed('target table is not empty');
     const job: Job = {
       id: this.#jobs.size + 1,
-      source: order.path,
+      source: request.path,
       schema,
       table,
       sourceBytes,
@@ -75,8 +75,8 @@ export class ImportJobs {
     };
     this.#jobs.set(job.id, job);
     const before = this.#describe([job]);
-    const running = this.#run(job, order);
-    if (order.detached) return before;
+    const running = this.#run(job, request);
+    if (request.detached) return before;
     await running;
     if (job.status === 'failed') throw new ServerError(1105, job.message);
     return this.#describe([job]);
@@ -104,19 +104,19 @@ export class ImportJobs {
     return job;
   }
 
-  async #run(job: Job, order: ImportOrder): Promise<void> {
+  async #run(job: Job, request: ImportRequest): Promise<void> {
     try {
       await new Promise<void>((resolve) => this.#clock.nextTurn(resolve));
       if (hasEnded(job)) return;
       job.status = 'running';
       job.phase = 'importing';
       job.startTime = this.#clock.now();
-      const batch = new Batch(job.table, { leavesDuplicatesOut: true });
-      const pieces = createReadStream(order.path, { encoding: 'utf8' });
-      for await (const fields of readCsv(pieces, order.form)) {
-        batch.add(valuesOf(order, job.table, fields));
+      const batch = new Batch(job.table, { skipsDuplicates: true });
+      const pieces = createReadStream(request.path, { encoding: 'utf8' });
+      for await (const fields of readCsv(pieces, request.form)) {
+        batch.add(valuesOf(request, job.table, fields));
         job.rows += 1;
-        if (job.rows % rowsPerTurn !== 0) continue;
+        if (job.rows % rowsPerYield !== 0) continue;
         job.readBytes = pieces.bytesRead;
         await new Promise<void>((resolve) => this.#clock.nextTurn(resolve));
         if (hasEnded(job)) return;
@@ -125,7 +125,7 @@ export class ImportJobs {
       job.table.take(batch);
       job.phase = 'validating';
       // Duplicate keys fail the checksum. The first row of each key is already in the table, and stays there.
-      if (order.checksum && batch.rows.length < job.rows)
+      if (request.checksum && batch.rows.length < job.rows)
         throw new Error(
           `[Lighting:Restore:ErrChecksumMismatch]checksum mismatched remote vs local => (total_kvs: ${batch.rows.length} vs ${job.rows})`,
         );
@@ -205,8 +205,8 @@ const columns = (
   ] as const
 ).map(([name, kind]) => ({ name, kind }));
 
-function valuesOf(order: ImportOrder, { shape }: Table, fields: readonly (string | null)[]): Map<string, Value> {
-  const targets = order.fields ?? shape.columns.map(({ name }) => ({ column: name }));
+function valuesOf(request: ImportRequest, { shape }: Table, fields: readonly (string | null)[]): Map<string, Value> {
+  const targets = request.fields ?? shape.columns.map(({ name }) => ({ column: name }));
   const variables = new Map<string, string | null>();
   const values = new Map<string, Value>();
   for (const [at, target] of targets.entries()) {
@@ -214,7 +214,7 @@ function valuesOf(order: ImportOrder, { shape }: Table, fields: readonly (string
     if ('variable' in target) variables.set(target.variable, field ?? null);
     else if (field !== undefined) values.set(target.column, field);
   }
-  for (const { column, variable, value } of order.assignments) {
+  for (const { column, variable, value } of request.assignments) {
     values.set(column, variable === undefined ? value : Number(variables.get(variable)) + Number(value));
   }
   return values;

@@ -3,7 +3,7 @@ import { parseImport } from './parse-import.js';
 import { parseTable, parseValue } from './parse-table.js';
 import { select } from './select.js';
 import type { ResultSet } from './select.js';
-import { notServed, ServerError } from './server-error.js';
+import { unsupported, ServerError } from './server-error.js';
 import { Batch, Table } from './table.js';
 import { Words } from './words.js';
 
@@ -39,8 +39,8 @@ export class ImportSession {
     if (words.skip('SELECT', 'CONNECTION_ID', '(', ')')) return one('CONNECTION_ID()', this.#id);
     if (words.skip('SELECT')) return select(words, (name) => this.#table(name));
     if (words.skip('IMPORT', 'INTO')) {
-      const order = parseImport(words);
-      return this.#data.jobs.start(order, this.#schema, this.#table(order.table));
+      const request = parseImport(words);
+      return this.#data.jobs.start(request, this.#schema, this.#table(request.table));
     }
     if (words.skip('SHOW', 'IMPORT', 'JOBS')) return this.#data.jobs.all();
     if (words.skip('SHOW', 'IMPORT', 'JOB')) return this.#data.jobs.one(Number(words.take('number')));
@@ -54,7 +54,7 @@ export class ImportSession {
     else if (words.skip('CREATE', 'DATABASE')) this.#createSchema(words.name());
     else if (words.skip('DROP', 'DATABASE', 'IF', 'EXISTS')) this.#data.schemas.delete(words.name());
     else if (words.skip('USE')) this.use(words.name());
-    else if (!words.skip('SET')) throw notServed(`the statement ${statement}`);
+    else if (!words.skip('SET')) throw unsupported(`the statement ${statement}`);
     return done();
   }
 

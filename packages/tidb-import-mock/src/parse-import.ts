@@ -1,6 +1,6 @@
 import { extname, isAbsolute } from 'node:path';
-import type { CsvForm } from './csv-reader.js';
-import { invalidSource, notServed, ServerError } from './server-error.js';
+import type { CsvFormat } from './csv-reader.js';
+import { invalidSource, unsupported, ServerError } from './server-error.js';
 import type { Value } from './table.js';
 import { parseValue } from './parse-table.js';
 import type { Words } from './words.js';
@@ -15,13 +15,13 @@ export interface Assignment {
   readonly value: Value;
 }
 
-export interface ImportOrder {
+export interface ImportRequest {
   readonly table: string;
   /** The column list. Undefined means all columns of the table. */
   readonly fields: readonly FieldTarget[] | undefined;
   readonly assignments: readonly Assignment[];
   readonly path: string;
-  readonly form: CsvForm;
+  readonly form: CsvFormat;
   /** Whether to verify the table against the file after the import (`checksum_table`). */
   readonly checksum: boolean;
   readonly detached: boolean;
@@ -45,7 +45,7 @@ const otherOptions = new Set(['cloud_storage_uri', 'group_key', 'on_duplicate_ke
 const readable = new Set(['.csv', '.gz', '.gzip', '.parquet', '.snappy', '.sql', '.zst', '.zstd']);
 
 /** Parses the text after IMPORT INTO. Throws ServerError. */
-export function parseImport(words: Words): ImportOrder {
+export function parseImport(words: Words): ImportRequest {
   const table = words.name();
   const hasList = words.skip('(');
   const fields = hasList ? words.commas(() => fieldTarget(words)) : undefined;
@@ -56,7 +56,7 @@ export function parseImport(words: Words): ImportOrder {
   if (words.skip('FORMAT')) {
     const format = words.take('text');
     if (format.toLowerCase() !== 'csv') {
-      if (/^(sql|parquet)$/i.test(format)) throw notServed(`the file format ${format}`);
+      if (/^(sql|parquet)$/i.test(format)) throw unsupported(`the file format ${format}`);
       throw new ServerError(8157, `The FORMAT '${format}' is not supported`);
     }
   }
@@ -68,7 +68,7 @@ export function parseImport(words: Words): ImportOrder {
     throw invalidSource('the file suffix is not supported when import from server disk');
   const checksum = (options.get('checksum_table') ?? 'required').toLowerCase();
   if (!/^(off|false|optional|required|true)$/.test(checksum)) throw invalidOption('checksum_table');
-  const form: CsvForm = {
+  const form: CsvFormat = {
     separator: options.get('fields_terminated_by') ?? ',',
     enclosed: options.get('fields_enclosed_by') ?? '"',
     escape: options.get('fields_escaped_by') ?? '\\',
@@ -104,7 +104,7 @@ function parseOptions(words: Words): Map<string, string> {
   const options = new Map<string, string>();
   words.commas(() => {
     const name = words.name().toLowerCase();
-    if (otherOptions.has(name)) throw notServed(`the option ${name}`);
+    if (otherOptions.has(name)) throw unsupported(`the option ${name}`);
     const isSwitch = switches.has(name);
     if (!isSwitch && !textOptions.has(name) && !numberOptions.has(name))
       throw new ServerError(8163, `Unknown option ${name}`);

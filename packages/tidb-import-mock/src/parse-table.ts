@@ -1,4 +1,4 @@
-import { notServed, ServerError } from './server-error.js';
+import { unsupported, ServerError } from './server-error.js';
 import type { Column, Kind, Partition, TableShape, Value } from './table.js';
 import type { Words } from './words.js';
 
@@ -40,23 +40,23 @@ function parseColumn(words: Words): { column: Column; isKey: boolean } {
   const name = words.name();
   const type = words.name().toUpperCase();
   const kind = kinds[type];
-  if (kind === undefined) throw notServed(`columns of type ${type}`);
+  if (kind === undefined) throw unsupported(`columns of type ${type}`);
   const sizes = words.skip('(') ? words.commas(() => Number(words.take('number'))) : [];
   if (sizes.length > 0) words.expect(')');
   const length = kind === 'text' ? (sizes[0] ?? Infinity) : Infinity;
   let nullable = true;
   let autoIncrement = false;
   let isKey = false;
-  let byDefault: Value | undefined;
+  let defaultValue: Value | undefined;
   while (true) {
     if (words.skip('NOT', 'NULL')) nullable = false;
     else if (words.skip('PRIMARY', 'KEY')) isKey = true;
     else if (words.skip('AUTO_INCREMENT')) autoIncrement = true;
     else if (words.skip('CHARACTER', 'SET')) words.name();
-    else if (words.skip('DEFAULT')) byDefault = parseValue(words);
+    else if (words.skip('DEFAULT')) defaultValue = parseValue(words);
     else break;
   }
-  return { column: { name, kind, length, nullable, autoIncrement, byDefault }, isKey };
+  return { column: { name, kind, length, nullable, autoIncrement, defaultValue }, isKey };
 }
 
 export function parseValue(words: Words): Value {

@@ -54,10 +54,10 @@ export function serveConnection(
 ): void {
   let session: ImportSession | undefined;
   let last = Promise.resolve();
-  const inTurn = (work: (known: ImportSession) => Promise<ResultSet | Done>): void => {
+  const enqueue = (work: (known: ImportSession) => Promise<ResultSet | Done>): void => {
     last = last.then(async () => {
       try {
-        if (session !== undefined) answer(connection, await work(session));
+        if (session !== undefined) respond(connection, await work(session));
       } catch (error) {
         const code = error instanceof ServerError ? error.errno : 1105;
         connection.writeError({ code, message: error instanceof Error ? error.message : String(error) });
@@ -65,20 +65,20 @@ export function serveConnection(
       connection.sequenceId = 0;
     });
   };
-  const onQuery = (statement: string): void => inTurn((known) => known.perform(statement));
+  const onQuery = (statement: string): void => enqueue((known) => known.perform(statement));
   connection.on('query', onQuery);
   // mysql2 emits this event for statements that start with SET.
   connection.on('stmt_prepare', onQuery);
   connection.on('init_db', (schema: string) =>
-    inTurn(async (known) => {
+    enqueue(async (known) => {
       known.use(schema);
       return { affectedRows: 0 };
     }),
   );
-  connection.on('ping', () => inTurn(async () => ({ affectedRows: 0 })));
+  connection.on('ping', () => enqueue(async () => ({ affectedRows: 0 })));
   connection.on('packet', (_packet: object, isKnown: boolean, command: number) => {
     if (isKnown) return;
-    inTurn(async () => {
+    enqueue(async () => {
       if (command !== resetConnection) throw new ServerError(1047, 'Unknown command');
       session = open('');
       return { affectedRows: 0 };
@@ -93,7 +93,7 @@ export function serveConnection(
     statusFlags: 2,
     characterSet: utf8mb4,
     capabilityFlags: capabilities,
-    authCallback: ({ database }: { database?: string }, done: (error: null, refusal?: object) => void) => {
+    authCallback: ({ database }: { database?: string }, done: (error: null, rejection?: object) => void) => {
       session = open('');
       try {
         if (database !== undefined && database !== '') session.use(database);
@@ -106,14 +106,14 @@ export function serveConnection(
   });
 }
 
-function answer(connection: ProtocolConnection, answered: ResultSet | Done): void {
-  if (!('columns' in answered)) {
-    connection.writeOk(answered);
+function respond(connection: ProtocolConnection, result: ResultSet | Done): void {
+  if (!('columns' in result)) {
+    connection.writeOk(result);
     return;
   }
   connection.stream.cork();
-  connection.writeColumns(answered.columns.map(wireColumn));
-  for (const row of answered.rows) connection.writeTextRow(row);
+  connection.writeColumns(result.columns.map(wireColumn));
+  for (const row of result.rows) connection.writeTextRow(row);
   connection.writeEof();
   connection.stream.uncork();
 }

@@ -1,4 +1,4 @@
-import { notServed } from './server-error.js';
+import { unsupported } from './server-error.js';
 import type { Kind, Row, Table, Value } from './table.js';
 import type { Words } from './words.js';
 
@@ -28,7 +28,7 @@ export function select(words: Words, tableOf: (name: string) => Table): ResultSe
       : [item],
   );
   const totals = all.filter(({ total }) => total !== undefined).length;
-  if (totals > 0 && totals < all.length) throw notServed('aggregates together with plain columns');
+  if (totals > 0 && totals < all.length) throw unsupported('aggregates together with plain columns');
   const columns = all.map((item) => resultColumn(item, table));
   if (totals > 0) return { columns, rows: [all.map((item) => totalOf(item, table, rows))] };
   const sorted = order === undefined ? rows : rows.toSorted((a, b) => compare(a[order], b[order]));
@@ -65,9 +65,9 @@ function totalOf({ column, total }: Item, table: Table, rows: readonly Row[]): V
   if (values.length === 0) return null;
   if (total === 'SUM' && table.shape.columns[place]?.kind === 'integer')
     return String(values.reduce((sum, value) => sum + BigInt(value), 0n));
-  if (total === 'MIN') return values.reduce((least, value) => (compare(value, least) < 0 ? value : least));
-  if (total === 'MAX') return values.reduce((most, value) => (compare(value, most) > 0 ? value : most));
-  throw notServed(`${total} of this column`);
+  if (total === 'MIN') return values.reduce((min, value) => (compare(value, min) < 0 ? value : min));
+  if (total === 'MAX') return values.reduce((max, value) => (compare(value, max) > 0 ? value : max));
+  throw unsupported(`${total} of this column`);
 }
 
 function compare(a: Value | undefined, b: Value | undefined): number {

@@ -10,7 +10,7 @@ export class ServerError extends Error {
 }
 
 /** The error for a feature that the mock lacks. It must never look like a response of TiDB. */
-export function notServed(what: string): ServerError {
+export function unsupported(what: string): ServerError {
   return new ServerError(1105, `the TiDB import mock does not support ${what}`);
 }
 

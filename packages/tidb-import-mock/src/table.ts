@@ -10,7 +10,7 @@ export interface Column {
   readonly length: number;
   readonly nullable: boolean;
   readonly autoIncrement: boolean;
-  readonly byDefault: Value | undefined;
+  readonly defaultValue: Value | undefined;
 }
 
 export interface Partition {
@@ -51,19 +51,19 @@ function stored(column: Column, value: Value): Value {
 
 export interface BatchOptions {
   /** Whether to drop a row with a duplicate key silently, as an import does. Default false, which rejects it. */
-  readonly leavesDuplicatesOut?: boolean;
+  readonly skipsDuplicates?: boolean;
 }
 
 /** Rows that are validated first and then added to a table atomically. */
 export class Batch {
   readonly rows: Row[] = [];
   readonly #table: Table;
-  readonly #leavesDuplicatesOut: boolean;
+  readonly #skipsDuplicates: boolean;
   readonly #keys = new Set<string>();
 
-  constructor(table: Table, { leavesDuplicatesOut = false }: BatchOptions = {}) {
+  constructor(table: Table, { skipsDuplicates = false }: BatchOptions = {}) {
     this.#table = table;
-    this.#leavesDuplicatesOut = leavesDuplicatesOut;
+    this.#skipsDuplicates = skipsDuplicates;
   }
 
   /** Validates and adds a row. An omitted column gets its default. Throws ServerError. */
@@ -73,13 +73,13 @@ export class Batch {
       const value = values.get(column.name);
       if (value !== undefined && !(value === null && column.autoIncrement)) return stored(column, value);
       if (column.autoIncrement) return this.#table.nextId();
-      if (column.byDefault === undefined && !column.nullable)
+      if (column.defaultValue === undefined && !column.nullable)
         throw new ServerError(1364, `Field '${column.name}' doesn't have a default value`);
-      return column.byDefault ?? null;
+      return column.defaultValue ?? null;
     });
     const key = this.#table.keyOf(row);
     if (key !== undefined && (this.#keys.has(key) || this.#table.keys.has(key))) {
-      if (this.#leavesDuplicatesOut) return;
+      if (this.#skipsDuplicates) return;
       throw new ServerError(1062, `Duplicate entry '${key}' for key '${shape.name}.PRIMARY'`);
     }
     if (key !== undefined) this.#keys.add(key);

@@ -41,12 +41,12 @@ export class Words {
 
   /** Consumes these keywords or symbols if they come next. */
   skip(...expected: readonly string[]): boolean {
-    const stands = expected.every((each, at) => {
+    const isNext = expected.every((each, at) => {
       const word = this.#words[this.#next + at];
       return (word?.kind === 'word' || word?.kind === 'sign') && word.value.toUpperCase() === each;
     });
-    if (stands) this.#next += expected.length;
-    return stands;
+    if (isNext) this.#next += expected.length;
+    return isNext;
   }
 
   expect(...expected: readonly string[]): void {

@@ -15,7 +15,7 @@ let jobs: ImportServer;
 let server: SqlServer;
 let session: SqlConnection;
 /** Resumes a job that is paused by `isHeld`. */
-let goOn: (() => void) | undefined;
+let resume: (() => void) | undefined;
 let isHeld = false;
 
 const write = (name: string, text: string): string => {
@@ -26,7 +26,7 @@ const write = (name: string, text: string): string => {
 
 beforeAll(async () => {
   const nextTurn = (callback: () => void): void => {
-    if (isHeld) goOn = callback;
+    if (isHeld) resume = callback;
     else systemClock.nextTurn(callback);
   };
   jobs = await startImportServer({}, { clock: { ...systemClock, nextTurn } });
@@ -88,7 +88,7 @@ test('a job has the columns of SHOW IMPORT JOBS, and the table is inaccessible w
   );
   expect(rows[0]).toMatchObject({ Status: 'pending', Phase: '', Source_File_Size: '12B', Imported_Rows: null });
   isHeld = false;
-  goOn?.();
+  resume?.();
   await expect
     .poll(async () => (await session.query(`SHOW IMPORT JOB ${Number(rows[0]?.['Job_ID'])}`)).rows[0])
     .toMatchObject({ Status: 'finished', Phase: '', Imported_Rows: 2, Cur_Step: null });
