@@ -26,8 +26,8 @@ const types = {
 } as const;
 const typeNames = ['read', 'write', 'readWrite'] as const;
 
-const ask = (operation: string) => ({ operation, repeatable: true });
-const change = (operation: string) => ({ operation, repeatable: false });
+const idempotent = (operation: string) => ({ operation, repeatable: true });
+const nonIdempotent = (operation: string) => ({ operation, repeatable: false });
 
 /** The API for users, roles and permissions, available as `client.auth`. */
 export class Auth {
@@ -39,73 +39,73 @@ export class Auth {
 
   /** Enables authentication. A user `root` with the role `root` must exist. */
   async enable(options?: CallOptions): Promise<void> {
-    await this.#caller.call(authMethods.AuthEnable, {}, options, ask('auth enable'));
+    await this.#caller.call(authMethods.AuthEnable, {}, options, idempotent('auth enable'));
   }
 
   /** Disables authentication. */
   async disable(options?: CallOptions): Promise<void> {
-    await this.#caller.call(authMethods.AuthDisable, {}, options, ask('auth disable'));
+    await this.#caller.call(authMethods.AuthDisable, {}, options, idempotent('auth disable'));
   }
 
   /** Returns whether authentication is enabled. */
   async enabled(options?: CallOptions): Promise<boolean> {
-    return (await this.#caller.call(authMethods.AuthStatus, {}, options, ask('auth status'))).enabled;
+    return (await this.#caller.call(authMethods.AuthStatus, {}, options, idempotent('auth status'))).enabled;
   }
 
   /** Creates a user. A user without a password can authenticate only with a client certificate of that name. */
   async addUser(name: string, password?: string, options?: CallOptions): Promise<void> {
     const fields = { name, password: password ?? '', options: { noPassword: password === undefined } };
-    await this.#caller.call(authMethods.UserAdd, fields, options, change('user add'));
+    await this.#caller.call(authMethods.UserAdd, fields, options, nonIdempotent('user add'));
   }
 
   /** Deletes a user. */
   async deleteUser(name: string, options?: CallOptions): Promise<void> {
-    await this.#caller.call(authMethods.UserDelete, { name }, options, change('user delete'));
+    await this.#caller.call(authMethods.UserDelete, { name }, options, nonIdempotent('user delete'));
   }
 
   /** Changes a user's password. */
   async changePassword(name: string, password: string, options?: CallOptions): Promise<void> {
-    await this.#caller.call(authMethods.UserChangePassword, { name, password }, options, ask('password change'));
+    await this.#caller.call(authMethods.UserChangePassword, { name, password }, options, idempotent('password change'));
   }
 
   /** Returns the names of all users. */
   async users(options?: CallOptions): Promise<string[]> {
-    return (await this.#caller.call(authMethods.UserList, {}, options, ask('user list'))).users;
+    return (await this.#caller.call(authMethods.UserList, {}, options, idempotent('user list'))).users;
   }
 
   /** Returns the names of a user's roles. */
   async rolesOf(user: string, options?: CallOptions): Promise<string[]> {
-    return (await this.#caller.call(authMethods.UserGet, { name: user }, options, ask('user get'))).roles;
+    return (await this.#caller.call(authMethods.UserGet, { name: user }, options, idempotent('user get'))).roles;
   }
 
   /** Grants a role to a user. */
   async grantRole(user: string, role: string, options?: CallOptions): Promise<void> {
-    await this.#caller.call(authMethods.UserGrantRole, { user, role }, options, change('role grant'));
+    await this.#caller.call(authMethods.UserGrantRole, { user, role }, options, nonIdempotent('role grant'));
   }
 
   /** Revokes a role from a user. */
   async revokeRole(user: string, role: string, options?: CallOptions): Promise<void> {
-    await this.#caller.call(authMethods.UserRevokeRole, { name: user, role }, options, change('role revoke'));
+    await this.#caller.call(authMethods.UserRevokeRole, { name: user, role }, options, nonIdempotent('role revoke'));
   }
 
   /** Creates a role without permissions. */
   async addRole(name: string, options?: CallOptions): Promise<void> {
-    await this.#caller.call(authMethods.RoleAdd, { name }, options, change('role add'));
+    await this.#caller.call(authMethods.RoleAdd, { name }, options, nonIdempotent('role add'));
   }
 
   /** Deletes a role. */
   async deleteRole(role: string, options?: CallOptions): Promise<void> {
-    await this.#caller.call(authMethods.RoleDelete, { role }, options, change('role delete'));
+    await this.#caller.call(authMethods.RoleDelete, { role }, options, nonIdempotent('role delete'));
   }
 
   /** Returns the names of all roles. */
   async roles(options?: CallOptions): Promise<string[]> {
-    return (await this.#caller.call(authMethods.RoleList, {}, options, ask('role list'))).roles;
+    return (await this.#caller.call(authMethods.RoleList, {}, options, idempotent('role list'))).roles;
   }
 
   /** Returns a role's permissions. */
   async permissionsOf(role: string, options?: CallOptions): Promise<Permission[]> {
-    const { perm } = await this.#caller.call(authMethods.RoleGet, { role }, options, ask('role get'));
+    const { perm } = await this.#caller.call(authMethods.RoleGet, { role }, options, idempotent('role get'));
     return perm.map(({ permType, key, rangeEnd }) => {
       return { type: typeNames[permType] ?? 'read', key: copyBytes(key), rangeEnd: copyBytes(rangeEnd) };
     });
@@ -120,12 +120,12 @@ export class Auth {
   ): Promise<void> {
     if (!Object.hasOwn(types, type)) throw InvalidArgumentError.of('type', "'read', 'write' or 'readWrite'", type);
     const fields = { name: role, perm: { permType: types[type], ...toRange(range, 'range') } };
-    await this.#caller.call(authMethods.RoleGrantPermission, fields, options, ask('permission grant'));
+    await this.#caller.call(authMethods.RoleGrantPermission, fields, options, idempotent('permission grant'));
   }
 
   /** Revokes a role's permission on exactly this key or range. */
   async revokePermission(role: string, range: KeyOrRange, options?: CallOptions): Promise<void> {
     const fields = { role, ...toRange(range, 'range') };
-    await this.#caller.call(authMethods.RoleRevokePermission, fields, options, change('permission revoke'));
+    await this.#caller.call(authMethods.RoleRevokePermission, fields, options, nonIdempotent('permission revoke'));
   }
 }

@@ -69,12 +69,12 @@ export class Maintenance {
   /** Returns the status of one member. It works without a leader. */
   async status(options?: MemberOptions): Promise<MemberStatus> {
     const manner = { operation: 'status', repeatable: true, leaderless: true, ...memberOf(options) };
-    const answer = await this.#caller.call(maintenanceMethods.Status, {}, options, manner);
-    const { header, version, leader, raftTerm, raftIndex, raftAppliedIndex, dbSize, dbSizeInUse, isLearner } = answer;
+    const status = await this.#caller.call(maintenanceMethods.Status, {}, options, manner);
+    const { header, version, leader, raftTerm, raftIndex, raftAppliedIndex, dbSize, dbSizeInUse, isLearner } = status;
     return jsonReady({
       memberId: header?.memberId ?? 0n,
       revision: header?.revision ?? 0n,
-      errors: [...answer.errors],
+      errors: [...status.errors],
       version,
       leader,
       raftTerm,

@@ -20,7 +20,7 @@ export interface Member {
   readonly isLearner: boolean;
 }
 
-const change = (operation: string) => ({ operation, repeatable: false });
+const nonIdempotent = (operation: string) => ({ operation, repeatable: false });
 
 /** The API for cluster membership, available as `client.members`. */
 export class Members {
@@ -44,26 +44,32 @@ export class Members {
   ): Promise<Member> {
     checkCallOptions(options, ['learner']);
     const fields = { peerURLs: urls(peerUrls), isLearner: options?.learner ?? false };
-    const { member } = await this.#caller.call(clusterMethods.MemberAdd, fields, options, change('member add'));
+    const { member } = await this.#caller.call(clusterMethods.MemberAdd, fields, options, nonIdempotent('member add'));
     return memberOf(member as etcdserverpb.Member);
   }
 
   /** Removes a member and returns the remaining ones. */
   async remove(id: bigint, options?: CallOptions): Promise<Member[]> {
     const fields = { ID: checkInt64Like(id) };
-    return membersOf(await this.#caller.call(clusterMethods.MemberRemove, fields, options, change('member remove')));
+    return membersOf(
+      await this.#caller.call(clusterMethods.MemberRemove, fields, options, nonIdempotent('member remove')),
+    );
   }
 
   /** Changes a member's peer URLs and returns all members. */
   async update(id: bigint, peerUrls: readonly string[], options?: CallOptions): Promise<Member[]> {
     const fields = { ID: checkInt64Like(id), peerURLs: urls(peerUrls) };
-    return membersOf(await this.#caller.call(clusterMethods.MemberUpdate, fields, options, change('member update')));
+    return membersOf(
+      await this.#caller.call(clusterMethods.MemberUpdate, fields, options, nonIdempotent('member update')),
+    );
   }
 
   /** Promotes a learner that has caught up to a voter, and returns all members. */
   async promote(id: bigint, options?: CallOptions): Promise<Member[]> {
     const fields = { ID: checkInt64Like(id) };
-    return membersOf(await this.#caller.call(clusterMethods.MemberPromote, fields, options, change('member promote')));
+    return membersOf(
+      await this.#caller.call(clusterMethods.MemberPromote, fields, options, nonIdempotent('member promote')),
+    );
   }
 }
 

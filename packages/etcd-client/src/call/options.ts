@@ -94,7 +94,7 @@ export function resolveEtcdClientOptions(options: EtcdClientOptions): EtcdClient
     throw new ConfigError('endpoints', "must name at least one member of etcd: 'host:2379'");
   }
   const secure = named.some((endpoint) => String(endpoint).startsWith('https:'));
-  const settled = tls === undefined && secure ? {} : tls;
+  const resolvedTls = tls === undefined && secure ? {} : tls;
   for (const [field, value] of Object.entries({ user, password })) {
     if (value !== undefined && typeof value !== 'string') throw new ConfigError(field, 'must be a string');
   }
@@ -109,7 +109,7 @@ export function resolveEtcdClientOptions(options: EtcdClientOptions): EtcdClient
     attemptTimeoutMs: positive(options, 'attemptTimeoutMs'),
     watchBufferBytes: positive(options, 'watchBufferBytes'),
     endpoints: [...new Set(named.map((endpoint, i) => parseEndpoint(endpoint, `endpoints[${i}]`)))],
-    channel: { ...keepalive, ...channel, ...(settled && { tls: settled }) },
+    channel: { ...keepalive, ...channel, ...(resolvedTls && { tls: resolvedTls }) },
     user,
     password,
     token,

@@ -8,7 +8,7 @@ export class Tokens {
   readonly #fetch: (() => Promise<string | undefined>) | undefined;
   #token: string | undefined;
   /** Whether the cluster has reported that authentication is disabled. */
-  #needless = false;
+  #isAuthDisabled = false;
   #fetching: Promise<void> | undefined;
 
   /**
@@ -31,7 +31,7 @@ export class Tokens {
 
   /** Whether a token must be fetched before the first call. */
   get missing(): boolean {
-    return this.#fetch !== undefined && this.#token === undefined && !this.#needless;
+    return this.#fetch !== undefined && this.#token === undefined && !this.#isAuthDisabled;
   }
 
   /** Whether the client has credentials with which to fetch a token. */
@@ -46,7 +46,7 @@ export class Tokens {
     this.#fetching ??= fetch()
       .then((token) => {
         this.#token = token;
-        this.#needless = token === undefined;
+        this.#isAuthDisabled = token === undefined;
       })
       .finally(() => {
         this.#fetching = undefined;

@@ -21,11 +21,11 @@ export interface Verdict {
 }
 
 /** Transient errors that etcd returns before it proposes anything to Raft. */
-const notNow = ['no leader', 'not capable', 'too many requests', 'raft proposal dropped'];
+const transientErrors = ['no leader', 'not capable', 'too many requests', 'raft proposal dropped'];
 /** Clients that connected before authentication was enabled get the second of these errors. */
 const badToken = ['invalid auth token', 'user name is empty'];
 /** Users or roles have changed since the request was authorised. */
-const oldRights = 'revision of auth store is old';
+const staleAuthRevision = 'revision of auth store is old';
 /** grpc-go's error for a request that it rejected before any service saw it. */
 const requestTooLong = 'grpc: received message larger than max';
 
@@ -41,10 +41,10 @@ export function judgeStatus(status: Status, endpoint: string, hasUser: boolean):
     return { kind: hasUser ? 'authenticate' : 'refuse', reason: reason('other') };
   }
   // A client that authenticates with a certificate has no token to renew.
-  if (message.includes(oldRights)) {
+  if (message.includes(staleAuthRevision)) {
     return { kind: hasUser ? 'authenticate' : 'again', reason: reason('other'), isOvertaken: true };
   }
-  if (notNow.some((words) => message.includes(words))) return { kind: 'again', reason: reason('unavailable') };
+  if (transientErrors.some((words) => message.includes(words))) return { kind: 'again', reason: reason('unavailable') };
   // The code is UNAVAILABLE up to etcd 3.5, and FAILED_PRECONDITION from 3.6.
   if (message.includes('not supported for learner'))
     return { kind: 'again', reason: reason('unavailable'), isLearner: true };
@@ -63,10 +63,10 @@ export function judgeStatus(status: Status, endpoint: string, hasUser: boolean):
       return { kind: 'refuse', reason: reason('unimplemented') };
     case StatusCode.RESOURCE_EXHAUSTED:
       if (message.startsWith(requestTooLong)) return { kind: 'refuse', reason: reason('requestTooLarge') };
-      return { kind: refusalOrFault(message), reason: reason('other') };
+      return { kind: rejectionOrFault(message), reason: reason('other') };
     case StatusCode.UNKNOWN:
     case StatusCode.DATA_LOSS:
-      return { kind: refusalOrFault(message), reason: reason('other') };
+      return { kind: rejectionOrFault(message), reason: reason('other') };
     default:
       return { kind: 'refuse', reason: reason('other') };
   }
@@ -76,6 +76,6 @@ export function judgeStatus(status: Status, endpoint: string, hasUser: boolean):
  * etcd's own error messages mean that the request was rejected. Any other message means that the response is too large
  * for this client, or that the member is failing.
  */
-function refusalOrFault(message: string): 'refuse' | 'fault' {
+function rejectionOrFault(message: string): 'refuse' | 'fault' {
   return message.startsWith('etcdserver: ') || kindOfText(message) !== 'other' ? 'refuse' : 'fault';
 }

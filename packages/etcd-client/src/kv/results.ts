@@ -3,18 +3,21 @@ import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import { KeyValue, keyValueOf } from './key-value.js';
 import type { DeleteResult, PutResult, RangeResult } from './operations.js';
 
-export function rangeResult(answer: etcdserverpb.RangeResponse, revision = revisionOf(answer)): RangeResult {
-  const kvs = answer.kvs.map((kv) => new KeyValue(kv));
-  return jsonReady({ kvs, count: answer.count, more: answer.more, revision });
+export function rangeResult(response: etcdserverpb.RangeResponse, revision = revisionOf(response)): RangeResult {
+  const kvs = response.kvs.map((kv) => new KeyValue(kv));
+  return jsonReady({ kvs, count: response.count, more: response.more, revision });
 }
 
-export function putResult(answer: etcdserverpb.PutResponse, revision = revisionOf(answer)): PutResult {
-  return jsonReady({ revision, previous: keyValueOf(answer.prevKv) });
+export function putResult(response: etcdserverpb.PutResponse, revision = revisionOf(response)): PutResult {
+  return jsonReady({ revision, previous: keyValueOf(response.prevKv) });
 }
 
-export function deleteResult(answer: etcdserverpb.DeleteRangeResponse, revision = revisionOf(answer)): DeleteResult {
-  const previous = answer.prevKvs.map((kv) => new KeyValue(kv));
-  return jsonReady({ revision, deleted: answer.deleted, previous });
+export function deleteResult(
+  response: etcdserverpb.DeleteRangeResponse,
+  revision = revisionOf(response),
+): DeleteResult {
+  const previous = response.prevKvs.map((kv) => new KeyValue(kv));
+  return jsonReady({ revision, deleted: response.deleted, previous });
 }
 
 /** Returns the store's revision at the time of a response. */

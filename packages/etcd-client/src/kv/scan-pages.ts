@@ -12,7 +12,7 @@ export type StreamPages = (request: Request) => AsyncIterable<Page>;
 /** The number of keys in a scan's first page. Later pages grow to about `pageBytes`. */
 const firstPage = 100;
 const pageBytes = 2 ** 20;
-const longestPage = 10_000;
+const maxPageKeys = 10_000;
 /** Pages that a descending scan reads before it lists the remaining keys. A scan that ends earlier avoids the listing. */
 const pagesBeforeListing = 4;
 /** A shorter range takes too few pages to gain from a stream. */
@@ -47,7 +47,7 @@ export async function* scanPages(
     if (last !== undefined)
       limit = Math.max(
         1,
-        Math.min(longestPage, limit * 2, Math.floor((pageBytes * page.kvs.length) / Math.max(1, bytes))),
+        Math.min(maxPageKeys, limit * 2, Math.floor((pageBytes * page.kvs.length) / Math.max(1, bytes))),
       );
     if (!page.more || last === undefined) {
       const boundary = boundaries.pop();

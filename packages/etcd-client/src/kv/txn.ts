@@ -104,10 +104,10 @@ export function txnRequest(txn: Txn): { request: etcdserverpb.TxnRequest; writes
 
 export function txnResult<Success extends Operations, Failure extends Operations>(
   txn: Txn<Success, Failure>,
-  answer: etcdserverpb.TxnResponse,
-  revision = revisionOf(answer),
+  response: etcdserverpb.TxnResponse,
+  revision = revisionOf(response),
 ): TxnResult<Success, Failure> {
-  const { succeeded, responses } = answer;
+  const { succeeded, responses } = response;
   const steps: Operations = (succeeded ? txn.success : txn.failure) ?? [];
   const results = steps.map((step, i) => step.read(responses[i] ?? { response: undefined }, revision));
   return jsonReady({ succeeded, revision, results }) as unknown as TxnResult<Success, Failure>;
@@ -125,9 +125,12 @@ function listOf<T extends { readonly wire: unknown }>(list: unknown, field: stri
   return list as readonly T[];
 }
 
-type Answer = Exclude<etcdserverpb.ResponseOp['response'], undefined>;
+type OpResponse = Exclude<etcdserverpb.ResponseOp['response'], undefined>;
 
-function part<Case extends Answer['$case']>(answer: Answer | undefined, $case: Case): Extract<Answer, { $case: Case }> {
-  if (answer?.$case === $case) return answer as Extract<Answer, { $case: Case }>;
-  throw new TypeError(`expected ${$case} in the response, got ${answer?.$case ?? 'nothing'}`);
+function part<Case extends OpResponse['$case']>(
+  response: OpResponse | undefined,
+  $case: Case,
+): Extract<OpResponse, { $case: Case }> {
+  if (response?.$case === $case) return response as Extract<OpResponse, { $case: Case }>;
+  throw new TypeError(`expected ${$case} in the response, got ${response?.$case ?? 'nothing'}`);
 }

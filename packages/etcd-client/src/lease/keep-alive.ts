@@ -21,7 +21,7 @@ interface OpenStream {
   readonly token: string | undefined;
   readonly call: ClientStream;
   /** When the last response arrived. */
-  heardAt: number;
+  lastResponseAt: number;
 }
 
 interface Renewed {
@@ -32,7 +32,7 @@ interface Renewed {
   /** Whether the next renewal is due but the previous one is still pending. */
   isOverdue: boolean;
   /** The stream of the pending renewal, or `undefined` if none is pending. */
-  askedOn: OpenStream | undefined;
+  pendingOn: OpenStream | undefined;
 }
 
 /** The delay before a renewal is resent after its stream has closed. */
@@ -49,7 +49,7 @@ export class KeepAlive {
   }
 
   add(id: bigint, onRenewed: OnRenewed): void {
-    this.#leases.set(id, { onRenewed, sentAt: 0, checkedAt: 0, isOverdue: false, askedOn: undefined });
+    this.#leases.set(id, { onRenewed, sentAt: 0, checkedAt: 0, isOverdue: false, pendingOn: undefined });
   }
 
   /**
@@ -61,8 +61,8 @@ export class KeepAlive {
     const lease = this.#leases.get(id);
     if (lease === undefined) return;
     // A renewal that is pending on an old stream is no reason to leave the current stream.
-    if (lease.askedOn !== undefined && lease.askedOn === this.#stream) {
-      if (this.#stream.heardAt > lease.checkedAt) {
+    if (lease.pendingOn !== undefined && lease.pendingOn === this.#stream) {
+      if (this.#stream.lastResponseAt > lease.checkedAt) {
         lease.checkedAt = this.#deps.clock.monotonic();
         lease.isOverdue = true;
         return;
@@ -70,7 +70,7 @@ export class KeepAlive {
       this.#leave();
     }
     const stream = (this.#stream ??= this.#open());
-    lease.askedOn = stream;
+    lease.pendingOn = stream;
     lease.sentAt = this.#deps.clock.monotonic();
     // An overdue renewal is sent between two ticks, so it is too recent to count as timed out at the next tick.
     lease.checkedAt = lease.isOverdue ? -Infinity : lease.sentAt;
@@ -100,12 +100,12 @@ export class KeepAlive {
     const call = endpoints.channel(endpoint).stream(leaseMethods.LeaseKeepAlive.path, options, {
       onMessage: (bytes) => {
         if (stream !== this.#stream) return;
-        stream.heardAt = this.#deps.clock.monotonic();
+        stream.lastResponseAt = this.#deps.clock.monotonic();
         const { ID, TTL, header } = leaseMethods.LeaseKeepAlive.response.decode(bytes);
         const lease = this.#leases.get(ID);
         // A lease that was released and adopted again can get the response to its earlier renewal.
-        if (lease === undefined || lease.askedOn !== stream) return;
-        lease.askedOn = undefined;
+        if (lease === undefined || lease.pendingOn !== stream) return;
+        lease.pendingOn = undefined;
         endpoints.noteSuccess(endpoint);
         lease.onRenewed(Number(TTL), lease.sentAt, header?.clusterId);
         if (lease.isOverdue) this.renew(ID);
@@ -120,14 +120,14 @@ export class KeepAlive {
         this.#deps.clock.setTimer(retryMs, () => this.#renewWaiting());
       },
     });
-    const stream: OpenStream = { endpoint, token: caller.tokens.current, call, heardAt: -Infinity };
+    const stream: OpenStream = { endpoint, token: caller.tokens.current, call, lastResponseAt: -Infinity };
     return stream;
   }
 
   /** Resends the renewals that were pending on a closed stream. */
   #renewWaiting(): void {
     for (const [id, lease] of this.#leases) {
-      if (lease.askedOn !== undefined && lease.askedOn !== this.#stream) this.renew(id);
+      if (lease.pendingOn !== undefined && lease.pendingOn !== this.#stream) this.renew(id);
     }
   }
 

@@ -49,7 +49,7 @@ export interface Grant {
 }
 
 /** The number of renewals per TTL. */
-const renewalsPerTerm = 3;
+const renewalsPerTtl = 3;
 
 export class KeptLease implements Lease {
   readonly id: bigint;
@@ -96,7 +96,7 @@ export class KeptLease implements Lease {
       await this.#deps.revoke(this.id, options);
       this.#ended = true;
     } catch (error) {
-      this.#tellLost('its revocation failed');
+      this.#reportLost('its revocation failed');
       throw error;
     }
   }
@@ -111,7 +111,7 @@ export class KeptLease implements Lease {
     if (this.#over) return;
     this.#finish();
     this.#ended = !mayLive;
-    this.#tellLost(why);
+    this.#reportLost(why);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -132,13 +132,13 @@ export class KeptLease implements Lease {
   }
 
   #renewLater(): void {
-    this.#renewal = this.#deps.clock.setTimer((this.ttlSeconds * 1000) / renewalsPerTerm, () => {
+    this.#renewal = this.#deps.clock.setTimer((this.ttlSeconds * 1000) / renewalsPerTtl, () => {
       this.#deps.keepAlive.renew(this.id);
       this.#renewLater();
     });
   }
 
-  #tellLost(why: string): void {
+  #reportLost(why: string): void {
     const message = `lease ${this.id.toString(16)} is lost: ${why}`;
     this.#lost.abort(new EtcdError({ kind: 'leaseLost', message }));
   }

@@ -63,14 +63,14 @@ export class Leases {
    * ```
    */
   async grant(ttlSeconds: number, options: GrantOptions = {}): Promise<Lease> {
-    const { answer, grantedAt } = await this.#grant(ttlSeconds, options);
+    const { response, grantedAt } = await this.#grant(ttlSeconds, options);
     // The server granted the ID again, so the earlier lease with it has ended.
-    this.#kept.get(answer.ID)?.lose('it has expired or was revoked');
+    this.#kept.get(response.ID)?.lose('it has expired or was revoked');
     return this.#keep({
-      id: answer.ID,
-      ttlSeconds: Number(answer.TTL),
+      id: response.ID,
+      ttlSeconds: Number(response.TTL),
       grantedAt,
-      clusterId: answer.header?.clusterId,
+      clusterId: response.header?.clusterId,
     });
   }
 
@@ -124,14 +124,14 @@ export class Leases {
    * ```
    */
   async grantExpiring(ttlSeconds: number, options: GrantOptions = {}): Promise<ExpiringLease> {
-    const { answer } = await this.#grant(ttlSeconds, options);
-    return jsonReady({ id: answer.ID, ttlSeconds: Number(answer.TTL) });
+    const { response } = await this.#grant(ttlSeconds, options);
+    return jsonReady({ id: response.ID, ttlSeconds: Number(response.TTL) });
   }
 
   async #grant(
     ttlSeconds: number,
     { id = 0n, ...options }: GrantOptions,
-  ): Promise<{ readonly answer: etcdserverpb.LeaseGrantResponse; readonly grantedAt: number }> {
+  ): Promise<{ readonly response: etcdserverpb.LeaseGrantResponse; readonly grantedAt: number }> {
     if (!Number.isInteger(ttlSeconds) || ttlSeconds < 1 || ttlSeconds > maxTtlSeconds) {
       throw InvalidArgumentError.of('ttlSeconds', `an integer from 1 to ${maxTtlSeconds}`, ttlSeconds);
     }
@@ -144,13 +144,13 @@ export class Leases {
     // A grant whose response was lost only leaves a lease that expires unused. With a caller's ID, a retry would be
     // rejected.
     const manner = { operation: 'lease grant', repeatable: id === 0n, onAnswered };
-    const answer = await this.#caller.call(
+    const response = await this.#caller.call(
       leaseMethods.LeaseGrant,
       { TTL: BigInt(ttlSeconds), ID: id },
       options,
       manner,
     );
-    return { answer, grantedAt };
+    return { response, grantedAt };
   }
 
   /** Revokes any lease and deletes its keys. Succeeds also if the lease no longer exists. */
@@ -170,12 +170,12 @@ export class Leases {
   ): Promise<LeaseInfo> {
     const fields = { ID: checkInt64(id, 'id', 1n), keys };
     const manner = { operation: 'lease time to live', repeatable: true };
-    const answer = await this.#caller.call(leaseMethods.LeaseTimeToLive, fields, options, manner);
+    const response = await this.#caller.call(leaseMethods.LeaseTimeToLive, fields, options, manner);
     return jsonReady({
-      id: answer.ID,
-      remainingSeconds: Number(answer.TTL),
-      grantedSeconds: Number(answer.grantedTTL),
-      keys: answer.keys.map((key) => new Uint8Array(key)),
+      id: response.ID,
+      remainingSeconds: Number(response.TTL),
+      grantedSeconds: Number(response.grantedTTL),
+      keys: response.keys.map((key) => new Uint8Array(key)),
     });
   }
 

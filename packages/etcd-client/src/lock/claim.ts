@@ -23,7 +23,7 @@ export interface Claim {
  * Joins the queue with a key attached to `lease`. The keys and their order match etcd's own recipes (etcd:
  * `client/v3/concurrency`), so both kinds of client can share a queue.
  */
-export async function enterLine(
+export async function joinQueue(
   { keys }: ClaimDeps,
   key: Uint8Array,
   value: Bytes,
@@ -36,16 +36,16 @@ export async function enterLine(
     failure: [operation.range(key)],
   } as const;
   // A retry finds the key that the first attempt wrote, so the transaction is idempotent.
-  const answer = await keys.txn(txn, untilAborted(signal), true);
-  if (answer.succeeded) return { key, createRevision: answer.revision };
-  return { key, createRevision: answer.results[0].kvs[0]?.createRevision ?? answer.revision };
+  const response = await keys.txn(txn, untilAborted(signal), true);
+  if (response.succeeded) return { key, createRevision: response.revision };
+  return { key, createRevision: response.results[0].kvs[0]?.createRevision ?? response.revision };
 }
 
 /**
  * The number of preceding claims that are checked for a missing lease. They are read with their values, because newer
  * versions of etcd omit the lease from keys-only reads.
  */
-const lookedAt = 16;
+const checkedPredecessors = 16;
 
 /**
  * Resolves when this claim is first in the queue, and calls `onWait` whenever it has to wait. Rejects with an
@@ -61,7 +61,7 @@ export async function waitForTurn(
 ): Promise<void> {
   const { keys } = deps;
   const limits = untilAborted(signal);
-  const before = { limit: lookedAt, sortBy: 'createRevision', descending: true, ...limits } as const;
+  const before = { limit: checkedPredecessors, sortBy: 'createRevision', descending: true, ...limits } as const;
   for (;;) {
     const { kvs, revision } = await keys.range({ prefix }, { ...before, maxCreateRevision: createRevision - 1n });
     const [last] = kvs;
@@ -76,7 +76,7 @@ export async function waitForTurn(
 }
 
 /** Joins an empty queue and takes `etcd3Key`, if given, in one transaction. Returns `undefined` if either is taken. */
-export async function enterEmptyLine(
+export async function joinEmptyQueue(
   { keys }: ClaimDeps,
   prefix: Uint8Array,
   key: Uint8Array,

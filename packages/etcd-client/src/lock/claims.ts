@@ -12,7 +12,7 @@ import { operation } from '../kv/txn.js';
 import type { Lease } from '../lease/lease.js';
 import type { Leases } from '../lease/leases.js';
 import type { MirrorDeps } from '../mirror/follower.js';
-import { checkLeased, enterEmptyLine, enterLine, takeEtcd3Key, waitForTurn } from './claim.js';
+import { checkLeased, joinEmptyQueue, joinQueue, takeEtcd3Key, waitForTurn } from './claim.js';
 import type { Claim } from './claim.js';
 import type { ClaimOptions, Held, Leadership, Lock, LockOptions } from './lock.js';
 import { observeLeader } from './observe-leader.js';
@@ -53,7 +53,7 @@ export class Claims {
     const prefix = prefixOf(name);
     const etcd3Key = etcd3KeyOf(name, options);
     const claimed = await this.#claim(prefix, 'lock', options, async (attempt) => {
-      const claim = await this.#waitInLine(prefix, '', attempt);
+      const claim = await this.#waitInQueue(prefix, '', attempt);
       const { lease, signal, onWait } = attempt;
       if (etcd3Key !== undefined) await takeEtcd3Key(this.#deps, etcd3Key, claim, lease, signal, onWait);
       return claim;
@@ -65,7 +65,7 @@ export class Claims {
     const prefix = prefixOf(name);
     const etcd3Key = etcd3KeyOf(name, options);
     const claimed = await this.#claim(prefix, 'tryLock', options, ({ key, lease, signal }) =>
-      enterEmptyLine(this.#deps, prefix, key, etcd3Key, lease, signal),
+      joinEmptyQueue(this.#deps, prefix, key, etcd3Key, lease, signal),
     );
     return claimed === undefined ? undefined : lockOf(claimed);
   }
@@ -79,7 +79,7 @@ export class Claims {
     const prefix = prefixOf(name);
     const bytes = toBytes(value, 'value');
     const claimed = await this.#claim(prefix, 'campaign', options, (attempt) =>
-      this.#waitInLine(prefix, bytes, attempt),
+      this.#waitInQueue(prefix, bytes, attempt),
     );
     const { key, held, release, lease } = claimed as Claimed;
     const proclaim = async (next: Bytes, limits?: CallOptions): Promise<void> => {
@@ -104,8 +104,8 @@ export class Claims {
     return observeLeader(this.#deps, prefixOf(name), { ...options });
   }
 
-  async #waitInLine(prefix: Uint8Array, value: Bytes, { key, lease, signal, onWait }: Attempt): Promise<Claim> {
-    const claim = await enterLine(this.#deps, key, value, lease, signal);
+  async #waitInQueue(prefix: Uint8Array, value: Bytes, { key, lease, signal, onWait }: Attempt): Promise<Claim> {
+    const claim = await joinQueue(this.#deps, key, value, lease, signal);
     await waitForTurn(this.#deps, prefix, claim, signal, onWait);
     return claim;
   }
@@ -123,8 +123,8 @@ export class Claims {
       why = reason;
     };
     const late = (): Error => new DeadlineExceededError({ what: `${what}: ${why}` });
-    const enter = (asked: AbortSignal): Promise<Claimed | undefined> =>
-      this.#enter(prefix, ttlSeconds, asked, (attempt) => acquire({ ...attempt, onWait }));
+    const enter = (callerSignal: AbortSignal): Promise<Claimed | undefined> =>
+      this.#enter(prefix, ttlSeconds, callerSignal, (attempt) => acquire({ ...attempt, onWait }));
     // `lock` and `campaign` wait indefinitely by default.
     const defaultTimeoutMs = what === 'tryLock' ? undefined : Infinity;
     const { caller, clock } = this.#deps;
@@ -134,11 +134,11 @@ export class Claims {
   async #enter(
     prefix: Uint8Array,
     ttlSeconds: number,
-    asked: AbortSignal,
+    callerSignal: AbortSignal,
     acquire: (attempt: Omit<Attempt, 'onWait'>) => Promise<Claim | undefined>,
   ): Promise<Claimed | undefined> {
-    const lease = await this.#deps.leases.grant(ttlSeconds, { signal: asked });
-    const { signal, release: forget } = followSignals(asked, lease.lost);
+    const lease = await this.#deps.leases.grant(ttlSeconds, { signal: callerSignal });
+    const { signal, release: forget } = followSignals(callerSignal, lease.lost);
     let claim: Claim | undefined;
     try {
       const unique = this.#deps.random.below(2 ** 32).toString(16);

@@ -21,10 +21,10 @@ export function observeLeader(
 async function* leaders(
   deps: MirrorDeps,
   prefix: Uint8Array,
-  { timeoutMs, signal: asked }: CallOptions,
+  { timeoutMs, signal: callerSignal }: CallOptions,
   ended: AbortSignal,
 ): AsyncGenerator<Leader, void, undefined> {
-  const { signal, release } = followSignals(asked, ended);
+  const { signal, release } = followSignals(callerSignal, ended);
   let candidates: Mirror<KeyValue> | undefined;
   try {
     candidates = await openMirror(deps, prefix, (kv) => kv, { timeoutMs, signal });

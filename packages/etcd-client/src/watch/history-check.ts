@@ -44,10 +44,10 @@ export class HistoryCheck {
       const suspects = this.#waiting;
       this.#waiting = [];
       // Without a response, the next member that the watch moves to is checked.
-      const answer = await this.#caller
+      const response = await this.#caller
         .call(kvMethods.Range, { key, keysOnly: true }, undefined, manner)
         .catch(() => undefined);
-      const newest = answer?.header?.revision;
+      const newest = response?.header?.revision;
       const foreign: Suspect[] = [];
       for (const suspect of suspects) {
         if (newest !== undefined && newest + 1n < suspect.next) suspect.fail(futureRevision(newest, suspect.next));

@@ -47,7 +47,7 @@ export interface WatchSubject {
  * - `live`: events arrive under `id`. They are dropped if they come from another cluster (`isForeign`).
  * - `over`: closed or failed.
  */
-type Standing =
+type WatchState =
   | { readonly kind: 'idle' | 'asked' | 'over' }
   | { readonly kind: 'live'; readonly id: bigint; readonly isForeign: boolean };
 
@@ -56,7 +56,7 @@ interface Watched {
   readonly position: WatchPosition;
   readonly queue: WatchQueue;
   readonly onCreated: () => void;
-  standing: Standing;
+  state: WatchState;
 }
 
 interface OpenStream {
@@ -64,10 +64,10 @@ interface OpenStream {
   readonly token: string | undefined;
   readonly call: ClientStream;
   /** The pending create requests. The server acknowledges them in order. */
-  readonly asked: Fifo<Watched>;
+  readonly pending: Fifo<Watched>;
   readonly live: Map<bigint, Watched>;
   /** The timer that abandons an unresponsive member. It is cancelled when a watch has been created. */
-  patience: Timer | undefined;
+  timeout: Timer | undefined;
 }
 
 export interface Opened {
@@ -80,7 +80,7 @@ export interface Opened {
 const goStatus = /^rpc error: code = \w+ desc = /;
 
 const firstPauseMs = 50;
-const longestPauseMs = 1_000;
+const maxPauseMs = 1_000;
 /** How often the timeouts for an unresponsive member can double. */
 const maxDoublings = 6;
 
@@ -117,7 +117,7 @@ export class WatchHub {
    */
   open(subject: WatchSubject, from: bigint, onCreated: () => void): Opened {
     const queue = new WatchQueue({
-      onDrained: () => this.#ask(watched),
+      onDrained: () => this.#request(watched),
       onClosed: () => this.#drop(watched),
     });
     queue.noteCluster(subject.clusterId ?? 0n);
@@ -126,26 +126,26 @@ export class WatchHub {
       position: new WatchPosition(from),
       queue,
       onCreated,
-      standing: { kind: 'idle' },
+      state: { kind: 'idle' },
     };
     this.#watched.add(watched);
-    this.#ask(watched);
+    this.#request(watched);
     return { watch: queue, fail: (reason) => this.#fail(watched, reason) };
   }
 
   close(reason: Error): void {
     this.#closed = true;
     for (const watched of this.#watched) this.#fail(watched, reason);
-    this.#rest();
+    this.#closeStream();
   }
 
-  #ask(watched: Watched): void {
-    if (watched.standing.kind !== 'idle' || this.#closed) return;
+  #request(watched: Watched): void {
+    if (watched.state.kind !== 'idle' || this.#closed) return;
     const stream = this.#stream;
     if (stream === undefined) return this.#connect();
-    watched.standing = { kind: 'asked' };
+    watched.state = { kind: 'asked' };
     watched.position.restart();
-    stream.asked.push(watched);
+    stream.pending.push(watched);
     const { range, prevKv, filters } = watched.subject;
     const createRequest = {
       ...range,
@@ -181,77 +181,77 @@ export class WatchHub {
     if (this.#closed || this.#watched.size === 0) return;
     const [endpoint] = endpoints.inOrder() as [string];
     const options = { deadline: Infinity, metadata: caller.metadata() };
-    const asked = new Fifo<Watched>();
+    const pending = new Fifo<Watched>();
     const live = new Map<bigint, Watched>();
     const call = endpoints.channel(endpoint).stream(watchMethods.Watch.path, options, {
       onMessage: (bytes) => this.#take(stream, bytes),
       onEnd: (status) => this.#ended(stream, status),
     });
-    const stream: OpenStream = { endpoint, token: caller.tokens.current, call, asked, live, patience: undefined };
+    const stream: OpenStream = { endpoint, token: caller.tokens.current, call, pending, live, timeout: undefined };
     this.#stream = stream;
-    this.#beginPatience(stream);
-    for (const watched of this.#watched) if (watched.queue.bytes === 0) this.#ask(watched);
+    this.#startTimeout(stream);
+    for (const watched of this.#watched) if (watched.queue.bytes === 0) this.#request(watched);
   }
 
   /** Starts the timer that switches to the next member if this one is slow to connect or respond. */
-  #beginPatience(stream: OpenStream): void {
+  #startTimeout(stream: OpenStream): void {
     const { clock, endpoints, answerMs } = this.#deps;
     if (endpoints.addresses.length < 2) return;
     const factor = 2 ** Math.min(this.#failures, maxDoublings);
     const giveUp = (why: string): void => {
-      stream.patience = undefined;
+      stream.timeout = undefined;
       if (stream !== this.#stream) return;
       endpoints.noteUnable(stream.endpoint);
       this.#abandon(stream, `${stream.endpoint} ${why}`);
     };
-    stream.patience = clock.setTimer(connectPatienceMs * factor, () => {
+    stream.timeout = clock.setTimer(connectPatienceMs * factor, () => {
       if (endpoints.channel(stream.endpoint).state !== 'ready') return giveUp('cannot connect');
-      stream.patience = clock.setTimer(answerMs * factor, () => {
-        if (stream.asked.length > 0) giveUp('no response');
+      stream.timeout = clock.setTimer(answerMs * factor, () => {
+        if (stream.pending.length > 0) giveUp('no response');
       });
     });
   }
 
   #take(stream: OpenStream, bytes: Uint8Array): void {
     if (stream !== this.#stream) return;
-    let answer: etcdserverpb.WatchResponse;
+    let response: etcdserverpb.WatchResponse;
     try {
-      answer = watchMethods.Watch.response.decode(bytes);
+      response = watchMethods.Watch.response.decode(bytes);
     } catch (error) {
       return this.#abandon(stream, `malformed response: ${String(error)}`);
     }
     this.#deps.endpoints.noteSuccess(stream.endpoint);
-    if (answer.created) return this.#created(stream, answer);
-    const watched = stream.live.get(answer.watchId);
+    if (response.created) return this.#created(stream, response);
+    const watched = stream.live.get(response.watchId);
     if (watched === undefined) return;
-    if (answer.canceled) {
-      stream.live.delete(answer.watchId);
-      return this.#refused(stream, watched, answer);
+    if (response.canceled) {
+      stream.live.delete(response.watchId);
+      return this.#onCanceled(stream, watched, response);
     }
-    if (this.#isForeign(watched, answer)) return;
-    for (const { kv, prevKv } of answer.events) watched.subject.prefix.strip([kv, prevKv]);
-    const batch = watched.position.take(answer);
+    if (this.#isForeign(watched, response)) return;
+    for (const { kv, prevKv } of response.events) watched.subject.prefix.strip([kv, prevKv]);
+    const batch = watched.position.take(response);
     if (batch === undefined || (batch.events.length === 0 && !watched.subject.progress)) return;
     watched.queue.push(batch);
-    if (watched.queue.bytes > this.#deps.bufferBytes) this.#pause(stream, watched, answer.watchId);
+    if (watched.queue.bytes > this.#deps.bufferBytes) this.#pause(stream, watched, response.watchId);
   }
 
-  #created(stream: OpenStream, answer: etcdserverpb.WatchResponse): void {
-    const watched = stream.asked.shift();
+  #created(stream: OpenStream, response: etcdserverpb.WatchResponse): void {
+    const watched = stream.pending.shift();
     if (watched === undefined) return;
-    if (watched.standing.kind === 'over') return this.#cancel(stream, answer.watchId);
-    if (answer.canceled) return this.#refused(stream, watched, answer);
+    if (watched.state.kind === 'over') return this.#cancel(stream, response.watchId);
+    if (response.canceled) return this.#onCanceled(stream, watched, response);
     // Reset the backoff only on success. Otherwise a member that rejects every watch would be retried in a tight loop.
     this.#pauseMs = 0;
     this.#failures = 0;
     this.#trouble = undefined;
-    stream.patience?.cancel();
+    stream.timeout?.cancel();
     const { position, queue } = watched;
-    const revision = answer.header?.revision ?? 0n;
-    watched.standing = { kind: 'live', id: answer.watchId, isForeign: false };
-    stream.live.set(answer.watchId, watched);
+    const revision = response.header?.revision ?? 0n;
+    watched.state = { kind: 'live', id: response.watchId, isForeign: false };
+    stream.live.set(response.watchId, watched);
     position.created(revision);
-    const isForeign = this.#isForeign(watched, answer);
+    const isForeign = this.#isForeign(watched, response);
     if (!isForeign && revision + 1n < position.next) this.#checkHistory(watched, undefined);
     queue.begin(position.next);
     if (!isForeign) this.#noteConnection(watched, undefined);
@@ -263,13 +263,13 @@ export class WatchHub {
    * An id of 0 proves nothing: etcd's gRPC proxy omits the id when it coalesces watches.
    */
   #isForeign(watched: Watched, { header }: etcdserverpb.WatchResponse): boolean {
-    const { standing, queue } = watched;
-    if (standing.kind !== 'live') return false;
-    if (standing.isForeign) return true;
+    const { state, queue } = watched;
+    if (state.kind !== 'live') return false;
+    if (state.isForeign) return true;
     const found = header?.clusterId ?? 0n;
     queue.noteCluster(found);
     if (found === 0n || found === queue.clusterId) return false;
-    watched.standing = { ...standing, isForeign: true };
+    watched.state = { ...state, isForeign: true };
     this.#checkHistory(watched, { expected: queue.clusterId, found });
     return true;
   }
@@ -280,10 +280,10 @@ export class WatchHub {
   }
 
   /** Handles the server's cancellation of one watch. */
-  #refused(stream: OpenStream, watched: Watched, answer: etcdserverpb.WatchResponse): void {
-    watched.standing = { kind: 'idle' };
-    const { compactRevision } = answer;
-    const cancelReason = answer.cancelReason.replace(goStatus, '');
+  #onCanceled(stream: OpenStream, watched: Watched, response: etcdserverpb.WatchResponse): void {
+    watched.state = { kind: 'idle' };
+    const { compactRevision } = response;
+    const cancelReason = response.cancelReason.replace(goStatus, '');
     if (compactRevision > 0n) {
       const message = `revision ${watched.position.next} has been compacted; the oldest available revision is ${compactRevision}`;
       return this.#fail(watched, new EtcdError({ kind: 'compacted', message, compactRevision }));
@@ -296,7 +296,7 @@ export class WatchHub {
   }
 
   #pause(stream: OpenStream, watched: Watched, id: bigint): void {
-    watched.standing = { kind: 'idle' };
+    watched.state = { kind: 'idle' };
     stream.live.delete(id);
     this.#cancel(stream, id);
   }
@@ -306,28 +306,28 @@ export class WatchHub {
   }
 
   #drop(watched: Watched): void {
-    const { standing } = watched;
-    watched.standing = { kind: 'over' };
+    const { state } = watched;
+    watched.state = { kind: 'over' };
     this.#watched.delete(watched);
     const stream = this.#stream;
-    if (stream !== undefined && standing.kind === 'live') {
-      stream.live.delete(standing.id);
-      this.#cancel(stream, standing.id);
+    if (stream !== undefined && state.kind === 'live') {
+      stream.live.delete(state.id);
+      this.#cancel(stream, state.id);
     }
     // The next watch should not wait for the same unresponsive member.
-    if (stream !== undefined && standing.kind === 'asked') this.#deps.endpoints.noteUnable(stream.endpoint);
-    if (this.#watched.size === 0) this.#rest();
+    if (stream !== undefined && state.kind === 'asked') this.#deps.endpoints.noteUnable(stream.endpoint);
+    if (this.#watched.size === 0) this.#closeStream();
   }
 
   /** Closes the stream. Without watches it would needlessly keep the process alive and occupy the member. */
-  #rest(): void {
+  #closeStream(): void {
     this.#retry?.cancel();
     this.#retry = undefined;
     this.#pauseMs = 0;
     this.#trouble = undefined;
     const stream = this.#stream;
     this.#stream = undefined;
-    stream?.patience?.cancel();
+    stream?.timeout?.cancel();
     stream?.call.cancel('no watches are left');
   }
 
@@ -375,9 +375,9 @@ export class WatchHub {
   #leave(stream: OpenStream): void {
     this.#stream = undefined;
     this.#failures += 1;
-    stream.patience?.cancel();
+    stream.timeout?.cancel();
     stream.call.cancel('the watches are moving to another stream');
-    for (const watched of this.#watched) watched.standing = { kind: 'idle' };
+    for (const watched of this.#watched) watched.state = { kind: 'idle' };
   }
 
   #reopen(why: string): void {
@@ -385,7 +385,7 @@ export class WatchHub {
     this.#trouble = why;
     this.#deps.logger.warn('watches are interrupted', { why, watches: this.#watched.size });
     this.#connect();
-    this.#pauseMs = Math.min(longestPauseMs, Math.max(firstPauseMs, this.#pauseMs * 2));
+    this.#pauseMs = Math.min(maxPauseMs, Math.max(firstPauseMs, this.#pauseMs * 2));
     const outage = new EtcdError(
       { kind: 'unavailable', message: `the watch is interrupted: ${why}` },
       { trace: false },

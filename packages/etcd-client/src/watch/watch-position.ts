@@ -49,13 +49,13 @@ export class WatchPosition {
   }
 
   /** Returns the new, complete revisions of a response, or `undefined` if there are none. */
-  take(answer: etcdserverpb.WatchResponse): WatchBatch | undefined {
-    if (answer.events.length === 0 && this.#fragments.length === 0) {
-      return answer.fragment ? undefined : this.#advance(answer.header?.revision ?? 0n, []);
+  take(response: etcdserverpb.WatchResponse): WatchBatch | undefined {
+    if (response.events.length === 0 && this.#fragments.length === 0) {
+      return response.fragment ? undefined : this.#advance(response.header?.revision ?? 0n, []);
     }
-    const events = [...this.#fragments, ...answer.events];
+    const events = [...this.#fragments, ...response.events];
     // Hold back only the last revision, which may continue in the next fragment.
-    const whole = answer.fragment
+    const whole = response.fragment
       ? events.findIndex((event) => revisionOf(event) === revisionOf(events.at(-1)))
       : events.length;
     this.#fragments = events.slice(whole);
