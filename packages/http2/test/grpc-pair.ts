@@ -78,7 +78,7 @@ export class GrpcPair implements CallHost {
 
   suspect(): void {}
 
-  giveBack(call: { end(status?: Status): void }): void {
+  retry(call: { end(status?: Status): void }): void {
     this.returned += 1;
     call.end({ code: StatusCode.UNAVAILABLE, message: 'given back' });
   }

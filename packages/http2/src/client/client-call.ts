@@ -25,11 +25,11 @@ export interface CallHost {
   /** Reports that a call has timed out. `bytesBefore` is the value of `bytesReceived` when the call started. */
   suspect(bytesBefore: number): void;
   /** Returns a call that the server did not process to the channel, for a transparent retry. */
-  giveBack(call: Runnable<CallHost>, options: RpcOptions): void;
+  retry(call: Runnable<CallHost>, options: RpcOptions): void;
 }
 
 /** The maximum number of transparent retries of one call. */
-const mostReturns = 8;
+const maxRetries = 8;
 
 /** The base of unary and streaming calls. A call has one stream at a time and a deadline, and ends exactly once. */
 abstract class ClientCall implements Runnable<CallHost>, SessionCall, CallStreamEvents {
@@ -41,7 +41,7 @@ abstract class ClientCall implements Runnable<CallHost>, SessionCall, CallStream
   #fields: readonly HeaderPair[] | undefined;
   #deadline: DeadlineHandle | undefined;
   #bytesBefore = 0;
-  #returns = 0;
+  #retries = 0;
 
   constructor(path: string, options: RpcOptions, onOver: (call: Runnable<CallHost>) => void) {
     this.#path = path;
@@ -55,7 +55,7 @@ abstract class ClientCall implements Runnable<CallHost>, SessionCall, CallStream
   /** Sends the pending messages on a newly opened stream. */
   protected abstract begin(stream: CallStream): void;
   /** Reports the final status to the caller. It is called once. */
-  protected abstract tell(status: Status): void;
+  protected abstract report(status: Status): void;
   abstract onMessage(message: Buffer): void;
 
   run(host: CallHost): void {
@@ -107,21 +107,21 @@ abstract class ClientCall implements Runnable<CallHost>, SessionCall, CallStream
 
   onRefused(reason: string): void {
     const host = this.#host;
-    this.#returns += 1;
-    if (host === undefined || !this.isRepeatable || this.#returns > mostReturns) {
+    this.#retries += 1;
+    if (host === undefined || !this.isRepeatable || this.#retries > maxRetries) {
       this.finish({ code: StatusCode.UNAVAILABLE, message: reason, unsent: true });
       return;
     }
     this.#unwatch();
     this.stream = undefined;
-    host.giveBack(this, this.options);
+    host.retry(this, this.options);
   }
 
   protected finish(status: Status): void {
     if (this.isOver) return;
     this.#unwatch();
     this.#onOver(this);
-    this.tell(status);
+    this.report(status);
   }
 
   #unwatch(): void {
@@ -173,7 +173,7 @@ export class UnaryCall extends ClientCall {
     else this.end({ code: StatusCode.INTERNAL, message: 'more than one response to a unary call' });
   }
 
-  protected tell(status: Status): void {
+  protected report(status: Status): void {
     const done = this.#done;
     this.#done = undefined;
     const response = this.#response;
@@ -187,9 +187,9 @@ export class UnaryCall extends ClientCall {
 }
 
 /** The maximum bytes that a streaming call buffers for a transparent retry. Response headers also end the buffering. */
-const mostKeptBytes = 64 * 1024;
+const maxKeptBytes = 64 * 1024;
 /** The memory overhead of each buffered message, in bytes. */
-const emptyBytes = 64;
+const messageOverheadBytes = 64;
 
 /** A streaming call of any kind. Messages that are sent before the stream opens are buffered. */
 export class StreamCall extends ClientCall implements ClientStream {
@@ -265,7 +265,7 @@ export class StreamCall extends ClientCall implements ClientStream {
     this.#inbox.after(() => super.onStatus(status));
   }
 
-  protected tell(status: Status): void {
+  protected report(status: Status): void {
     const handlers = this.#handlers;
     this.#handlers = undefined;
     this.#kept = undefined;
@@ -291,7 +291,7 @@ export class StreamCall extends ClientCall implements ClientStream {
 
   #forgetIfMany(): void {
     const count = this.#kept?.length ?? 0;
-    if (this.#keptBytes + count * emptyBytes > mostKeptBytes) this.#kept = undefined;
+    if (this.#keptBytes + count * messageOverheadBytes > maxKeptBytes) this.#kept = undefined;
   }
 
   #send(stream: CallStream, message: Uint8Array): void {

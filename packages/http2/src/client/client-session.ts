@@ -44,7 +44,7 @@ export interface SessionCall {
  * The size limit of the header cache. It exceeds the method count of any service, and bounds memory if paths are
  * generated.
  */
-const mostHeads = 4096;
+const maxHeads = 4096;
 const maxHeaderListBytes = 64 * 1024;
 const noMoreCalls = 'the connection accepts no new calls';
 
@@ -92,7 +92,7 @@ export class ClientSession implements MessageLink {
         onGoaway: (code, text) => {
           this.#goaway = describeGoaway(code, text) ?? this.#goaway;
           if (text !== '') events.onGoaway(text);
-          this.#go(() => events.onGoing());
+          this.#stopAccepting(() => events.onGoing());
         },
         onError: (error) => {
           this.#isGoing = true;
@@ -104,7 +104,7 @@ export class ClientSession implements MessageLink {
         },
       },
     );
-    this.#onLastId = () => this.#go(() => events.onGoing());
+    this.#onLastId = () => this.#stopAccepting(() => events.onGoing());
   }
 
   readonly #onLastId: () => void;
@@ -159,7 +159,7 @@ export class ClientSession implements MessageLink {
       ['grpc-accept-encoding', acceptedEncodings],
       ...packing,
     ]);
-    if (this.#heads.size >= mostHeads) this.#heads.clear();
+    if (this.#heads.size >= maxHeads) this.#heads.clear();
     this.#heads.set(path, head);
     return head;
   }
@@ -178,10 +178,10 @@ export class ClientSession implements MessageLink {
     }
   }
 
-  #go(tell: () => void): void {
+  #stopAccepting(report: () => void): void {
     if (this.#isGoing) return;
     this.#isGoing = true;
-    tell();
+    report();
     this.#returnWaiting();
   }
 

@@ -24,7 +24,7 @@ interface Endpoint {
   /** The number of consecutive failed attempts. */
   failures: number;
   /** The last conclusive error at this endpoint. The next response clears it. */
-  obstacle: string | undefined;
+  lastError: string | undefined;
 }
 
 /** The milliseconds without a response after which a request is also sent to the next member. */
@@ -104,7 +104,7 @@ export class Endpoints {
     const endpoint = this.#endpoints.get(address);
     if (endpoint === undefined) return;
     endpoint.failures = 0;
-    endpoint.obstacle = undefined;
+    endpoint.lastError = undefined;
   }
 
   /**
@@ -140,8 +140,8 @@ export class Endpoints {
     const message = status === undefined ? 'empty response' : describeStatus(status);
     const endpoint = this.#endpoints.get(address);
     if (endpoint === undefined) return message;
-    if (status?.code !== StatusCode.DEADLINE_EXCEEDED || status.unsent !== true) endpoint.obstacle = message;
-    else if (endpoint.obstacle !== undefined) return endpoint.obstacle;
+    if (status?.code !== StatusCode.DEADLINE_EXCEEDED || status.unsent !== true) endpoint.lastError = message;
+    else if (endpoint.lastError !== undefined) return endpoint.lastError;
     return message;
   }
 
@@ -189,7 +189,7 @@ export class Endpoints {
   #endpoint(address: string): Endpoint {
     let endpoint = this.#endpoints.get(address);
     if (endpoint === undefined) {
-      endpoint = { address, isMember: false, channel: undefined, failures: 0, obstacle: undefined };
+      endpoint = { address, isMember: false, channel: undefined, failures: 0, lastError: undefined };
       this.#endpoints.set(address, endpoint);
     }
     return endpoint;

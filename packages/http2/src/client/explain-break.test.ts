@@ -24,8 +24,8 @@ test.each([
   ['TLS: read ECONNRESET', 'this port may speak plain text, not TLS: TLS: read ECONNRESET'],
   ['the connection broke: read ECONNRESET', 'the connection broke: read ECONNRESET'],
   ['TLS: certificate has expired', 'TLS: certificate has expired'],
-])('over TLS: %j', (reason, told) => {
-  expect(explainBreak(true, reason, 2000).startsWith(told)).toBe(true);
+])('over TLS: %j', (reason, description) => {
+  expect(explainBreak(true, reason, 2000).startsWith(description)).toBe(true);
 });
 
 test("OpenSSL's code and source location are left out", () => {

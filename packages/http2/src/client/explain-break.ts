@@ -36,12 +36,12 @@ const meanings: ReadonlyArray<readonly [words: RegExp, meaning: string]> = [
  * certificate. `bytesRead` is the total received from the server.
  */
 export function explainBreak(isSecure: boolean, reason: string, bytesRead: number): string {
-  const told = reason.trim().replace(opensslError, '$1');
+  const description = reason.trim().replace(opensslError, '$1');
   // A TLS server that receives plain text closes the connection, either silently or with a 7-byte alert.
   const meaning = isSecure
-    ? meanings.find(([words]) => words.test(told))?.[1]
+    ? meanings.find(([words]) => words.test(description))?.[1]
     : bytesRead < frameHeaderBytes
       ? 'this port may speak TLS, not plain text'
       : undefined;
-  return meaning === undefined ? told : `${meaning}: ${told}`;
+  return meaning === undefined ? description : `${meaning}: ${description}`;
 }

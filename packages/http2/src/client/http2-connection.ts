@@ -34,7 +34,7 @@ export interface DialTarget {
  * The maximum number of consecutive liveness probes. gRPC servers close a connection that sends more pings while they
  * have sent no data (gRFC A8).
  */
-const mostDoubts = 3;
+const maxProbes = 3;
 
 /** A connection attempt and, once the server's SETTINGS have arrived, the connection. */
 export class Http2Connection implements Dialed, CallHost {
@@ -44,15 +44,15 @@ export class Http2Connection implements Dialed, CallHost {
   readonly #target: DialTarget;
   readonly #events: DialEvents<Http2Connection>;
   readonly #silence: SilenceWatch;
-  readonly #answerMs: number;
+  readonly #pingTimeoutMs: number;
   #timer: Timer;
   #phase: 'dialing' | 'ready' | 'doubted' | 'over' = 'dialing';
   #stage = 'name resolution';
   #progressAt: number;
   #bytesSeen = 0;
   /** The number of consecutive probes between which the peer sent nothing but the ping ack. */
-  #doubts = 0;
-  #bytesAtAnswer = 0;
+  #probes = 0;
+  #bytesAtAck = 0;
   #calls = 0;
   #stopDialing = (): void => {};
   #link: SocketLink | undefined;
@@ -107,7 +107,7 @@ export class Http2Connection implements Dialed, CallHost {
       },
       onSilent: (silentMs) => this.#giveUp(`no data from the peer for ${Math.round(silentMs)} ms`),
     });
-    this.#answerMs = options.keepaliveTimeoutMs;
+    this.#pingTimeoutMs = options.keepaliveTimeoutMs;
     const { connectTimeoutMs } = options;
     this.#timer = clock.setTimer(connectTimeoutMs, () =>
       this.#fail(`no connection within ${connectTimeoutMs} ms (waiting for ${this.#stage})`),
@@ -154,12 +154,12 @@ export class Http2Connection implements Dialed, CallHost {
     this.#calls -= 1;
     if (this.#calls > 0) return;
     this.#silence.end();
-    if (this.#phase === 'over') this.#letGo('the connection is closed');
+    if (this.#phase === 'over') this.#close('the connection is closed');
   }
 
   abandon(): void {
     this.#phase = 'over';
-    this.#letGo('the connection is closed');
+    this.#close('the connection is closed');
   }
 
   /**
@@ -169,20 +169,20 @@ export class Http2Connection implements Dialed, CallHost {
    */
   suspect(bytesBefore: number): void {
     if (this.#phase !== 'ready' || this.bytesReceived() !== bytesBefore) return;
-    this.#doubts = bytesBefore === this.#bytesAtAnswer ? this.#doubts + 1 : 1;
-    if (this.#doubts > mostDoubts) {
+    this.#probes = bytesBefore === this.#bytesAtAck ? this.#probes + 1 : 1;
+    if (this.#probes > maxProbes) {
       this.#lose('the peer is not responding');
       return;
     }
     this.#phase = 'doubted';
     this.#bytesSeen = this.#link?.socket.bytesRead ?? 0;
     this.#progressAt = this.#clock.monotonic();
-    this.#timer = this.#clock.setTimer(this.#answerMs, () => this.#lose('the peer is not responding'));
+    this.#timer = this.#clock.setTimer(this.#pingTimeoutMs, () => this.#lose('the peer is not responding'));
     this.#events.onDoubted(this);
     this.session.connection.ping(() => this.#regain());
   }
 
-  giveBack(call: Runnable<CallHost>, options: RpcOptions): void {
+  retry(call: Runnable<CallHost>, options: RpcOptions): void {
     this.#events.onReturned(call, options);
   }
 
@@ -212,7 +212,7 @@ export class Http2Connection implements Dialed, CallHost {
     this.#stopDialing = connectFirst(places, memory?.options, this.#clock, (error, socket) => {
       if (socket === undefined) this.#fail(error?.message ?? 'no connection');
       else if (this.#phase !== 'dialing') socket.destroy();
-      else if (tls === undefined) this.#greet(socket, 'HTTP/2 settings', memory);
+      else if (tls === undefined) this.#startHttp2(socket, 'HTTP/2 settings', memory);
       else this.#secure(socket, tls);
     });
   }
@@ -223,7 +223,7 @@ export class Http2Connection implements Dialed, CallHost {
     this.#stopDialing = () => void socket.destroy();
     secure(socket, tls).then(
       (secured) => {
-        if (this.#phase === 'dialing') this.#greet(secured, this.#stage);
+        if (this.#phase === 'dialing') this.#startHttp2(secured, this.#stage);
         else secured.destroy();
       },
       (error: unknown) =>
@@ -233,7 +233,7 @@ export class Http2Connection implements Dialed, CallHost {
     );
   }
 
-  #greet(socket: Socket, stage: string, memory?: ReadMemory): void {
+  #startHttp2(socket: Socket, stage: string, memory?: ReadMemory): void {
     this.#stage = stage;
     this.#progressAt = this.#clock.monotonic();
     this.#stopDialing = () => void socket.destroy();
@@ -246,11 +246,11 @@ export class Http2Connection implements Dialed, CallHost {
   }
 
   #onClosed({ errored, bytesRead }: Socket): void {
-    const told = errored === null ? 'the connection was closed' : `the connection broke: ${errored.message}`;
+    const description = errored === null ? 'the connection was closed' : `the connection broke: ${errored.message}`;
     const isSecure = this.#target.tls !== undefined;
-    const reason = this.#phase === 'dialing' ? explainBreak(isSecure, told, bytesRead) : told;
+    const reason = this.#phase === 'dialing' ? explainBreak(isSecure, description, bytesRead) : description;
     this.#lose(reason);
-    this.#letGo(reason);
+    this.#close(reason);
   }
 
   #becomeReady(): void {
@@ -263,7 +263,7 @@ export class Http2Connection implements Dialed, CallHost {
   #regain(): void {
     if (this.#phase !== 'doubted') return;
     this.#phase = 'ready';
-    this.#bytesAtAnswer = this.bytesReceived();
+    this.#bytesAtAck = this.bytesReceived();
     this.#timer.cancel();
     this.#events.onReady(this);
   }
@@ -280,15 +280,15 @@ export class Http2Connection implements Dialed, CallHost {
     if (this.#phase !== 'ready' && this.#phase !== 'doubted') return;
     this.#phase = 'over';
     this.#events.onLost(this);
-    if (this.#calls === 0) this.#letGo(reason);
+    if (this.#calls === 0) this.#close(reason);
   }
 
   #giveUp(reason: string): void {
     this.#lose(reason);
-    this.#letGo(reason);
+    this.#close(reason);
   }
 
-  #letGo(reason: string): void {
+  #close(reason: string): void {
     this.#timer.cancel();
     this.#silence.close();
     this.#stopDialing();

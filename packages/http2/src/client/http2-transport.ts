@@ -72,7 +72,7 @@ const usualPingMs = 5 * 60 * 1000;
  * The maximum ping interval. A server that receives too many pings closes the connection and breaks its streams. The
  * interval therefore jumps to the servers' default at once, and then doubles each time up to this limit.
  */
-const longestPingMs = 2 * 60 * 60 * 1000;
+const maxPingMs = 2 * 60 * 60 * 1000;
 
 class Http2Driver implements Driver<Http2Connection> {
   readonly refusal: string | undefined;
@@ -137,7 +137,7 @@ class Http2Driver implements Driver<Http2Connection> {
       this.#logger.debug('the server sent GOAWAY', { address: this.#address, reason });
       return;
     }
-    const pingMs = Math.min(longestPingMs, Math.max(usualPingMs, this.#target.pingMs * 2));
+    const pingMs = Math.min(maxPingMs, Math.max(usualPingMs, this.#target.pingMs * 2));
     this.#target = { ...this.#target, pingMs };
     this.#logger.warn('the server closed the connection for excess pings', { address: this.#address, pingMs });
   }

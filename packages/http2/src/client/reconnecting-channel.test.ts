@@ -148,11 +148,11 @@ test.each([
   let events: DialEvents<Standing> | undefined;
   const driver: Driver<Standing> = {
     refusal: undefined,
-    dial: (told) => {
-      events = told;
+    dial: (description) => {
+      events = description;
       const connection = new Standing();
       dialed.push(connection);
-      clock.setTimer(1, () => told.onReady(connection));
+      clock.setTimer(1, () => description.onReady(connection));
       return connection;
     },
     unary: () => {

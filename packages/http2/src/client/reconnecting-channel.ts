@@ -16,7 +16,7 @@ const hedgeAfterMs = 200;
 const maxAttempts = 16;
 
 /** The interval at which a persistent failure is logged again. */
-const tellAgainMs = 30_000;
+const logAgainMs = 30_000;
 
 const tenYearsMs = 10 * 365 * 86_400_000;
 
@@ -138,7 +138,7 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
   #idleSince = 0;
   #lastAttemptAt = -Infinity;
   #lastFailure: string | undefined;
-  #failureToldAt = -Infinity;
+  #failureLoggedAt = -Infinity;
   #closed = false;
 
   constructor(address: string, clock: Clock, logger: Logger, driver: Driver<C>) {
@@ -301,7 +301,7 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
     const connection = this.#running.get(call);
     if (connection !== undefined) {
       this.#leave(call, connection);
-      if (this.#running.size === 0) this.#rest();
+      if (this.#running.size === 0) this.#startIdleTimeout();
       return;
     }
     this.#waiting.get(call)?.timer?.cancel();
@@ -318,7 +318,7 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
    * Starts the idle timeout after the last call. One timer checks periodically, so that sequential calls do not each
    * set one.
    */
-  #rest(): void {
+  #startIdleTimeout(): void {
     const { idleTimeoutMs } = this.#driver;
     if (idleTimeoutMs === undefined || this.#closed) return;
     this.#idleSince = this.#clock.monotonic();
@@ -380,12 +380,12 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
       timer?.cancel();
       this.#run(call, connection);
     }
-    if (this.#running.size === 0) this.#rest();
+    if (this.#running.size === 0) this.#startIdleTimeout();
   }
 
   #onFailed(connection: C, reason: string): void {
     if (!this.#attempts.delete(connection)) return;
-    this.#tell(reason);
+    this.#logFailure(reason);
     this.#lastFailure = reason;
     const status: Status = { code: StatusCode.UNAVAILABLE, message: reason, unsent: true };
     for (const [call, { since }] of Array.from(this.#waiting)) {
@@ -398,11 +398,11 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
    * Logs a new failure reason immediately, and a repeated one only periodically, because there are ten attempts per
    * second.
    */
-  #tell(reason: string): void {
+  #logFailure(reason: string): void {
     const now = this.#clock.monotonic();
-    const known = reason === this.#lastFailure && now - this.#failureToldAt < tellAgainMs;
+    const known = reason === this.#lastFailure && now - this.#failureLoggedAt < logAgainMs;
     if (known) return;
-    this.#failureToldAt = now;
+    this.#failureLoggedAt = now;
     this.#logger.warn('cannot connect', { address: this.address, reason });
   }
 

@@ -393,9 +393,9 @@ export class Connection extends FrameReader {
   }
 
   #onPing(flags: number, bytes: Buffer, start: number, end: number): void {
-    const answered = (flags & FrameFlag.ACK) === 0 ? undefined : this.#pings.shift();
-    if (answered !== undefined) {
-      answered();
+    const onAck = (flags & FrameFlag.ACK) === 0 ? undefined : this.#pings.shift();
+    if (onAck !== undefined) {
+      onAck();
       return;
     }
     this.#spendFrame();

@@ -4,23 +4,23 @@
  * and a WINDOW_UPDATE with nearly every sequential message.
  */
 export class FrameBudget {
-  readonly #most: number;
+  readonly #max: number;
   readonly #perSecond: number;
   #left: number;
   #at: number;
 
   /** `now` and all later times are in milliseconds, on any consistent scale. */
-  constructor(most: number, perSecond: number, now: number) {
-    this.#most = most;
+  constructor(max: number, perSecond: number, now: number) {
+    this.#max = max;
     this.#perSecond = perSecond;
-    this.#left = most;
+    this.#left = max;
     this.#at = now;
   }
 
   /** Takes one token. Returns false if none is left. */
   spend(now: number): boolean {
     if (this.#left < 1) {
-      this.#left = Math.min(this.#most, ((now - this.#at) * this.#perSecond) / 1000);
+      this.#left = Math.min(this.#max, ((now - this.#at) * this.#perSecond) / 1000);
       this.#at = now;
     }
     this.#left -= 1;
@@ -28,6 +28,6 @@ export class FrameBudget {
   }
 
   earn(frames: number): void {
-    if (this.#left < this.#most) this.#left += frames;
+    if (this.#left < this.#max) this.#left += frames;
   }
 }

@@ -35,11 +35,11 @@ export class Sender {
   #window = defaultWindow;
   #streamWindow = defaultWindow;
   #maxFrameBytes = defaultFrameBytes;
-  #isAsked = false;
+  #isOutputPending = false;
   /** Whether the socket's buffer is full. */
   #isBlocked = false;
-  #line: Stream[] = [];
-  #lineStart = 0;
+  #ready: Stream[] = [];
+  #readyStart = 0;
   #queuedBytes = 0;
   #dataFrames = 0;
   #isPumping = false;
@@ -78,8 +78,8 @@ export class Sender {
   frame(type: number, flags: number, streamId: number, length: number): number {
     const at = this.#output.reserve(frameHeaderBytes + length);
     writeFrameHeader(this.#output.bytes, at, length, type, flags, streamId);
-    if (!this.#isAsked) {
-      this.#isAsked = true;
+    if (!this.#isOutputPending) {
+      this.#isOutputPending = true;
       this.#events.onOutput();
     }
     return at + frameHeaderBytes;
@@ -160,7 +160,7 @@ export class Sender {
     this.#queuedBytes += bytes.length;
     if (stream.queue === undefined) stream.queue = [{ bytes, onSent }];
     else stream.queue.push({ bytes, onSent });
-    this.#lineUp(stream);
+    this.#enqueue(stream);
     this.#pump();
   }
 
@@ -213,7 +213,7 @@ export class Sender {
   widenStream(stream: Stream, bytes: number): boolean {
     stream.sendWindow += bytes;
     if (stream.queue !== undefined && stream.sendWindow > 0) {
-      this.#lineUp(stream);
+      this.#enqueue(stream);
       this.#pump();
     }
     return stream.sendWindow <= largestWindow;
@@ -226,7 +226,7 @@ export class Sender {
 
   /** Returns the pending output, to be written to the socket. */
   take(): Buffer[] {
-    this.#isAsked = false;
+    this.#isOutputPending = false;
     this.#takenId = this.#newestId;
     return this.#output.take();
   }
@@ -263,10 +263,10 @@ export class Sender {
     if (this.#pings.sending(bytes)) this.answerOwedPing();
   }
 
-  #lineUp(stream: Stream): void {
+  #enqueue(stream: Stream): void {
     if (stream.isInLine) return;
     stream.isInLine = true;
-    this.#line.push(stream);
+    this.#ready.push(stream);
   }
 
   /** Sends queued data round-robin, one frame per stream. */
@@ -275,18 +275,18 @@ export class Sender {
     if (this.#isPumping) return;
     this.#isPumping = true;
     try {
-      this.#takeTurns();
+      this.#sendRoundRobin();
     } finally {
       this.#isPumping = false;
     }
   }
 
-  #takeTurns(): void {
-    while (this.#lineStart < this.#line.length && this.#window > 0 && !this.#isFull()) {
-      const stream = this.#line[this.#lineStart++] as Stream;
-      if (this.#lineStart === this.#line.length || this.#lineStart >= 1024) {
-        this.#line = this.#line.slice(this.#lineStart);
-        this.#lineStart = 0;
+  #sendRoundRobin(): void {
+    while (this.#readyStart < this.#ready.length && this.#window > 0 && !this.#isFull()) {
+      const stream = this.#ready[this.#readyStart++] as Stream;
+      if (this.#readyStart === this.#ready.length || this.#readyStart >= 1024) {
+        this.#ready = this.#ready.slice(this.#readyStart);
+        this.#readyStart = 0;
       }
       stream.isInLine = false;
       if (stream.queue !== undefined && stream.sendWindow > 0) this.#sendNext(stream, stream.queue);
@@ -312,7 +312,7 @@ export class Sender {
       stream.queueStart = 0;
     }
     if (isLast) stream.queue = undefined;
-    else this.#lineUp(stream);
+    else this.#enqueue(stream);
     if (closes) this.#sentEnd(stream);
     else if (isLast && stream.end !== undefined) this.finish(stream, stream.end);
     if (isSent) first.onSent();

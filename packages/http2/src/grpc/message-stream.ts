@@ -150,18 +150,18 @@ export abstract class MessageStream extends Stream {
 
   #fill(link: MessageLink, message: Buffer, bytes: Buffer, at: number, end: number): number {
     const taken = Math.min(this.#length - this.#seen, end - at);
-    let room = message;
-    if (this.#seen + taken > room.length) {
-      room = Buffer.allocUnsafeSlow(Math.min(this.#length, Math.max(room.length * 4, this.#seen + taken)));
-      message.copy(room, 0, 0, this.#seen);
-      this.#message = room;
+    let buffer = message;
+    if (this.#seen + taken > buffer.length) {
+      buffer = Buffer.allocUnsafeSlow(Math.min(this.#length, Math.max(buffer.length * 4, this.#seen + taken)));
+      message.copy(buffer, 0, 0, this.#seen);
+      this.#message = buffer;
     }
-    bytes.copy(room, this.#seen, at, at + taken);
+    bytes.copy(buffer, this.#seen, at, at + taken);
     this.#seen += taken;
     if (this.#seen === this.#length) {
       this.#message = undefined;
       link.connection.keep(this, -this.keptBytes);
-      this.#deliver(link, room);
+      this.#deliver(link, buffer);
     } else if (!link.connection.keep(this, taken)) {
       this.onBadMessage(StatusCode.RESOURCE_EXHAUSTED, 'the connection has too many unfinished messages');
     }

@@ -1,7 +1,7 @@
 import type { HeaderBlock } from './header-block.js';
 
 const slots = 16;
-const longest = 192;
+const maxBlockBytes = 192;
 
 interface Kept {
   readonly bytes: Buffer;
@@ -20,7 +20,7 @@ export class BlockMemo {
   /** Returns the cached block for these bytes, unless the dynamic table has changed since. */
   find(bytes: Buffer, start: number, end: number, version: number): HeaderBlock | undefined {
     const length = end - start;
-    if (length === 0 || length > longest) return undefined;
+    if (length === 0 || length > maxBlockBytes) return undefined;
     const kept = this.#kept[slotOf(bytes, start, end)];
     if (kept === undefined || kept.version !== version || kept.bytes.length !== length) return undefined;
     for (let i = 0; i < length; i++) {
@@ -30,7 +30,7 @@ export class BlockMemo {
   }
 
   keep(bytes: Buffer, start: number, end: number, version: number, block: HeaderBlock): void {
-    if (start === end || end - start > longest) return;
+    if (start === end || end - start > maxBlockBytes) return;
     this.#kept[slotOf(bytes, start, end)] = { bytes: Buffer.from(bytes.subarray(start, end)), version, block };
   }
 }

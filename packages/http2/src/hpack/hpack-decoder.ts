@@ -108,9 +108,9 @@ export class HpackDecoder {
 
   /** Reads an integer with a prefix of `bits` bits (section 5.1), up to about 2^28. */
   #integer(bytes: Buffer, bits: number): number {
-    const most = (1 << bits) - 1;
-    let value = (bytes[this.#at++] as number) & most;
-    if (value < most) return value;
+    const max = (1 << bits) - 1;
+    let value = (bytes[this.#at++] as number) & max;
+    if (value < max) return value;
     for (let shift = 0; shift < 28; shift += 7) {
       if (this.#at >= this.#end) throw truncated();
       const byte = bytes[this.#at++] as number;

@@ -54,13 +54,13 @@ export class HpackEncoder {
   #blocks = 0;
   #changeAt = 0;
   /** The smallest capacity since the last block, or `undefined` if no size update is pending. */
-  #untold: number | undefined;
+  #pendingMinCapacity: number | undefined;
 
   /** Follows the peer's SETTINGS_HEADER_TABLE_SIZE. */
   limitTable(bytes: number): void {
     const capacity = Math.min(bytes, largestTable);
     if (capacity === this.#table.capacity) return;
-    this.#untold = Math.min(this.#untold ?? capacity, capacity);
+    this.#pendingMinCapacity = Math.min(this.#pendingMinCapacity ?? capacity, capacity);
     this.#table.resize(capacity);
   }
 
@@ -68,7 +68,7 @@ export class HpackEncoder {
   encode(template: HeaderTemplate, extra?: readonly HeaderPair[]): number {
     this.#at = 0;
     this.#blocks += 1;
-    if (this.#untold !== undefined) this.#tellCapacity(this.#untold);
+    if (this.#pendingMinCapacity !== undefined) this.#writeSizeUpdate(this.#pendingMinCapacity);
     if (template.bytes !== undefined && template.version === this.#table.version) this.#copy(template.bytes);
     else this.#encodeTemplate(template);
     if (extra !== undefined) {
@@ -92,8 +92,8 @@ export class HpackEncoder {
     template.bytes = Buffer.from(this.bytes.subarray(start, this.#at));
   }
 
-  #tellCapacity(smallest: number): void {
-    this.#untold = undefined;
+  #writeSizeUpdate(smallest: number): void {
+    this.#pendingMinCapacity = undefined;
     const { capacity } = this.#table;
     if (smallest < capacity) this.#integer(0x20, 5, smallest);
     this.#integer(0x20, 5, capacity);
@@ -119,7 +119,7 @@ export class HpackEncoder {
       this.#integer(0x80, 7, index);
       return;
     }
-    const enters = mayEnter && !secrets.has(name) && this.#makesRoom(name, value);
+    const enters = mayEnter && !secrets.has(name) && this.#canIndex(name, value);
     const nameIndex = known?.index ?? this.#indexOf(entered?.ordinals.values().next().value) ?? 0;
     if (enters) this.#integer(0x40, 6, nameIndex);
     else this.#integer(secrets.has(name) ? 0x10 : 0, 4, nameIndex);
@@ -128,7 +128,7 @@ export class HpackEncoder {
     if (enters) this.#enter(new HeaderField(name, value));
   }
 
-  #makesRoom(name: string, value: string): boolean {
+  #canIndex(name: string, value: string): boolean {
     const size = name.length + value.length + 32;
     if (size > this.#table.capacity / 4) return false;
     if (this.#table.size + size <= this.#table.capacity) return true;
@@ -171,13 +171,13 @@ export class HpackEncoder {
   }
 
   #integer(first: number, bits: number, value: number): void {
-    const most = (1 << bits) - 1;
-    if (value < most) {
+    const max = (1 << bits) - 1;
+    if (value < max) {
       this.bytes[this.#at++] = first | value;
       return;
     }
-    this.bytes[this.#at++] = first | most;
-    let rest = value - most;
+    this.bytes[this.#at++] = first | max;
+    let rest = value - max;
     for (; rest > 0x7f; rest >>>= 7) this.bytes[this.#at++] = (rest & 0x7f) | 0x80;
     this.bytes[this.#at++] = rest;
   }

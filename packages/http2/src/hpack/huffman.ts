@@ -50,9 +50,9 @@ function buildSteps(): { readonly steps: Int32Array; readonly padded: ReadonlySe
   for (const [symbol, length] of huffmanLengths.entries()) {
     let at = root;
     for (let bit = length - 1; bit > 0; bit--) {
-      const way = ((codes[symbol] as number) >>> bit) & 1;
-      const next = at.next[way] ?? fork();
-      at.next[way] = next;
+      const branch = ((codes[symbol] as number) >>> bit) & 1;
+      const next = at.next[branch] ?? fork();
+      at.next[branch] = next;
       at = next as Fork;
     }
     at.next[(codes[symbol] as number) & 1] = symbol;

@@ -159,8 +159,8 @@ const ok: Status = { code: StatusCode.OK, message: 'OK' };
 function nothing(): void {}
 
 /** Creates the error for a handler, in plain JavaScript, that returns the wrong type. */
-function notBytes(path: string, answer: unknown): TypeError {
-  return new TypeError(`the handler of ${path} must return a Uint8Array, got ${describeValue(answer)}`);
+function notBytes(path: string, response: unknown): TypeError {
+  return new TypeError(`the handler of ${path} must return a Uint8Array, got ${describeValue(response)}`);
 }
 
 /** A unary call on a server. */
@@ -187,16 +187,16 @@ export class UnaryServing extends Serving implements ServedCall {
       return;
     }
     try {
-      const answer = this.context.runInAsyncScope(this.#handler, undefined, this.#request, this);
-      if (types.isUint8Array(answer)) this.#answer(answer);
-      else if (typeof (answer as Promise<Uint8Array> | undefined)?.then !== 'function')
-        throw notBytes(this.path, answer);
+      const response = this.context.runInAsyncScope(this.#handler, undefined, this.#request, this);
+      if (types.isUint8Array(response)) this.#respond(response);
+      else if (typeof (response as Promise<Uint8Array> | undefined)?.then !== 'function')
+        throw notBytes(this.path, response);
       else {
-        answer
+        response
           .then(
             (bytes) => {
               this.handled();
-              this.#answer(bytes);
+              this.#respond(bytes);
             },
             (error: unknown) => {
               this.handled();
@@ -217,7 +217,7 @@ export class UnaryServing extends Serving implements ServedCall {
     this.breakOff();
   }
 
-  #answer(bytes: Uint8Array): void {
+  #respond(bytes: Uint8Array): void {
     if (this.ended) return;
     if (!types.isUint8Array(bytes)) throw notBytes(this.path, bytes);
     this.transmit(bytes, nothing);

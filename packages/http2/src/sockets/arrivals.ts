@@ -30,7 +30,7 @@ export class Arrivals {
     if (this.#isBusy) return;
     this.#isBusy = true;
     this.#since = this.#clock.monotonic();
-    this.#look();
+    this.#check();
   }
 
   /** Queues `act` until connections stop arriving. Call it only while `isBusy`. Queued functions run in order. */
@@ -38,11 +38,11 @@ export class Arrivals {
     this.#waiting.push(act);
   }
 
-  #look(): void {
+  #check(): void {
     this.#clock.nextTurn(() => {
       if (this.#hasMore && this.#clock.monotonic() - this.#since < maxDeferMs) {
         this.#hasMore = false;
-        this.#look();
+        this.#check();
         return;
       }
       this.#isBusy = false;

@@ -82,7 +82,7 @@ export class SilenceWatch {
     const dueMs = Math.min(answerMs, pingDueMs, this.#limitMs - quietMs);
     this.#timer = clock.setTimer(Math.max(0, dueMs), () => {
       // First read any data that arrived while this process was busy.
-      clock.nextTurn(() => this.#look());
+      clock.nextTurn(() => this.#check());
     });
     this.#timer.unref();
   }
@@ -100,7 +100,7 @@ export class SilenceWatch {
     });
   }
 
-  #look(): void {
+  #check(): void {
     this.#timer = undefined;
     if (this.#over || !this.#busy) return;
     const { clock, pingMs, answerMs, traffic, onSilent } = this.#options;

@@ -9,7 +9,7 @@ const fullBytes = 256 * 1024;
 /** The unsent bytes at which reading stops too, because the peer sends requests without reading the responses. */
 const pauseBytes = 1024 * 1024;
 /** The time that the peer has to read the final frames before the socket is destroyed. */
-const farewellMs = 500;
+const lingerMs = 500;
 
 /**
  * Moves bytes between a socket and a `Connection`. All output of one event-loop iteration is sent in one system call.
@@ -20,7 +20,7 @@ export class SocketLink {
   readonly #memory: ReadMemory | undefined;
   readonly #arrivals: Arrivals | undefined;
   #connection: Connection | undefined;
-  #isAsked = false;
+  #isFlushScheduled = false;
   #isEnding = false;
   readonly #settled = Promise.resolve();
   readonly #flushAfterwards = (): void => process.nextTick(this.#flushNow);
@@ -72,8 +72,8 @@ export class SocketLink {
    * microtask, so that call is sent together with any frames that the response triggered.
    */
   wake(): void {
-    if (this.#isAsked || this.#connection === undefined) return;
-    this.#isAsked = true;
+    if (this.#isFlushScheduled || this.#connection === undefined) return;
+    this.#isFlushScheduled = true;
     void this.#settled.then(this.#flushAfterwards);
   }
 
@@ -89,7 +89,7 @@ export class SocketLink {
   }
 
   #flush(): void {
-    this.#isAsked = false;
+    this.#isFlushScheduled = false;
     const { socket } = this;
     const sender = this.#connection?.sender;
     if (sender === undefined || socket.destroyed || socket.writableEnded) return;
@@ -104,8 +104,8 @@ export class SocketLink {
     if (waiting === 0) sender.reuse();
     if (waiting > pauseBytes) socket.pause();
     sender.taken(waiting >= fullBytes);
-    if (!this.#isEnding || this.#isAsked) return;
+    if (!this.#isEnding || this.#isFlushScheduled) return;
     socket.end();
-    this.#clock.setTimer(farewellMs, () => socket.destroy()).unref();
+    this.#clock.setTimer(lingerMs, () => socket.destroy()).unref();
   }
 }

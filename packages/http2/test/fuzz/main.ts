@@ -2,7 +2,7 @@ import { SeededRandom } from '@tikv-client/runtime';
 import { spoiledConversation } from '../grpc-pair.js';
 
 /** The limit on the peak memory of the whole process, including Node and its compiler. */
-const mostMiB = 400;
+const maxMiB = 400;
 
 /**
  * `main.ts [inputs] [seed]` corrupts that many inputs, half for clients and half for servers, and reports a failing
@@ -25,4 +25,4 @@ const peakMiB = Math.round(process.resourceUsage().maxRSS / 1024);
 process.stdout.write(
   `${inputs.client} inputs to clients and ${inputs.server} to servers were spoiled, seeds ${first} to ${seed - 1}; ${peakMiB} MiB at most\n`,
 );
-if (peakMiB > mostMiB) throw new Error(`more than ${mostMiB} MiB`);
+if (peakMiB > maxMiB) throw new Error(`more than ${maxMiB} MiB`);

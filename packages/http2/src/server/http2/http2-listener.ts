@@ -64,7 +64,7 @@ class Front implements Http2Front {
       const client = { peer, clientName: clientNameOf(socket), isSecure: socket instanceof TLSSocket };
       return new ServerSession(this.#methods, client, this.#options, this.#deps, this.#deadlines, events);
     };
-    const served = new ServedSocket(socket, this.#options, this.#deps, open, () => this.#answerLater(served));
+    const served = new ServedSocket(socket, this.#options, this.#deps, open, () => this.#ackLater(served));
     this.#served.add(served);
     socket.once('close', () => {
       this.#served.delete(served);
@@ -81,7 +81,7 @@ class Front implements Http2Front {
     this.#owingTimer?.cancel();
   }
 
-  #answerLater(served: ServedSocket): void {
+  #ackLater(served: ServedSocket): void {
     this.#owing.add(served);
     this.#owingTimer ??= this.#deps.clock.setTimer(owedPingMs, () => {
       const owing = this.#owing;

@@ -9,7 +9,7 @@ import type { HttpHandler, HttpRequest, HttpResponse } from '../server.js';
 import type { ServingDeps } from '../serving.js';
 
 /** The interface of a connection that its plain HTTP requests use. */
-export interface PageHost {
+export interface PlainHttpHost {
   readonly connection: Connection;
   readonly deps: ServingDeps;
   readonly clientName: string | undefined;
@@ -22,12 +22,12 @@ export interface PageHost {
 }
 
 /** The connection-specific headers of HTTP/1.1, which HTTP/2 forbids. */
-const ofConnections = new Set(['connection', 'keep-alive', 'transfer-encoding']);
+const connectionHeaders = new Set(['connection', 'keep-alive', 'transfer-encoding']);
 
 /** A plain HTTP request over HTTP/2. Its body is buffered, and then passed to the same handler that serves HTTP/1.1. */
-export class PageRequest {
+export class PlainHttpRequest {
   readonly #stream: Stream;
-  readonly #host: PageHost;
+  readonly #host: PlainHttpHost;
   readonly #block: HeaderBlock;
   readonly #handler: HttpHandler;
   /** An empty template. */
@@ -35,11 +35,11 @@ export class PageRequest {
   readonly #gone = new AbortController();
   #body: Buffer[] = [];
   #length = 0;
-  #isAnswered = false;
+  #isHandled = false;
   #hasHead = false;
   #onSent: (() => void) | undefined;
 
-  constructor(stream: Stream, host: PageHost, block: HeaderBlock, handler: HttpHandler, template: HeaderTemplate) {
+  constructor(stream: Stream, host: PlainHttpHost, block: HeaderBlock, handler: HttpHandler, template: HeaderTemplate) {
     this.#stream = stream;
     this.#host = host;
     this.#block = block;
@@ -48,7 +48,7 @@ export class PageRequest {
   }
 
   add(bytes: Buffer, start: number, end: number): void {
-    if (this.#isAnswered || start === end) return;
+    if (this.#isHandled || start === end) return;
     const { connection, maxHttpBodyBytes } = this.#host;
     this.#length += end - start;
     if (this.#length > maxHttpBodyBytes) {
@@ -60,18 +60,18 @@ export class PageRequest {
 
   /** Runs the handler, now that the request is complete. */
   end(): void {
-    if (this.#isAnswered) return;
+    if (this.#isHandled) return;
     if (this.#host.isFull) {
       this.#refuse(503, 'too many requests in progress on this connection\n');
       return;
     }
-    this.#isAnswered = true;
+    this.#isHandled = true;
     const body = Buffer.concat(this.#body);
     this.#body = [];
     const { connection, deps } = this.#host;
     connection.keep(this.#stream, -this.#stream.keptBytes);
     this.#host.handlerStarted();
-    this.#answer(body)
+    this.#respond(body)
       .catch((error: unknown) => {
         deps.logger.warn('an HTTP handler failed', { url: this.#block.get(':path'), error });
         if (this.#hasHead) connection.reset(this.#stream, ErrorCode.INTERNAL_ERROR);
@@ -85,7 +85,7 @@ export class PageRequest {
     this.#onSent?.();
   }
 
-  async #answer(body: Buffer): Promise<void> {
+  async #respond(body: Buffer): Promise<void> {
     const block = this.#block;
     const headers = headersOf(block);
     headers['host'] ??= block.get(':authority') ?? '';
@@ -121,7 +121,7 @@ export class PageRequest {
     const fields: HeaderPair[] = [[':status', String(status)]];
     for (const [name, value] of Object.entries(headers)) {
       const lowerCase = name.toLowerCase();
-      if (!ofConnections.has(lowerCase)) fields.push([lowerCase, value]);
+      if (!connectionHeaders.has(lowerCase)) fields.push([lowerCase, value]);
     }
     this.#host.connection.sender.headers(this.#stream, this.#template, fields, false);
   }
@@ -138,7 +138,7 @@ export class PageRequest {
 
   /** Responds with an error immediately, and ignores the rest of the request. */
   #refuse(status: number, text: string): void {
-    this.#isAnswered = true;
+    this.#isHandled = true;
     this.#body = [];
     this.#send({ status, headers: { 'content-type': 'text/plain; charset=utf-8' }, body: text }).catch(
       (error: unknown) => this.#host.deps.logger.warn('failed to send an error response', { error }),

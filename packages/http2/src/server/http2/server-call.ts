@@ -12,16 +12,16 @@ import { StatusCode } from '../../protocol/status.js';
 import type { Status } from '../../protocol/status.js';
 import { StreamServing, UnaryServing } from '../serving.js';
 import type { ServedCall, ServerWire } from '../serving.js';
-import { PageRequest } from './page-request.js';
-import type { PageHost } from './page-request.js';
+import { PlainHttpRequest } from './page-request.js';
+import type { PlainHttpHost } from './page-request.js';
 import { RequestReading } from './request-reading.js';
 import type { Methods } from './request-reading.js';
 
 /** The interface of a connection that its calls use. */
-export interface ServerCallHost extends MessageLink, PageHost {
+export interface ServerCallHost extends MessageLink, PlainHttpHost {
   readonly peer: string;
   readonly methods: Methods;
-  readonly heads: AnswerHeads;
+  readonly heads: ResponseHeads;
   /** Runs the handler of a unary call, now or once the client has read earlier responses. */
   handle(call: ServerCall): void;
   /** Resets the call with REFUSED_STREAM, so that the client may retry it. */
@@ -31,7 +31,7 @@ export interface ServerCallHost extends MessageLink, PageHost {
 }
 
 /** The header blocks that most responses share. */
-export interface AnswerHeads {
+export interface ResponseHeads {
   readonly none: HeaderTemplate;
   readonly plain: HeaderTemplate;
   readonly packed: HeaderTemplate;
@@ -46,7 +46,7 @@ export class ServerCall extends MessageStream implements ServerWire {
   #timer: DeadlineHandle | undefined;
   /** The status for a non-gRPC request on a server without an HTTP handler. It is sent when the request is complete. */
   #httpStatus: number | undefined;
-  #page: PageRequest | undefined;
+  #httpRequest: PlainHttpRequest | undefined;
   #hasHead = false;
   #isOver = false;
   deadline = Infinity;
@@ -78,7 +78,7 @@ export class ServerCall extends MessageStream implements ServerWire {
 
   onData(bytes: Buffer, start: number, end: number, isEnd: boolean): void {
     if (this.#served !== undefined) this.readMessages(this.#session, bytes, start, end);
-    else this.#page?.add(bytes, start, end);
+    else this.#httpRequest?.add(bytes, start, end);
     if (isEnd) this.#halfClose();
   }
 
@@ -153,7 +153,7 @@ export class ServerCall extends MessageStream implements ServerWire {
     if (reading.httpStatus !== undefined) {
       const { http } = session.methods;
       if (http === undefined) this.#httpStatus = reading.httpStatus;
-      else this.#page = new PageRequest(this, session, block, http, session.heads.none);
+      else this.#httpRequest = new PlainHttpRequest(this, session, block, http, session.heads.none);
       return;
     }
     this.encoding = reading.encoding;
@@ -179,7 +179,7 @@ export class ServerCall extends MessageStream implements ServerWire {
   #halfClose(): void {
     if (this.#isOver) return;
     if (this.#httpStatus !== undefined) this.#refuseHttp(this.#httpStatus);
-    this.#page?.end();
+    this.#httpRequest?.end();
     if (this.#served === undefined) return;
     if (this.isWithinMessage) this.onBadMessage(StatusCode.INTERNAL, 'the request ended in the middle of a message');
     else if (this.#served instanceof UnaryServing) this.#session.handle(this);
@@ -241,7 +241,7 @@ export class ServerCall extends MessageStream implements ServerWire {
     if (this.#isOver) return;
     this.#isOver = true;
     this.#served?.onCancel();
-    this.#page?.cancel();
+    this.#httpRequest?.cancel();
   }
 
   #giveUp(): void {

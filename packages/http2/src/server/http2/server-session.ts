@@ -7,7 +7,7 @@ import type { ServingDeps } from '../serving.js';
 import type { ResolvedServerOptions } from '../resolve-server-options.js';
 import type { Methods } from './request-reading.js';
 import { ServerCall } from './server-call.js';
-import type { AnswerHeads, ServerCallHost } from './server-call.js';
+import type { ResponseHeads, ServerCallHost } from './server-call.js';
 
 export interface ServerSessionEvents {
   onOutput(): void;
@@ -46,7 +46,7 @@ export class ServerSession implements ServerCallHost {
   readonly maxHttpBodyBytes: number;
   readonly methods: Methods;
   readonly deps: ServingDeps;
-  readonly heads: AnswerHeads = {
+  readonly heads: ResponseHeads = {
     none: new HeaderTemplate([]),
     plain: new HeaderTemplate([
       [':status', '200'],

@@ -26,7 +26,7 @@ export function createHttpFront(
     serve(handler, options, request, response).catch((error: unknown) => {
       deps.logger.warn('an HTTP handler failed', { url: request.url, error });
       if (response.headersSent) response.destroy();
-      else answer(response, 500, 'internal error\n');
+      else respond(response, 500, 'internal error\n');
     });
   });
   // A server that does not listen never checks `headersTimeout`. The timer below limits the first headers, and
@@ -88,14 +88,14 @@ async function serve(
   });
   if (handler === undefined) {
     message.resume();
-    answer(response, 404, 'not found\n');
+    respond(response, 404, 'not found\n');
     return;
   }
   const head = headOf(message);
   const body = await readBody(message, options.maxBodyBytes);
   if (body === undefined) {
     response.setHeader('connection', 'close');
-    answer(response, 413, `the body is longer than ${options.maxBodyBytes} bytes\n`);
+    respond(response, 413, `the body is longer than ${options.maxBodyBytes} bytes\n`);
     return;
   }
   // Disable the inactivity timeout while the handler runs, because a watch may send nothing for days.
@@ -159,7 +159,7 @@ function flatHeaders(message: IncomingMessage): Record<string, string | undefine
   return headers;
 }
 
-function answer(response: ServerResponse, status: number, text: string): void {
+function respond(response: ServerResponse, status: number, text: string): void {
   response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' });
   response.end(text);
 }

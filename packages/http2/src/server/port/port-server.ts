@@ -80,7 +80,7 @@ class PortServer implements Server {
   #kept: KeptPort | undefined;
   #onEmpty: (() => void) | undefined;
   /** When the connection limit was last logged. */
-  #toldFullAt = -Infinity;
+  #loggedFullAt = -Infinity;
   /** The connections with an undetected protocol or no HTTP/1.1 request in flight. Shutdown closes them immediately. */
   readonly #idle = new Set<Socket>();
   /** The connections that wait until gRPC is served, or `undefined` once it is. */
@@ -232,8 +232,8 @@ class PortServer implements Server {
 
   #noteFull(): void {
     const now = this.#clock.monotonic();
-    if (now - this.#toldFullAt < fullEveryMs) return;
-    this.#toldFullAt = now;
+    if (now - this.#loggedFullAt < fullEveryMs) return;
+    this.#loggedFullAt = now;
     const { maxConnections } = this.#options;
     this.#logger.warn('rejecting connections: the port has reached its connection limit', { maxConnections });
   }

@@ -7,11 +7,11 @@ import { connect } from 'node:net';
  */
 export async function removeStaleSocket(path: string): Promise<void> {
   const found = await lstat(path).catch(() => undefined);
-  if (found?.isSocket() !== true || (await answers(path))) return;
+  if (found?.isSocket() !== true || (await acceptsConnections(path))) return;
   await unlink(path).catch(() => undefined);
 }
 
-function answers(path: string): Promise<boolean> {
+function acceptsConnections(path: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect({ path }, () => {
       socket.destroy();

@@ -27,11 +27,11 @@ export function serveUpgrades(
     }
   };
   /** The last unfinished response of each connection. */
-  const answering = new WeakMap<Socket, ServerResponse>();
+  const unfinished = new WeakMap<Socket, ServerResponse>();
   server.on('request', ({ socket }: IncomingMessage, response: ServerResponse) => {
-    answering.set(socket, response);
+    unfinished.set(socket, response);
     response.once('close', () => {
-      if (answering.get(socket) === response) answering.delete(socket);
+      if (unfinished.get(socket) === response) unfinished.delete(socket);
     });
   });
   server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) => {
@@ -39,7 +39,7 @@ export function serveUpgrades(
       if (!socket.destroyed) handOn(request, socket, head);
     };
     // Node emits 'upgrade' without waiting for earlier responses, but responses must be sent in request order.
-    const before = answering.get(socket);
+    const before = unfinished.get(socket);
     if (before === undefined) next();
     else before.once('close', next);
   });
