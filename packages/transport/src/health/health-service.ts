@@ -36,15 +36,15 @@ export function healthHandlers(source: HealthSource): {
       onMessage: (bytes) => {
         if (stop !== undefined) throw new StatusError(StatusCode.INVALID_ARGUMENT, 'Watch takes one request message');
         const service = serviceIn(bytes);
-        let told: ServingStatus | undefined;
-        const tell = () => {
+        let lastSent: ServingStatus | undefined;
+        const sendIfChanged = () => {
           const status = source.status(service) ?? ServingStatus.SERVICE_UNKNOWN;
-          if (status === told) return;
-          told = status;
+          if (status === lastSent) return;
+          lastSent = status;
           stream.send(encodeStatus(status));
         };
-        stop = source.watch(tell);
-        tell();
+        stop = source.watch(sendIfChanged);
+        sendIfChanged();
       },
       onClose: () => stop?.(),
     };

@@ -38,7 +38,7 @@ export class Link {
   readonly #clock: Clock;
   readonly #policy: LinkPolicy;
   readonly #ends: LinkEnds;
-  readonly #onTheWay: Packet[] = [];
+  readonly #inFlight: Packet[] = [];
   #held: Packet[] = [];
   #transmittedAt = -Infinity;
   #arrivesAt = -Infinity;
@@ -82,7 +82,7 @@ export class Link {
   close(): void {
     this.#closed = true;
     this.#held = [];
-    this.#onTheWay.length = 0;
+    this.#inFlight.length = 0;
     this.#keepalive?.cancel();
   }
 
@@ -102,7 +102,7 @@ export class Link {
     const transmitMs = (1_000 * packet.bytes) / (verdict.bytesPerSecond ?? Infinity);
     this.#transmittedAt = Math.max(this.#transmittedAt, now) + transmitMs;
     this.#arrivesAt = Math.max(this.#arrivesAt, this.#transmittedAt + Math.max(0, verdict.delayMs));
-    this.#onTheWay.push(packet);
+    this.#inFlight.push(packet);
     // Each event delivers the oldest packet, so that packets stay in order even if a `nextTurn` callback overtakes a
     // timer.
     if (this.#arrivesAt <= now) this.#clock.nextTurn(() => this.#arrive());
@@ -110,7 +110,7 @@ export class Link {
   }
 
   #arrive(): void {
-    const packet = this.#onTheWay.shift();
+    const packet = this.#inFlight.shift();
     if (packet === undefined) return;
     this.#bytesDelivered += packet.bytes;
     packet.deliver();

@@ -74,14 +74,14 @@ abstract class MemoryClientCall implements Runnable<MemoryConnection>, ClientHal
 
   protected abstract opened(connection: MemoryConnection): void;
   protected abstract received(message: Uint8Array): void;
-  protected abstract told(status: Status): void;
+  protected abstract report(status: Status): void;
 
   #finish(status: Status): void {
     this.over = true;
     this.#timer?.cancel();
     this.connection?.calls.delete(this);
     this.#onOver(this);
-    this.told(status);
+    this.report(status);
   }
 
   /**
@@ -124,7 +124,7 @@ export class MemoryUnaryCall extends MemoryClientCall {
     else this.end({ code: StatusCode.INTERNAL, message: `${this.path}: more than one response` });
   }
 
-  protected told(status: Status): void {
+  protected report(status: Status): void {
     if (status.code !== StatusCode.OK) this.#done(status, undefined);
     else if (this.#response !== undefined) this.#done(undefined, this.#response);
     else this.#done({ ...status, code: StatusCode.INTERNAL, message: 'the response has no message' }, undefined);
@@ -193,7 +193,7 @@ export class MemoryStreamCall extends MemoryClientCall implements ClientStream {
     this.#inbox.deliver(message);
   }
 
-  protected told(status: Status): void {
+  protected report(status: Status): void {
     this.#held = [];
     this.#inbox.clear();
     this.#handlers.onEnd(status);

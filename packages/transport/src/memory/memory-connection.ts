@@ -123,7 +123,7 @@ export class MemoryConnection implements Dialed, ClientConnection {
     this.dialing.onOver(this);
   }
 
-  #welcome(): void {
+  #completeHandshake(): void {
     if (this.#state !== 'connecting') return;
     this.toClient.send(0, () => {
       if (this.#state !== 'connecting') return;
@@ -141,7 +141,7 @@ export class MemoryConnection implements Dialed, ClientConnection {
       return;
     }
     this.#server = accepted;
-    if (accepted.from === undefined) this.#welcome();
-    else void accepted.from.then(() => this.#welcome());
+    if (accepted.from === undefined) this.#completeHandshake();
+    else void accepted.from.then(() => this.#completeHandshake());
   }
 }

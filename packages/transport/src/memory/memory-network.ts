@@ -120,16 +120,16 @@ export class MemoryNetwork implements Transport, Listener {
   }
 
   #open(from: string, to: string, options: ChannelOptions): Channel {
-    const settled = resolveChannelOptions(options);
+    const resolved = resolveChannelOptions(options);
     const dialing: Dialing = {
       clock: this.#clock,
       policy: this.#policy,
       from,
       to,
-      connectTimeoutMs: settled.connectTimeoutMs,
-      keepaliveMs: settled.keepaliveTimeMs + settled.keepaliveTimeoutMs,
-      maxReceiveBytes: settled.maxReceiveBytes,
-      tls: settled.tls,
+      connectTimeoutMs: resolved.connectTimeoutMs,
+      keepaliveMs: resolved.keepaliveTimeMs + resolved.keepaliveTimeoutMs,
+      maxReceiveBytes: resolved.maxReceiveBytes,
+      tls: resolved.tls,
       accept: (connection) => this.#servers.get(to)?.accept(connection) ?? 'connection refused',
       onOver: (connection) => this.#connections.delete(connection),
     };

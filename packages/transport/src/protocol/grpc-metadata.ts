@@ -2,7 +2,7 @@ import type { Metadata as GrpcMetadata } from '@grpc/grpc-js';
 import type { Metadata } from '@tikv-client/http2';
 
 /** The header names that the transport reserves. They are hidden from received metadata. */
-const transportsOwn = new Set([
+const reservedNames = new Set([
   'content-type',
   'date',
   'grpc-encoding',
@@ -14,7 +14,7 @@ const transportsOwn = new Set([
 export function fromGrpcMetadata(metadata: GrpcMetadata): Metadata {
   const pairs: (readonly [string, string | Uint8Array])[] = [];
   for (const name of Object.keys(metadata.getMap())) {
-    if (transportsOwn.has(name)) continue;
+    if (reservedNames.has(name)) continue;
     for (const value of metadata.get(name)) pairs.push([name, value]);
   }
   return pairs;

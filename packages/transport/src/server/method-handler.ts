@@ -7,10 +7,10 @@ export function methodHandler<Req, Res>(
   { request, response }: Pick<Method<Req, Res>, 'request' | 'response'>,
   run: (request: Req, call: ServerCall) => Res | Promise<Res>,
 ): UnaryHandler {
-  const finish = (answer: Res) => response.encode(answer);
+  const finish = (result: Res) => response.encode(result);
   return (bytes, call) => {
-    const answer = run(decodeRequest(request, bytes), call);
-    return answer instanceof Promise ? answer.then(finish) : finish(answer);
+    const result = run(decodeRequest(request, bytes), call);
+    return result instanceof Promise ? result.then(finish) : finish(result);
   };
 }
 

@@ -142,12 +142,12 @@ export class Connection implements Dialed {
   callEnded(): void {
     this.#calls -= 1;
     if (this.#calls === 0) this.#silence.end();
-    if (this.#calls === 0 && this.#phase === 'over') this.#letGo();
+    if (this.#calls === 0 && this.#phase === 'over') this.#close();
   }
 
   abandon(): void {
     this.#retire();
-    this.#letGo();
+    this.#close();
   }
 
   #dial(target: HostPort, tls: TlsTarget | undefined, hosts: readonly string[]): void {
@@ -223,17 +223,17 @@ export class Connection implements Dialed {
 
   #lose(): void {
     this.#retire();
-    if (this.#calls === 0) this.#letGo();
+    if (this.#calls === 0) this.#close();
     this.#events.onLost(this);
   }
 
   #giveUp(reason: string): void {
     this.#givenUp = reason;
     this.#lose();
-    this.#letGo();
+    this.#close();
   }
 
-  #letGo(): void {
+  #close(): void {
     this.#silence.close();
     // Destroying the socket under TLS would crash the process if Node's TLS and HTTP/2 had a large write pending.
     if (this.#secured === undefined) this.#abort.abort();

@@ -45,7 +45,7 @@ export class UnaryCall implements Runnable<Connection> {
         this.#response = message;
         call.startRead();
       },
-      onReceiveStatus: (status) => this.#finish(settle(status, connection, bytesBefore)),
+      onReceiveStatus: (status) => this.#finish(finalStatus(status, connection, bytesBefore)),
     });
     call.startRead();
     call.sendMessageWithContext(noWrite, this.#request);
@@ -112,7 +112,7 @@ export class StreamCall implements Runnable<Connection>, ClientStream {
         reading.next();
       },
       onReceiveStatus: (received) => {
-        const status = settle(received, connection, bytesBefore);
+        const status = finalStatus(received, connection, bytesBefore);
         inbox.after(() => this.#finish(status));
       },
     });
@@ -194,7 +194,7 @@ export class StreamCall implements Runnable<Connection>, ClientStream {
 }
 
 /** Converts a call's final status, and reports timeouts and broken sessions to the connection. */
-function settle(status: StatusObject, connection: Connection, bytesBefore: number): Status {
+function finalStatus(status: StatusObject, connection: Connection, bytesBefore: number): Status {
   if (status.code === StatusCode.DEADLINE_EXCEEDED) connection.suspect(bytesBefore);
   else if (status.code === StatusCode.UNAVAILABLE && brokenSession.test(status.details)) connection.distrust();
   const { givenUp } = connection;
