@@ -115,12 +115,12 @@ export class MemoryDisk implements Disk {
   }
 
   async #step(step: DiskStep, path: string, bytes = 0): Promise<void> {
-    this.#refuseAfterCrash();
+    this.#assertNotCrashed();
     await this.#options.before?.(step, path, bytes);
-    this.#refuseAfterCrash();
+    this.#assertNotCrashed();
   }
 
-  #refuseAfterCrash(): void {
+  #assertNotCrashed(): void {
     if (this.#crashed) throw systemError('EIO', 'the machine has crashed');
   }
 }

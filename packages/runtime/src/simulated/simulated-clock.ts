@@ -32,7 +32,7 @@ export class SimulationStalledError extends Error {
 }
 
 /** The number of steps queued per event-loop iteration. Node runs all microtasks between any two of them. */
-const stepsPerLap = 32;
+const stepsPerIteration = 32;
 
 interface SimulatedEvent extends HeapEvent {
   readonly fn: () => void;
@@ -219,7 +219,7 @@ export class SimulatedClock implements Clock {
       };
       // Queue several steps at once, because a real event-loop iteration costs more than a simulated event.
       const queue = () => {
-        while (queued < stepsPerLap) {
+        while (queued < stepsPerIteration) {
           queued += 1;
           afterMicrotasks(turn);
         }

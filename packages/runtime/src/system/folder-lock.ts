@@ -19,7 +19,7 @@ const withdrawalMs = 10_000;
 const pauseMs = 5;
 
 /** An owner that does not respond within this many milliseconds is assumed to hold the lock. */
-const answerMs = 1000;
+const probeTimeoutMs = 1000;
 
 export function isLockName(name: string): boolean {
   return name.startsWith(prefix);
@@ -79,7 +79,7 @@ async function livingOwners(root: string, at: (name: string) => string, own: str
   const living: Owner[] = [];
   for (const name of await readdir(root)) {
     if (!isLockName(name) || name === own || name.startsWith(unfinished)) continue;
-    const isHeld = await ask(at(name));
+    const isHeld = await probeOwner(at(name));
     if (isHeld === undefined) await rm(join(root, name), { force: true });
     else living.push({ name, isHeld });
   }
@@ -87,16 +87,16 @@ async function livingOwners(root: string, at: (name: string) => string, own: str
 }
 
 /** Returns whether a socket's owner holds the lock, or `undefined` if the owner is dead. */
-function ask(path: string): Promise<boolean | undefined> {
+function probeOwner(path: string): Promise<boolean | undefined> {
   return new Promise((resolve, reject) => {
     const socket = connect(path);
-    const timer = systemClock.setTimer(answerMs, () => end(true));
+    const timer = systemClock.setTimer(probeTimeoutMs, () => end(true));
     const end = (isHeld: boolean | undefined) => {
       timer.cancel();
       socket.destroy();
       resolve(isHeld);
     };
-    socket.once('data', (answer) => end(answer[0] === 1));
+    socket.once('data', (response) => end(response[0] === 1));
     socket.once('error', (error: NodeJS.ErrnoException) => {
       if (error.code === 'ECONNREFUSED' || error.code === 'ENOENT') end(undefined);
       // A full backlog or a reset connection means that the owner is alive.
