@@ -1,9 +1,9 @@
 import { markAsUntransferable } from 'node:worker_threads';
 
 /** The maximum length of a byte string in a shared chunk. For longer ones, a separate buffer adds little overhead. */
-const longestShared = 512;
+const maxSharedBytes = 512;
 /** The size of a shared chunk, which is the most memory that one retained short array keeps alive. */
-const pieceBytes = 2048;
+const chunkBytes = 2048;
 
 /**
  * Copies byte strings out of one response. Long strings get a separate buffer, and short ones share copied chunks of
@@ -15,12 +15,12 @@ const pieceBytes = 2048;
  */
 export class AnswerMemory {
   readonly #message: Uint8Array;
-  #piece: ArrayBuffer = noPiece;
+  #chunk: ArrayBuffer = noChunk;
   /** The chunk's range in the message. */
   #from = 0;
   #to = 0;
   /** Whether the previous string was long. The next one, usually a key, would then be alone in its chunk. */
-  #isBehindLong = false;
+  #wasLong = false;
 
   constructor(message: Uint8Array) {
     // A Buffer's `slice` would be a view.
@@ -30,20 +30,20 @@ export class AnswerMemory {
   /** Copies the bytes from `start` to `end`. Ranges must be requested in ascending order. */
   copy(start: number, end: number): Uint8Array {
     const length = end - start;
-    const isLong = length > longestShared;
-    if (isLong || (this.#isBehindLong && end > this.#to)) {
-      this.#isBehindLong = isLong;
+    const isLong = length > maxSharedBytes;
+    if (isLong || (this.#wasLong && end > this.#to)) {
+      this.#wasLong = isLong;
       return this.#message.slice(start, end);
     }
     if (end > this.#to) {
-      const piece = this.#message.slice(start, start + pieceBytes);
-      this.#piece = piece.buffer as ArrayBuffer;
+      const chunk = this.#message.slice(start, start + chunkBytes);
+      this.#chunk = chunk.buffer as ArrayBuffer;
       this.#from = start;
-      this.#to = start + piece.length;
-      markAsUntransferable(this.#piece);
+      this.#to = start + chunk.length;
+      markAsUntransferable(this.#chunk);
     }
-    return new Uint8Array(this.#piece, start - this.#from, length);
+    return new Uint8Array(this.#chunk, start - this.#from, length);
   }
 }
 
-const noPiece = new ArrayBuffer(0);
+const noChunk = new ArrayBuffer(0);
