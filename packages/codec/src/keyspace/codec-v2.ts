@@ -62,25 +62,25 @@ export function createCodecV2(mode: KeyMode, keyspaceId: number): KeyspaceCodec 
       return { startKey: encodeBytes(startKey), endKey: encodeBytes(endKey) };
     },
     decodeRegionRange: ({ startKey, endKey }) =>
-      decodeRange({ startKey: decodeBorder(startKey), endKey: decodeBorder(endKey) }),
-    decodeBucketKeys: (keys) => decodeBuckets(keys.map(decodeBorder), prefix, end),
+      decodeRange({ startKey: decodeBoundary(startKey), endKey: decodeBoundary(endKey) }),
+    decodeBucketKeys: (keys) => decodeBuckets(keys.map(decodeBoundary), prefix, end),
   };
 }
 
 /** PD leaves the outermost boundaries empty and unencoded. */
-function decodeBorder(encoded: Uint8Array): Uint8Array {
+function decodeBoundary(encoded: Uint8Array): Uint8Array {
   return encoded.length === 0 ? encoded : decodeBytes(encoded).value;
 }
 
-function decodeBuckets(borders: readonly Uint8Array[], prefix: Uint8Array, end: Uint8Array): Uint8Array[] {
+function decodeBuckets(boundaries: readonly Uint8Array[], prefix: Uint8Array, end: Uint8Array): Uint8Array[] {
   const inside: Uint8Array[] = [];
-  for (const [i, border] of borders.entries()) {
-    if (i === 0 && compareBytes(border, prefix) < 0) {
+  for (const [i, boundary] of boundaries.entries()) {
+    if (i === 0 && compareBytes(boundary, prefix) < 0) {
       inside.push(empty);
-    } else if (i === borders.length - 1 && (border.length === 0 || compareBytes(border, end) >= 0)) {
+    } else if (i === boundaries.length - 1 && (boundary.length === 0 || compareBytes(boundary, end) >= 0)) {
       inside.push(empty);
-    } else if (startsWith(border, prefix)) {
-      const key = border.subarray(prefix.length);
+    } else if (startsWith(boundary, prefix)) {
+      const key = boundary.subarray(prefix.length);
       // If the region begins before the keyspace, the keyspace's start has already been added.
       if (key.length > 0 || inside[0]?.length !== 0) inside.push(key);
     }

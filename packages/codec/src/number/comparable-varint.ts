@@ -12,12 +12,12 @@ import { assertInt64, assertUint64 } from './bounds.js';
 
 const negativeTagEnd = 8;
 const positiveTagStart = 0xff - 8;
-const largestInTag = BigInt(positiveTagStart - negativeTagEnd);
+const maxInlineValue = BigInt(positiveTagStart - negativeTagEnd);
 const maxInt64 = (1n << 63n) - 1n;
 
 /** Encodes a uint64 in a variable-length form that preserves order. */
 export function encodeComparableUvarint(value: bigint): Uint8Array {
-  if (assertUint64(value) <= largestInTag) return Uint8Array.of(Number(value) + negativeTagEnd);
+  if (assertUint64(value) <= maxInlineValue) return Uint8Array.of(Number(value) + negativeTagEnd);
   return tagged((length) => positiveTagStart + length, value, bytesFor(value));
 }
 
