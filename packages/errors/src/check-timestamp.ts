@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from './usage-errors.js';
 
-const largest = 2n ** 64n - 1n;
+const maxTimestamp = 2n ** 64n - 1n;
 /** As Unix milliseconds, this range covers the years 2001 to 2286. As timestamps, it covers the first hours of 1970. */
 const firstDate = 10n ** 12n;
 const lastDate = 10n ** 13n;
@@ -11,8 +11,8 @@ const lastDate = 10n ** 13n;
  * @throws InvalidArgumentError that names the field
  */
 export function checkTimestamp(field: string, value: unknown, least = 1n): bigint {
-  if (typeof value !== 'bigint' || value < least || value > largest) {
-    throw InvalidArgumentError.of(field, `a bigint from ${least} to ${largest}`, value);
+  if (typeof value !== 'bigint' || value < least || value > maxTimestamp) {
+    throw InvalidArgumentError.of(field, `a bigint from ${least} to ${maxTimestamp}`, value);
   }
   if (value < firstDate || value >= lastDate) return value;
   const date = new Date(Number(value)).toISOString();

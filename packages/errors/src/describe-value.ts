@@ -1,8 +1,8 @@
-const longest = 100;
+const maxLength = 100;
 /** The excess length that is tolerated, so that text that was already shortened is not shortened again. */
 const slack = 40;
 
-const looksLikeNoText = /^(?:\s*|[+-]?[\d.]{1,40}(?:[en][+-]?\d*)?|true|false|null|undefined|NaN)$/i;
+const looksLikeOtherType = /^(?:\s*|[+-]?[\d.]{1,40}(?:[en][+-]?\d*)?|true|false|null|undefined|NaN)$/i;
 
 /**
  * Describes an invalid argument briefly, for an error message. It never throws, and the length of its result is
@@ -14,7 +14,7 @@ export function describeValue(value: unknown): string {
   if (typeof value === 'string') {
     const text = shorten(value);
     // Quotes distinguish the string "3" from the number that was expected.
-    return looksLikeNoText.test(text) ? JSON.stringify(text) : text;
+    return looksLikeOtherType.test(text) ? JSON.stringify(text) : text;
   }
   if (typeof value === 'object') return kindOf(value);
   // The suffix shows why a bigint was rejected where a number was expected.
@@ -24,7 +24,7 @@ export function describeValue(value: unknown): string {
 
 /** Truncates a long text to 100 characters, and appends its length. */
 export function shorten(text: string): string {
-  return text.length <= longest + slack ? text : `${text.slice(0, longest)}… (${text.length} characters)`;
+  return text.length <= maxLength + slack ? text : `${text.slice(0, maxLength)}… (${text.length} characters)`;
 }
 
 function kindOf(value: object): string {

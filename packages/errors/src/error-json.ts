@@ -4,7 +4,7 @@ import { redactKey } from './redact.js';
 /** The number of bytes that are shown of a field. */
 const shownBytes = 64;
 /** The maximum nesting depth that is shown. */
-const deepest = 8;
+const maxDepth = 8;
 
 /**
  * Converts an error for JSON: its name, message, enumerable fields and cause. Bigints become strings, and bytes become
@@ -26,7 +26,7 @@ function plain(value: unknown, depth: number): unknown {
       : `${redactKey(value.subarray(0, shownBytes))}… (${value.length} bytes)`;
   }
   if (typeof value !== 'object' || value === null) return value;
-  if (depth >= deepest) return '…';
+  if (depth >= maxDepth) return '…';
   if (value instanceof Error) return errorJson(value, depth + 1);
   if (Array.isArray(value)) return value.map((item) => plain(item, depth + 1));
   return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, plain(item, depth + 1)]));
