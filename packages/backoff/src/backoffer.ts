@@ -110,13 +110,13 @@ export class Backoffer {
 
     const shape = kind.usesLockFastBase === true ? { ...kind, baseMs: this.#options.lockFastMs ?? 10 } : kind;
     const state = this.#curves.get(kind.name) ?? startOfCurve(shape);
-    const drawnMs = nextSleepMs(shape, state, random);
-    const sleepMs = maxMs >= 0 ? Math.min(drawnMs, maxMs) : drawnMs;
+    const sampledMs = nextSleepMs(shape, state, random);
+    const sleepMs = maxMs >= 0 ? Math.min(sampledMs, maxMs) : sampledMs;
     if (clock.monotonic() + sleepMs >= this.deadline)
       throw this.deadlineError(this.#deps.operation ?? `backoff ${kind.name}`);
     await this.#sleep(sleepMs);
 
-    this.#curves.set(kind.name, afterSleep(state, drawnMs));
+    this.#curves.set(kind.name, afterSleep(state, sampledMs));
     account.charge(kind, sleepMs);
     onSleep?.(kind, sleepMs, reason);
     this.checkKilled();
