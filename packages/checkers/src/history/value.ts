@@ -1,7 +1,7 @@
 /** The value of a key in a history: the text from `valueOf`, or `null` if the key is absent. */
 export type Value = string | null;
 
-const shortest = 32;
+const maxLiteralBytes = 32;
 
 /**
  * Returns the text that represents a value in a history. Printable ASCII of up to 32 bytes is kept as it is. Anything
@@ -9,7 +9,7 @@ const shortest = 32;
  * creates one.
  */
 export function valueOf(bytes: Uint8Array): string {
-  if (bytes.length <= shortest) {
+  if (bytes.length <= maxLiteralBytes) {
     let text = '';
     for (const byte of bytes) {
       if (byte < 0x21 || byte > 0x7e || (text === '' && byte === 0x23)) return digest(bytes);

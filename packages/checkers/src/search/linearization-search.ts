@@ -63,7 +63,7 @@ class Search<State> {
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
   readonly #head: number;
-  readonly #memory = new Set<string>();
+  readonly #seen = new Set<string>();
   readonly #frames: Frame<State>[] = [];
   #state: State;
   /** The number of completed operations that have not been linearized yet. */
@@ -144,8 +144,8 @@ class Search<State> {
     const free = this.#space.free(this.#state, running);
     if (free !== undefined) return [free];
     const key = `${this.#space.keyOf(this.#state)}.${this.#left}.${running.join(',')}`;
-    if (this.#memory.has(key)) return [];
-    this.#memory.add(key);
+    if (this.#seen.has(key)) return [];
+    this.#seen.add(key);
     return this.#space.choices(this.#state, running);
   }
 
@@ -158,12 +158,12 @@ class Search<State> {
   }
 
   #count(operation: number, by: 1 | -1): void {
-    if (this.#isAnswered(operation)) this.#left += by;
+    if (this.#isCompleted(operation)) this.#left += by;
     this.#space.onLeft?.(operation, by);
   }
 
   #lift(operation: number): void {
-    for (const event of this.#isAnswered(operation) ? [2 * operation, 2 * operation + 1] : [2 * operation]) {
+    for (const event of this.#isCompleted(operation) ? [2 * operation, 2 * operation + 1] : [2 * operation]) {
       const next = this.#at(this.#next, event);
       const previous = this.#at(this.#previous, event);
       this.#next[previous] = next;
@@ -172,13 +172,13 @@ class Search<State> {
   }
 
   #unlift(operation: number): void {
-    for (const event of this.#isAnswered(operation) ? [2 * operation + 1, 2 * operation] : [2 * operation]) {
+    for (const event of this.#isCompleted(operation) ? [2 * operation + 1, 2 * operation] : [2 * operation]) {
       this.#next[this.#at(this.#previous, event)] = event;
       this.#previous[this.#at(this.#next, event)] = event;
     }
   }
 
-  #isAnswered(operation: number): boolean {
+  #isCompleted(operation: number): boolean {
     const interval = this.#space.operations[operation];
     if (interval === undefined) throw new RangeError(`no operation ${operation}`);
     return interval.completed !== Infinity;

@@ -176,10 +176,10 @@ function checkTruth(
     const known = truth?.get(id);
     if (known === undefined) continue;
     compared += 1;
-    const told = outcome === 'ok' ? 'committed' : 'failed';
+    const reported = outcome === 'ok' ? 'committed' : 'failed';
     const was = known.committed ? `committed at ${known.commitTs ?? 'an unknown time'}` : 'rolled back';
     if (outcome !== 'info' && (outcome === 'ok') !== known.committed) {
-      findings.add('outcome differs from truth', id, `transfer ${id} was reported as ${told}, but was ${was}`);
+      findings.add('outcome differs from truth', id, `transfer ${id} was reported as ${reported}, but was ${was}`);
     } else if (commitTs !== undefined && known.commitTs !== undefined && commitTs !== known.commitTs) {
       findings.add(
         'outcome differs from truth',

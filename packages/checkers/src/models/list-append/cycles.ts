@@ -11,7 +11,7 @@ const withReads = writes | wr;
 const triesPerComponent = 32;
 
 /** The common names of these cycles. */
-const usualNames = {
+const commonNames = {
   G0: 'a write cycle',
   G1c: 'a cycle of reads and writes',
   'G-single': 'read skew',
@@ -121,7 +121,7 @@ function singleAntiDependencies(
 function report(
   dependencies: DependencyGraph,
   anomalies: Anomalies,
-  kind: keyof typeof usualNames,
+  kind: keyof typeof commonNames,
   cycle: readonly Edge[],
 ): void {
   const steps = dependenciesOf(dependencies, cycle);
@@ -131,7 +131,7 @@ function report(
     kind,
     transactions: ids,
     cycle: steps,
-    text: [`${ids.join(', ')} form a cycle: ${usualNames[kind]}`, ...lines].join('\n'),
+    text: [`${ids.join(', ')} form a cycle: ${commonNames[kind]}`, ...lines].join('\n'),
   });
 }
 

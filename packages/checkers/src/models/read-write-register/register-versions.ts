@@ -40,13 +40,13 @@ export class RegisterVersions {
   of(key: string, value: Value): RegisterVersion {
     let known = this.#known.get(key);
     if (known === undefined) this.#known.set(key, (known = new Map([[null, { list: key, elements: [] }]])));
-    const way: string[] = [];
+    const chain: string[] = [];
     const met = new Set<string>();
     let from = value;
     let version = known.get(from);
     while (version === undefined && from !== null) {
       const before = this.#before.get(key)?.get(from);
-      way.push(from);
+      chain.push(from);
       met.add(from);
       // Start a new list for a blind write, a value that was never written, or a cycle of transactions that read each
       // other.
@@ -59,7 +59,7 @@ export class RegisterVersions {
       }
     }
     let last = version ?? { list: key, elements: [] };
-    for (const next of way.toReversed()) {
+    for (const next of chain.toReversed()) {
       last = { list: last.list, elements: [...last.elements, next] };
       known.set(next, last);
     }

@@ -8,7 +8,7 @@ interface Zone {
 
 interface Cluster {
   writeCall: number;
-  firstAnswer: number;
+  firstResponse: number;
   lastCall: number;
 }
 
@@ -21,14 +21,14 @@ interface Cluster {
  * overlap, and none contains the whole zone of another value.
  */
 export function decideByZones(steps: readonly Step[]): 'ok' | 'violation' | undefined {
-  const clusters = new Map<number, Cluster>([[absent, { writeCall: -1, firstAnswer: -1, lastCall: -1 }]]);
+  const clusters = new Map<number, Cluster>([[absent, { writeCall: -1, firstResponse: -1, lastCall: -1 }]]);
   for (const { attempt, require, exclude, write, optional } of steps) {
     if (exclude !== -1 || (require === -1) === (write === -1)) return undefined;
     if (write === -1) continue;
     if (clusters.has(write)) return undefined;
     clusters.set(write, {
       writeCall: attempt.invoked,
-      firstAnswer: optional ? Infinity : attempt.completed,
+      firstResponse: optional ? Infinity : attempt.completed,
       lastCall: attempt.invoked,
     });
   }
@@ -36,26 +36,26 @@ export function decideByZones(steps: readonly Step[]): 'ok' | 'violation' | unde
     if (require === -1) continue;
     const cluster = clusters.get(require);
     if (cluster === undefined || attempt.completed < cluster.writeCall) return 'violation';
-    cluster.firstAnswer = Math.min(cluster.firstAnswer, attempt.completed);
+    cluster.firstResponse = Math.min(cluster.firstResponse, attempt.completed);
     cluster.lastCall = Math.max(cluster.lastCall, attempt.invoked);
   }
   return disjoint([...clusters.values()]) ? 'ok' : 'violation';
 }
 
 function disjoint(clusters: readonly Cluster[]): boolean {
-  const holding: Zone[] = [];
-  const passing: Zone[] = [];
-  for (const { firstAnswer, lastCall } of clusters) {
-    if (firstAnswer <= lastCall) holding.push({ from: firstAnswer, to: lastCall });
-    else passing.push({ from: lastCall, to: firstAnswer });
+  const forward: Zone[] = [];
+  const backward: Zone[] = [];
+  for (const { firstResponse, lastCall } of clusters) {
+    if (firstResponse <= lastCall) forward.push({ from: firstResponse, to: lastCall });
+    else backward.push({ from: lastCall, to: firstResponse });
   }
-  holding.sort((a, b) => a.from - b.from);
-  for (let at = 1; at < holding.length; at++) {
-    const [before, zone] = [holding[at - 1], holding[at]];
+  forward.sort((a, b) => a.from - b.from);
+  for (let at = 1; at < forward.length; at++) {
+    const [before, zone] = [forward[at - 1], forward[at]];
     if (before !== undefined && zone !== undefined && zone.from < before.to) return false;
   }
-  return passing.every((zone) => {
-    const around = lastStartingBefore(holding, zone.from);
+  return backward.every((zone) => {
+    const around = lastStartingBefore(forward, zone.from);
     return around === undefined || around.to < zone.to;
   });
 }

@@ -64,17 +64,17 @@ export function checkSnapshotReads(
     }
   }
   table.settle();
-  const judge = new Judge(table, maxFindings);
+  const checker = new ReadChecker(table, maxFindings);
   for (const transaction of transactions) {
-    if (transaction.outcome === 'ok') judge.reads(transaction, truth?.get(transaction.id)?.commitTs);
+    if (transaction.outcome === 'ok') checker.reads(transaction, truth?.get(transaction.id)?.commitTs);
   }
-  const { compared, ambiguous, violations, findings } = judge;
+  const { compared, ambiguous, violations, findings } = checker;
   return { ok: violations === 0, transactions: transactions.length, reads: compared, ambiguous, violations, findings };
 }
 
 type Scan = Extract<TransactionStep, { op: 'scan' }>;
 
-class Judge {
+class ReadChecker {
   compared = 0;
   ambiguous = 0;
   violations = 0;
