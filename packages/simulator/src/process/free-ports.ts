@@ -8,7 +8,7 @@ import type { Random } from '@tikv-client/runtime';
 /** The range stays below the ephemeral ports, which begin at 32768 on Linux and at 49152 on other systems. */
 const firstPort = 10_000;
 const portsEnd = 32_768;
-const maxDraws = 1000;
+const maxTries = 1000;
 
 /**
  * Reserves TCP ports on this machine for servers that run, and may restart, in child processes. Even while no server
@@ -34,7 +34,7 @@ export interface ReservedPort {
 
 /** Reserves one port as `freePorts` does, for an owner that releases it before the process exits. */
 export async function reservePort(random: Random = systemRandom): Promise<ReservedPort> {
-  for (let draws = 0; draws < maxDraws; draws += 1) {
+  for (let tries = 0; tries < maxTries; tries += 1) {
     const port = firstPort + random.below(portsEnd - firstPort);
     const reservation = await reserve(port);
     if (reservation === undefined) continue;
@@ -54,7 +54,7 @@ function reserve(port: number): Promise<Socket | undefined> {
   return new Promise((resolve, reject) => {
     socket.once('error', (error) => {
       socket.close();
-      if (isRefusal(error)) resolve(undefined);
+      if (isUnavailable(error)) resolve(undefined);
       else reject(error);
     });
     socket.bind({ port, address: '127.0.0.1', exclusive: true }, () => {
@@ -69,7 +69,7 @@ function isFree(port: number): Promise<boolean> {
   const server: Server = createServer();
   return new Promise((resolve, reject) => {
     server.once('error', (error) => {
-      if (isRefusal(error)) resolve(false);
+      if (isUnavailable(error)) resolve(false);
       else reject(error);
     });
     server.listen({ port, exclusive: true }, () => server.close(() => resolve(true)));
@@ -77,6 +77,6 @@ function isFree(port: number): Promise<boolean> {
 }
 
 /** EACCES occurs on Windows, which has excluded port ranges. */
-function isRefusal({ code }: NodeJS.ErrnoException): boolean {
+function isUnavailable({ code }: NodeJS.ErrnoException): boolean {
   return code === 'EADDRINUSE' || code === 'EACCES';
 }

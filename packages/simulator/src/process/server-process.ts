@@ -14,8 +14,8 @@ export interface ServerProcessOptions {
 /** The number of output characters that are kept. */
 const keptOutput = 4000;
 /** The maximum wait for a killed process group to exit after its leader, and the polling interval, in milliseconds. */
-const goneMs = 5_000;
-const lookMs = 10;
+const exitTimeoutMs = 5_000;
+const pollMs = 10;
 
 /**
  * A server in a child process that a test can kill, pause and restart on its data. Signals reach all processes that the
@@ -63,10 +63,10 @@ export class ServerProcess implements AsyncDisposable {
     child.stdout.on('data', (chunk: Buffer) => keep(chunk.toString()));
     child.stderr.on('data', (chunk: Buffer) => keep(chunk.toString()));
     // Kill the server if this process exits first.
-    const endWithUs = (): void => this.#signal('SIGKILL');
-    process.once('exit', endWithUs);
+    const killOnExit = (): void => this.#signal('SIGKILL');
+    process.once('exit', killOnExit);
     const over = (): void => {
-      process.off('exit', endWithUs);
+      process.off('exit', killOnExit);
       if (this.#child === child) this.#child = undefined;
     };
     child.once('exit', over);
@@ -118,8 +118,8 @@ export class ServerProcess implements AsyncDisposable {
    * locks.
    */
   async #untilGone(group: number): Promise<void> {
-    const giveUpAt = this.#clock.monotonic() + goneMs;
-    while (isThere(group) && this.#clock.monotonic() < giveUpAt) await this.#clock.sleep(lookMs);
+    const giveUpAt = this.#clock.monotonic() + exitTimeoutMs;
+    while (groupExists(group) && this.#clock.monotonic() < giveUpAt) await this.#clock.sleep(pollMs);
   }
 
   #signal(signal: NodeJS.Signals): void {
@@ -134,7 +134,7 @@ export class ServerProcess implements AsyncDisposable {
   }
 }
 
-function isThere(group: number): boolean {
+function groupExists(group: number): boolean {
   try {
     process.kill(-group, 0);
     return true;

@@ -14,7 +14,7 @@ export class ScriptArgs {
   readonly positional: readonly string[];
   readonly #named = new Map<string, string>();
   readonly #twice = new Set<string>();
-  readonly #asked = new Set<string>();
+  readonly #read = new Set<string>();
   readonly #words: readonly string[];
 
   constructor(words: readonly string[]) {
@@ -31,7 +31,7 @@ export class ScriptArgs {
 
   /** Returns all arguments in order and marks them as read, for commands that interpret the list themselves. */
   inOrder(): ScriptArg[] {
-    for (const name of this.#named.keys()) this.#asked.add(name);
+    for (const name of this.#named.keys()) this.#read.add(name);
     return this.#words.map((word) => {
       const [, name, value] = /^([^=]+)=(.*)$/s.exec(word) ?? [];
       if (name === undefined || value === undefined) return { name: word, values: [] };
@@ -42,7 +42,7 @@ export class ScriptArgs {
   /** Returns whether the named argument is given. Throws `TypeError` if it is given twice. */
   has(name: string): boolean {
     if (this.#twice.has(name)) throw new TypeError(`argument given twice: ${name}`);
-    this.#asked.add(name);
+    this.#read.add(name);
     return this.#named.has(name);
   }
 
@@ -74,7 +74,7 @@ export class ScriptArgs {
 
   /** Returns the names that have not been read. */
   unasked(): string[] {
-    return [...this.#named.keys()].filter((name) => !this.#asked.has(name));
+    return [...this.#named.keys()].filter((name) => !this.#read.has(name));
   }
 }
 

@@ -9,7 +9,7 @@ export interface ClockSkew {
 }
 
 /** The minimum wait. A shorter one, left by rounding, would not advance time at all. */
-const leastWaitMs = 1e-6;
+const minWaitMs = 1e-6;
 
 /** The clock of one machine. It follows the world's clock until `skew` is called. */
 export class MachineClock implements Clock {
@@ -73,6 +73,6 @@ export class MachineClock implements Clock {
 
   #waitUntil(due: number): number {
     const left = due - this.monotonic();
-    return left > 0 ? Math.max(left / this.#rate, leastWaitMs) : 0;
+    return left > 0 ? Math.max(left / this.#rate, minWaitMs) : 0;
   }
 }

@@ -37,7 +37,7 @@ export interface MachineFaultPlan {
 export const maxClockDrift = 0.05;
 const dayMs = 86_400_000;
 /** A program that takes longer to stop is killed. */
-const longestStopMs = 10_000;
+const stopTimeoutMs = 10_000;
 
 /** The program that runs on every machine. */
 export interface MachineProgram {
@@ -219,7 +219,7 @@ export class MachineFaults {
 
   async #stop(name: string): Promise<void> {
     if (!this.#up.has(name)) return;
-    await settledWithin(this.#program.stop(name), this.#world.clock.sleep(longestStopMs));
+    await settledWithin(this.#program.stop(name), this.#world.clock.sleep(stopTimeoutMs));
     await this.#crash(name, false);
   }
 

@@ -21,22 +21,22 @@ import type { MachineClock } from './machine-clock.js';
 export class MachineNetwork implements Transport, Listener {
   readonly #name: string;
   readonly #network: MemoryNetwork;
-  readonly #life: Lifetime;
+  readonly #lifetime: Lifetime;
   readonly #clock: MachineClock;
   readonly #channels = new Set<Channel>();
   readonly #servers = new Set<Server>();
 
-  constructor(name: string, network: MemoryNetwork, life: Lifetime, clock: MachineClock) {
+  constructor(name: string, network: MemoryNetwork, lifetime: Lifetime, clock: MachineClock) {
     this.#name = name;
     this.#network = network;
-    this.#life = life;
+    this.#lifetime = lifetime;
     this.#clock = clock;
   }
 
   open(address: string, options: ChannelOptions = {}): Channel {
-    const life = this.#life;
+    const lifetime = this.#lifetime;
     const channel = this.#network.from(this.#name).open(address, options);
-    if (life.over) channel.close();
+    if (lifetime.over) channel.close();
     else this.#channels.add(channel);
     return {
       address,
@@ -49,12 +49,12 @@ export class MachineNetwork implements Transport, Listener {
       get bytesSent() {
         return channel.bytesSent;
       },
-      unary: (path, request, rpc, done) => channel.unary(path, request, this.#sent(rpc), life.guard(done)),
+      unary: (path, request, rpc, done) => channel.unary(path, request, this.#sent(rpc), lifetime.guard(done)),
       stream: (path, rpc, handlers) =>
         channel.stream(path, this.#sent(rpc), {
-          onMessage: life.guard((message) => handlers.onMessage(message)),
-          onEnd: life.guard((status) => handlers.onEnd(status)),
-          onDrain: life.guard(() => handlers.onDrain?.()),
+          onMessage: lifetime.guard((message) => handlers.onMessage(message)),
+          onEnd: lifetime.guard((status) => handlers.onEnd(status)),
+          onDrain: lifetime.guard(() => handlers.onDrain?.()),
         }),
       close: () => {
         this.#channels.delete(channel);
@@ -65,24 +65,24 @@ export class MachineNetwork implements Transport, Listener {
 
   async listen(handlers: Handlers, options: ServerOptions): Promise<Server> {
     const { unary = {}, stream = {}, http } = handlers;
-    const life = this.#life;
+    const lifetime = this.#lifetime;
     const guarded: Handlers = {
       unary: Object.fromEntries(
         Object.entries(unary).map(([path, handler]) => [
           path,
-          (request, call) => life.follow(Promise.resolve(handler(request, this.#received(call)))),
+          (request, call) => lifetime.follow(Promise.resolve(handler(request, this.#received(call)))),
         ]),
       ),
       stream: Object.fromEntries(Object.entries(stream).map(([path, handler]) => [path, this.#stream(handler)])),
-      http: http === undefined ? undefined : (request) => life.follow(Promise.resolve(http(request))),
+      http: http === undefined ? undefined : (request) => lifetime.follow(Promise.resolve(http(request))),
     };
-    const server = await life.follow(this.#network.listen(guarded, options));
+    const server = await lifetime.follow(this.#network.listen(guarded, options));
     this.#servers.add(server);
     return {
       address: server.address,
       close: (how) => {
         this.#servers.delete(server);
-        return life.follow(server.close(how));
+        return lifetime.follow(server.close(how));
       },
     };
   }
@@ -112,14 +112,14 @@ export class MachineNetwork implements Transport, Listener {
   }
 
   #stream(handler: StreamHandler): StreamHandler {
-    const life = this.#life;
+    const lifetime = this.#lifetime;
     return (stream, call) => {
       const inner = handler(stream, this.#received(call));
       return {
-        onMessage: life.guard((message) => inner.onMessage(message)),
-        onHalfClose: life.guard(() => inner.onHalfClose?.()),
-        onClose: life.guard(() => inner.onClose?.()),
-        onDrain: life.guard(() => inner.onDrain?.()),
+        onMessage: lifetime.guard((message) => inner.onMessage(message)),
+        onHalfClose: lifetime.guard(() => inner.onHalfClose?.()),
+        onClose: lifetime.guard(() => inner.onClose?.()),
+        onDrain: lifetime.guard(() => inner.onDrain?.()),
       };
     };
   }

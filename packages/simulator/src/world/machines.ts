@@ -40,7 +40,7 @@ interface Place {
   readonly clock: MachineClock;
   readonly disk: MemoryDisk;
   readonly starts: number;
-  readonly life: Lifetime;
+  readonly lifetime: Lifetime;
   readonly network: MachineNetwork;
 }
 
@@ -63,22 +63,22 @@ export class Machines {
   /** Starts a process. Throws a `TypeError` if one is already running. `disk` applies only at the first start. */
   start(name: string, disk: MemoryDiskOptions = {}): Machine {
     const before = this.#places.get(name);
-    if (before?.life.over === false) throw new TypeError(`${name} is already running`);
-    const life = new Lifetime();
+    if (before?.lifetime.over === false) throw new TypeError(`${name} is already running`);
+    const lifetime = new Lifetime();
     const starts = (before?.starts ?? 0) + 1;
     const clock = before?.clock ?? new MachineClock(this.#deps.clock);
-    const network = new MachineNetwork(name, this.#deps.network, life, clock);
-    const place = { clock, disk: before?.disk ?? new MemoryDisk(disk), starts, life, network };
+    const network = new MachineNetwork(name, this.#deps.network, lifetime, clock);
+    const place = { clock, disk: before?.disk ?? new MemoryDisk(disk), starts, lifetime, network };
     this.#places.set(name, place);
     return {
       name,
       starts,
-      clock: life.clock(clock),
+      clock: lifetime.clock(clock),
       random: this.#deps.random.fork(`${name}/${starts}`),
       network,
-      disk: life.disk(place.disk),
+      disk: lifetime.disk(place.disk),
       get running() {
-        return !life.over;
+        return !lifetime.over;
       },
     };
   }
@@ -96,8 +96,8 @@ export class Machines {
   /** Kills a machine's process immediately. Does nothing if none is running. */
   async crash(name: string, kind: CrashKind): Promise<void> {
     const place = this.#place(name);
-    if (place.life.over) return;
-    place.life.end();
+    if (place.lifetime.over) return;
+    place.lifetime.end();
     const random = kind === 'machine' ? this.#deps.random.fork(`${name}/${place.starts}/crash`) : undefined;
     this.#places.set(name, { ...place, disk: place.disk.crash(random) });
     await place.network.breakAll();

@@ -4,12 +4,12 @@ import type { LinkFaults } from './link-faults.js';
 /** Adapts `links` to a `MemoryNetwork`: `new MemoryNetwork({ clock, link: linkPolicy(links) })`. */
 export function linkPolicy(links: LinkFaults): LinkPolicy {
   return (from, to) => {
-    const fate = links.decide(from, to);
-    switch (fate.kind) {
+    const decision = links.decide(from, to);
+    switch (decision.kind) {
       case 'deliver':
-        return fate.bytesPerSecond === undefined
-          ? { delayMs: fate.delayMs }
-          : { delayMs: fate.delayMs, bytesPerSecond: fate.bytesPerSecond };
+        return decision.bytesPerSecond === undefined
+          ? { delayMs: decision.delayMs }
+          : { delayMs: decision.delayMs, bytesPerSecond: decision.bytesPerSecond };
       case 'stall':
         return 'stall';
       case 'break':
