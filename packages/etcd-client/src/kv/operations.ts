@@ -114,9 +114,12 @@ export function rangeRequest(
   const revision = (
     name: 'revision' | 'minModRevision' | 'maxModRevision' | 'minCreateRevision' | 'maxCreateRevision',
   ) => checkInt64(options[name] ?? 0n, name);
-  const { SortOrder } = { SortOrder: etcdserverpb.RangeRequest_SortOrder };
+  const SortOrder = etcdserverpb.RangeRequest_SortOrder;
+  // V8 is slow to add properties after a spread.
+  const { key, rangeEnd } = toRange(range, field);
   return {
-    ...toRange(range, field),
+    key,
+    rangeEnd,
     limit: BigInt(limit),
     revision: revision('revision'),
     sortOrder: descending ? SortOrder.DESCEND : sortBy === undefined ? SortOrder.NONE : SortOrder.ASCEND,
@@ -143,5 +146,6 @@ export function putRequest(key: Bytes, value: Bytes, options: PutOptions = {}): 
 }
 
 export function deleteRequest(range: KeyOrRange, options: DeleteOptions = {}): etcdserverpb.DeleteRangeRequest {
-  return { ...toRange(range, 'range'), prevKv: options.previous ?? false };
+  const { key, rangeEnd } = toRange(range, 'range');
+  return { key, rangeEnd, prevKv: options.previous ?? false };
 }
