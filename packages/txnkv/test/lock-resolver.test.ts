@@ -185,19 +185,22 @@ describe('writers', () => {
   test.each([
     ['names a key that is not the primary', { error: { primaryMismatch: { lockInfo: {} } } }],
     ['names a key without lock and record', { action: Action.LockNotExistDoNothing }],
-  ])('a pessimistic lock that %s is removed alone, as its transaction may have another primary', async (_name, answer) => {
-    const on = stores(() => answer);
-    const startTs = on.ago(10_000);
-    const left = lockInfo({
-      at: 'a',
-      of: 'p',
-      lockVersion: startTs,
-      lockType: Op.PessimisticLock,
-      lockForUpdateTs: 9n,
-    });
-    await write(on, [left], { pessimisticRegionResolve: true });
-    expect(requests(on, 'KVPessimisticRollback')).toMatchObject([{ keys: [utf8('a')], forUpdateTs: 9n }]);
-  });
+  ])(
+    'a pessimistic lock that %s is removed alone, as its transaction may have another primary',
+    async (_name, answer) => {
+      const on = stores(() => answer);
+      const startTs = on.ago(10_000);
+      const left = lockInfo({
+        at: 'a',
+        of: 'p',
+        lockVersion: startTs,
+        lockType: Op.PessimisticLock,
+        lockForUpdateTs: 9n,
+      });
+      await write(on, [left], { pessimisticRegionResolve: true });
+      expect(requests(on, 'KVPessimisticRollback')).toMatchObject([{ keys: [utf8('a')], forUpdateTs: 9n }]);
+    },
+  );
 
   test('client-go: integration_tests/lock_test.go TestCheckTxnStatusSentToSecondary: a pessimistic lock with a wrong primary is rolled back; a prewrite lock with one is an error', async () => {
     const on = stores(() => ({ error: { primaryMismatch: { lockInfo: {} } } }));
@@ -349,13 +352,13 @@ describe('async commit', () => {
 
 describe('readers', () => {
   test('client-go: integration_tests/lock_test.go TestResolveLocksForRead: learn what to ignore and what to read, and leave the clean-up to the background', async () => {
-    const fates: Record<string, object> = {
+    const outcomes: Record<string, object> = {
       '1': { commitVersion: 50n },
       '2': { commitVersion: 51n },
       '3': { action: Action.TTLExpireRollback },
       '4': { lockTtl: 3000n, action: Action.MinCommitTSPushed },
     };
-    const on = stores(({ lockTs }) => fates[String(lockTs)] ?? {});
+    const on = stores(({ lockTs }) => outcomes[String(lockTs)] ?? {});
     made = on;
     const locks = [1n, 2n, 3n, 4n].map((lockVersion) => lockInfo({ at: `a${lockVersion}`, of: 'p', lockVersion }));
     const found = await on.run(on.components.resolver.resolveForRead(locks, 50n, on.context()));

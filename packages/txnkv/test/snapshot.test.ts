@@ -31,9 +31,9 @@ function model(words: string, splits: readonly string[] = ['d', 'h'], settings: 
   }
   const on = scripted(splits, data.serve, settings);
   /** Adds a lock, and the CheckTxnStatus response for its transaction. */
-  const lock = (key: string, startTs: bigint, writes: string | undefined, fate: object): void => {
+  const lock = (key: string, startTs: bigint, writes: string | undefined, status: object): void => {
     data.locks.set(key, { info: lockInfo({ at: key, of: 'primary', lockVersion: startTs }), writes });
-    data.statuses.set(startTs, fate);
+    data.statuses.set(startTs, status);
   };
   return { data, on, lock };
 }
@@ -78,9 +78,9 @@ describe('get', () => {
       'old',
       { resolvedLocks: [7n] },
     ],
-  ])('a lock whose transaction is %s', async (_, fate, value, fields) => {
+  ])('a lock whose transaction is %s', async (_, status, value, fields) => {
     const { on, lock } = model('a=old');
-    lock('a', 7n, 'new', fate);
+    lock('a', 7n, 'new', status);
     const snapshot = new Snapshot(on.components, 100n);
     expect(text(await on.run(snapshot.get('a')))).toBe(value);
     expect(on.commands().filter((command) => command !== 'KvResolveLock')).toEqual([
@@ -281,11 +281,11 @@ describe('scans', () => {
 
   test('matches a model, with locks of every status, in small pages over changing regions', async () => {
     const key = fc.constantFrom(...everyKey);
-    const fate = fc.constantFrom('before', 'after', 'rolledBack', 'pushed');
+    const status = fc.constantFrom('before', 'after', 'rolledBack', 'pushed');
     await fc.assert(
       fc.asyncProperty(
         fc.uniqueArray(key),
-        fc.uniqueArray(fc.tuple(key, fate, fc.constantFrom('x', undefined)), { selector: ([one]) => one }),
+        fc.uniqueArray(fc.tuple(key, status, fc.constantFrom('x', undefined)), { selector: ([one]) => one }),
         fc.array(fc.tuple(key, fc.constantFrom('', 'own'))),
         fc.uniqueArray(key, { maxLength: 3 }),
         fc.record({
@@ -301,13 +301,13 @@ describe('scans', () => {
           });
           const seen = new Map(stored.map((one) => [one, 'stored']));
           for (const [i, [one, its, value]] of locks.entries()) {
-            const fates: Record<string, object> = {
+            const outcomes: Record<string, object> = {
               before: { commitVersion: 90n },
               after: { commitVersion: 110n },
               rolledBack: { action: Action.TTLExpireRollback },
               pushed: { lockTtl: 9n, action: Action.MinCommitTSPushed },
             };
-            lock(one, BigInt(i + 1), value, fates[its] ?? {});
+            lock(one, BigInt(i + 1), value, outcomes[its] ?? {});
             if (its === 'before' && value === undefined) seen.delete(one);
             else if (its === 'before' && value !== undefined) seen.set(one, value);
           }

@@ -18,13 +18,13 @@ const step = fc.record({
   key: fc.nat(keys.length - 1),
 });
 /** The faults of successive requests. Later requests are served. */
-const fates = fc.array(fc.constantFrom('serve', 'serve', 'serve', 'serve', 'fail', 'lose', 'regroup'), {
+const faults = fc.array(fc.constantFrom('serve', 'serve', 'serve', 'serve', 'fail', 'lose', 'regroup'), {
   maxLength: 40,
   size: 'max',
 });
 
 /** One transaction as its caller sees it. */
-interface Told {
+interface CallerView {
   readonly txn: Transaction;
   /** '' for what was deleted. */
   readonly writes: Map<string, string>;
@@ -34,7 +34,7 @@ interface Told {
 }
 
 /** Throws for a request that no store should ever see. */
-function judge(model: PercolatorModel, now: bigint, { command, request }: Seen): void {
+function checkRequest(model: PercolatorModel, now: bigint, { command, request }: Seen): void {
   if (command !== 'KvPessimisticLock' && command !== 'KvPrewrite') return;
   const { startVersion, lockTtl, primaryLock, mutations } = request as unknown as kvrpcpb.PrewriteRequest;
   const ageMs = extractPhysical(now) - extractPhysical(startVersion);
@@ -52,14 +52,14 @@ test('under any faults, a transaction is atomic, matches its reported outcome, a
     fc.asyncProperty(
       fc.tuple(fc.boolean(), fc.boolean(), fc.boolean()),
       fc.array(step, { maxLength: 30, size: 'max' }),
-      fates,
+      faults,
       fc.record({ asyncCommit: fc.boolean(), onePhaseCommit: fc.boolean() }),
       async (pessimistic, plan, given, ways) => {
         const left = [...given];
         const wrong: unknown[] = [];
         const serve = (request: Seen): Answer => {
           try {
-            judge(model, on.now(), request);
+            checkRequest(model, on.now(), request);
           } catch (error) {
             wrong.push(error);
           }
@@ -74,12 +74,12 @@ test('under any faults, a transaction is atomic, matches its reported outcome, a
         const { clock, random, oracle, requester } = on;
         const deps = { requester, oracle, clock, random, logger: silentLogger };
         const client = createTxnClient({ warnOnLeak: false, ...ways }, deps);
-        const all: Told[] = [];
+        const all: CallerView[] = [];
         for (const isPessimistic of pessimistic) {
           const txn = await on.run(client.begin({ mode: isPessimistic ? 'pessimistic' : 'optimistic' }));
           all.push({ txn, writes: new Map(), locked: new Set(), committed: undefined });
         }
-        const end = async (told: Told, how: 'commit' | 'rollback'): Promise<void> => {
+        const end = async (told: CallerView, how: 'commit' | 'rollback'): Promise<void> => {
           if (told.txn.state !== 'active') return;
           try {
             await on.run<unknown>(how === 'commit' ? told.txn.commit() : told.txn.rollback());
@@ -91,7 +91,7 @@ test('under any faults, a transaction is atomic, matches its reported outcome, a
           }
         };
         for (const [index, one] of plan.entries()) {
-          const told = all[one.txn] as Told;
+          const told = all[one.txn] as CallerView;
           const key = keys[one.key] ?? '';
           const value = `${one.txn}.${index}`;
           const { txn } = told;

@@ -31,7 +31,7 @@ export class TxnScript {
   /** The events of the lifecycle hooks since the last command. */
   readonly #background: string[] = [];
   /** Requests that were printed. */
-  #told = 0;
+  #printed = 0;
 
   constructor() {
     this.#on = new ScriptedStores([], (seen) => this.#serve(seen));
@@ -183,8 +183,8 @@ export class TxnScript {
   }
 
   #ended(result: string): string {
-    const seen = this.#on.seen.slice(this.#told);
-    this.#told = this.#on.seen.length;
+    const seen = this.#on.seen.slice(this.#printed);
+    this.#printed = this.#on.seen.length;
     return [...seen.map((one) => this.#shown(one)), ...this.#background.splice(0), result].join('\n');
   }
 

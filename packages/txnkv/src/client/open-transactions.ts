@@ -40,7 +40,7 @@ export class OpenTransactions {
   readonly #young = new Map<TransactionCore, Young>();
   /** Weak references to the registered transactions. */
   readonly #old = new Map<TransactionCore, WeakRef<Held>>();
-  #growingUp: Timer | undefined;
+  #registerTimer: Timer | undefined;
   #count = 0;
 
   constructor(clock: Clock, logger: Logger, warnOnLeak: boolean) {
@@ -57,9 +57,9 @@ export class OpenTransactions {
     this.#count += 1;
     if (this.#registry === undefined) return;
     this.#young.set(core, { transaction, owner });
-    if (this.#growingUp !== undefined) return;
-    this.#growingUp = this.#clock.setTimer(youngMs, () => this.growUp());
-    this.#growingUp.unref();
+    if (this.#registerTimer !== undefined) return;
+    this.#registerTimer = this.#clock.setTimer(youngMs, () => this.registerRecent());
+    this.#registerTimer.unref();
   }
 
   ended(core: TransactionCore): void {
@@ -74,7 +74,7 @@ export class OpenTransactions {
    * throws `ClosedError`.
    */
   close(start: (rollback: (signal: AbortSignal) => Promise<void>) => void): void {
-    this.growUp();
+    this.registerRecent();
     for (const [core, held] of this.#old) {
       const transaction = held.deref();
       if (transaction === undefined || core.state.kind !== 'active') continue;
@@ -84,9 +84,9 @@ export class OpenTransactions {
   }
 
   /** Registers all recent transactions for leak detection, and drops the strong references to them. */
-  growUp(): void {
-    this.#growingUp?.cancel();
-    this.#growingUp = undefined;
+  registerRecent(): void {
+    this.#registerTimer?.cancel();
+    this.#registerTimer = undefined;
     for (const [core, { transaction, owner }] of this.#young) {
       this.#registry?.register(transaction, { core, owner }, core);
       this.#old.set(core, new WeakRef(transaction));

@@ -151,9 +151,9 @@ export function resolveTxnClientOptions(options: TxnClientOptions = {}): Resolve
 }
 
 function checkNumber(name: string, value: number): void {
-  const least = mayBeZero.has(name) ? 0 : 1;
+  const min = mayBeZero.has(name) ? 0 : 1;
   if (!mayBeFraction.has(name) && !Number.isInteger(value)) {
-    throw new ConfigError(`txn.${name}`, `must be an integer of at least ${least}`);
+    throw new ConfigError(`txn.${name}`, `must be an integer of at least ${min}`);
   }
-  if (!Number.isFinite(value) || value < least) throw new ConfigError(`txn.${name}`, `must be at least ${least}`);
+  if (!Number.isFinite(value) || value < min) throw new ConfigError(`txn.${name}`, `must be at least ${min}`);
 }

@@ -113,7 +113,7 @@ export interface TxnClientDeps {
 /** Default timeout of calls that visit every region, which takes minutes in a large cluster. */
 const everyRegionMs = 3_600_000;
 /** A pipelined transaction keeps sending heartbeats for at least this long. */
-const longestPipelinedMs = 24 * 3_600_000;
+const pipelinedMaxAgeMs = 24 * 3_600_000;
 
 /** The transactional API, available as `client.txn`. It begins transactions, opens snapshots and inspects locks. */
 export class TxnClient {
@@ -219,7 +219,7 @@ export class TxnClient {
     const requests = { priority, resourceGroup, resourceGroupTag, interceptors, context };
     const own = withRequestSettings(this.#components, requests);
     // A pipelined transaction may take hours (client-go allows a day).
-    const maxTxnAgeMs = Math.max(own.settings.maxTxnAgeMs, longestPipelinedMs);
+    const maxTxnAgeMs = Math.max(own.settings.maxTxnAgeMs, pipelinedMaxAgeMs);
     const retryCause = new RetryCause(own.clock);
     const components = { ...own, settings: { ...own.settings, maxTxnAgeMs }, broadcast: this.#broadcast, retryCause };
     await this.#stores.demandPipelining?.(limits);
@@ -435,7 +435,7 @@ export class TxnClient {
     retryCause?: RetryCause,
   ): Promise<Transaction> {
     this.#assertOpen();
-    let components = withRequestSettings(this.#noting(retryCause), requests);
+    let components = withRequestSettings(this.#withRetryCause(retryCause), requests);
     const startTs = given ?? (await components.timestamps.fresh(limits));
     let ageMs = 0;
     if (given !== undefined) {
@@ -470,7 +470,7 @@ export class TxnClient {
   }
 
   /** The client's components, set up to record each retry's cause in `retryCause` if there is one. */
-  #noting(retryCause: RetryCause | undefined): CommitComponents {
+  #withRetryCause(retryCause: RetryCause | undefined): CommitComponents {
     const shared = this.#components;
     if (retryCause === undefined) return shared;
     const requester = shared.requester.noting?.(({ name }, reason) => retryCause.note(name, reason));

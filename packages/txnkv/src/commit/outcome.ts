@@ -24,7 +24,7 @@ export interface TransactionId {
 /** The deadline of the call is the only limit. */
 const noBudget = { maxSleepMs: 0, weighted: false };
 /** Minimum pause between two status checks, when the first has changed the state that the second reads. */
-const shortestPauseMs = 20;
+const minPauseMs = 20;
 
 /**
  * Determines a transaction's outcome from its primary key. While the primary lock is live it waits, at most until the
@@ -48,7 +48,7 @@ export async function getOutcome(
       { redact: components.settings.redactKeys },
     );
     // Wait at most until the lock expires.
-    const maxWaitMs = status.kind === 'alive' ? components.timestamps.waitMs(startTs, ttlMs) : shortestPauseMs;
+    const maxWaitMs = status.kind === 'alive' ? components.timestamps.waitMs(startTs, ttlMs) : minPauseMs;
     await context.backoffer().backoffWithMax(backoffKinds.txnLock, maxWaitMs, reason);
   }
 }

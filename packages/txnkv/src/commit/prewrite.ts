@@ -218,8 +218,8 @@ export class Prewrite {
     const ttlMs = lockTtlMs(this.#plan.bytes, ageMs);
     if (mode.kind !== 'async' || !pessimistic) return ttlMs;
     // The lock must not expire before the latest possible commit timestamp.
-    const least = BigInt(extractPhysical(mode.maxCommitTs) - extractPhysical(startTs) + 1);
-    return ttlMs > least ? ttlMs : least;
+    const minTtlMs = BigInt(extractPhysical(mode.maxCommitTs) - extractPhysical(startTs) + 1);
+    return ttlMs > minTtlMs ? ttlMs : minTtlMs;
   }
 
   #secondaries(): Uint8Array[] {

@@ -55,7 +55,7 @@ export interface CollectedGarbage extends ResolvedLocks {
 
 const nothing = new Uint8Array(0);
 /** Timeout of each PD call. The whole collection may take minutes, but an unresponsive PD should be reported sooner. */
-const askMs = 30_000;
+const queryTimeoutMs = 30_000;
 
 /**
  * Makes versions older than `target` collectable. It forbids reads below `target`, resolves the locks below it, and
@@ -72,26 +72,26 @@ export async function collectGarbage(
   limits: CallLimits,
   keyspace?: TxnKeyspace,
 ): Promise<CollectedGarbage> {
-  const asking = (): CallLimits => {
-    const deadline = Math.min(limits.deadline, deadlineAfter(components.clock, askMs));
+  const pdLimits = (): CallLimits => {
+    const deadline = Math.min(limits.deadline, deadlineAfter(components.clock, queryTimeoutMs));
     return { deadline, signal: limits.signal };
   };
   // PD accepts any timestamp, and a safe point never decreases. A future one would block all reads until then.
-  const now = await components.timestamps.notAhead(target, asking());
+  const now = await components.timestamps.notAhead(target, pdLimits());
   if (now < target) throw new FutureTimestampError(target, now);
-  if (keyspace !== undefined) await demandOwnGc(control, keyspace, asking());
-  const { newTxnSafePoint } = await control.advanceTxnSafePoint(target, keyspace?.id, asking());
+  if (keyspace !== undefined) await assertOwnGc(control, keyspace, pdLimits());
+  const { newTxnSafePoint } = await control.advanceTxnSafePoint(target, keyspace?.id, pdLimits());
   // A transaction may still begin and read at the safe point itself. Only earlier ones are finished.
   const lastEnded = newTxnSafePoint > 0n ? newTxnSafePoint - 1n : 0n;
   const resolved = await resolveLocks(components, { start: nothing, end: nothing }, lastEnded, limits);
   if (keyspace === undefined) {
-    return jsonReady({ ...resolved, safePoint: await control.updateGcSafePoint(newTxnSafePoint, asking()) });
+    return jsonReady({ ...resolved, safePoint: await control.updateGcSafePoint(newTxnSafePoint, pdLimits()) });
   }
-  const safePoint = await control.advanceGcSafePoint(newTxnSafePoint, keyspace.id, asking());
-  return jsonReady({ ...resolved, safePoint, clusterSafePoint: await control.getGcSafePoint?.(asking()) });
+  const safePoint = await control.advanceGcSafePoint(newTxnSafePoint, keyspace.id, pdLimits());
+  return jsonReady({ ...resolved, safePoint, clusterSafePoint: await control.getGcSafePoint?.(pdLimits()) });
 }
 
-async function demandOwnGc(control: GcControl, { id, name }: TxnKeyspace, limits: CallLimits): Promise<void> {
+async function assertOwnGc(control: GcControl, { id, name }: TxnKeyspace, limits: CallLimits): Promise<void> {
   if (await hasOwnGc(control, id, limits)) return;
   throw new ConfigError(
     'keyspace',

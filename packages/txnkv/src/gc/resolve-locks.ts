@@ -44,11 +44,11 @@ export async function resolveLocks(
     const at: Uint8Array = cursor;
     const context = { deadline, signal, backoffer };
     const found = await scanRegionLocks(components, { start: at, end: range.end }, wanted, context);
-    const fates = await resolver.decideAll(found.locks, context);
-    if (fates.size > 0) {
+    const outcomes = await resolver.decideAll(found.locks, context);
+    if (outcomes.size > 0) {
       const outcome = await requester.sendToRegion(
         commands.KvResolveLock,
-        resolveManyLocksRequest(Array.from(fates, ([startTs, fate]) => [startTs, commitTsOf(fate)] as const)),
+        resolveManyLocksRequest(Array.from(outcomes, ([startTs, status]) => [startTs, commitTsOf(status)] as const)),
         { ...context, region: found.region, operation: 'lock resolution', attemptTimeoutMs: scanTimeoutMs },
         (response) => {
           if (response.error !== undefined) throw keyErrorOf(response.error, settings.redactKeys);

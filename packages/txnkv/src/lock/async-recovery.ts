@@ -26,9 +26,9 @@ export class AsyncRecovery {
   }
 
   /** Adds the response to a request for `requested` keys. Throws `ServerError` if responses contradict each other. */
-  add(answer: Pick<kvrpcpb.CheckSecondaryLocksResponse, 'locks' | 'commitTs'>, asked: number): void {
-    if (answer.locks.length < asked) this.#addMissing(answer.commitTs);
-    else for (const lock of answer.locks) this.#addLock(lock);
+  add(response: Pick<kvrpcpb.CheckSecondaryLocksResponse, 'locks' | 'commitTs'>, requested: number): void {
+    if (response.locks.length < requested) this.#addMissing(response.commitTs);
+    else for (const lock of response.locks) this.#addLock(lock);
   }
 
   /** The outcome. It is valid once all responses are added, unless `fellBack` is set. */

@@ -26,7 +26,7 @@ export type CleanRegions = Map<bigint, Set<Region>>;
  */
 export class LockCleaner {
   readonly #components: LockComponents;
-  readonly #underWay = new Map<string, Promise<Region>>();
+  readonly #inFlight = new Map<string, Promise<Region>>();
 
   constructor(components: LockComponents) {
     this.#components = components;
@@ -140,15 +140,15 @@ export class LockCleaner {
   async #once(name: string, context: ResolveContext, work: () => Promise<Region>): Promise<Region> {
     const { clock, retryCause } = this.#components;
     const late = (): Error => new DeadlineExceededError({ what: 'lock clean-up', attempts: retryCause?.attempts });
-    for (let other = this.#underWay.get(name); other !== undefined; other = this.#underWay.get(name)) {
+    for (let other = this.#inFlight.get(name); other !== undefined; other = this.#inFlight.get(name)) {
       const done = other.catch(() => undefined);
       const region = await waitWithin(done, clock, context, late);
       if (region !== undefined) return region;
     }
     const running = work().finally(() => {
-      if (this.#underWay.get(name) === running) this.#underWay.delete(name);
+      if (this.#inFlight.get(name) === running) this.#inFlight.delete(name);
     });
-    this.#underWay.set(name, running);
+    this.#inFlight.set(name, running);
     return running;
   }
 

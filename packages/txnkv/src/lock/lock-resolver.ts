@@ -131,22 +131,22 @@ export class LockResolver {
    */
   async decideAll(locks: readonly kvrpcpb.LockInfo[], options: ResolveContext): Promise<Map<bigint, FinalStatus>> {
     const context = contextOf(options);
-    const fates = new Map<bigint, FinalStatus>();
+    const outcomes = new Map<bigint, FinalStatus>();
     for (const lock of locks.flatMap(singleLocks)) {
       const { lockVersion: startTs, primaryLock: primary } = lock;
       // A pessimistic lock may name an outdated primary key, so that key's status does not apply to the other locks.
       if (isPessimistic(lock.lockType)) await this.#cleaner.rollbackPessimistic(lock, context);
-      else if (!fates.has(startTs)) {
+      else if (!outcomes.has(startTs)) {
         const known = this.#cache.get(startTs);
-        const question = { primary, startTs, callerStartTs: 0n, currentTs: maxTs };
-        const status = known ?? (await this.#decide(question, context));
+        const check = { primary, startTs, callerStartTs: 0n, currentTs: maxTs };
+        const status = known ?? (await this.#decide(check, context));
         if (!isFinal(status)) {
           throw new ServerError({ message: `could not resolve transaction ${startTs}: it is ${status.kind}` });
         }
-        fates.set(startTs, status);
+        outcomes.set(startTs, status);
       }
     }
-    return fates;
+    return outcomes;
   }
 
   /** The locks that calls are currently resolving. */
@@ -313,15 +313,15 @@ export class LockResolver {
     },
     context: ResolveContext,
   ): Promise<TxnStatus> {
-    const question = { ...about, rollbackIfNotExist: true, forceSyncCommit: false, pessimistic: false };
-    let status = await this.#query.ask(question, context);
+    const check = { ...about, rollbackIfNotExist: true, forceSyncCommit: false, pessimistic: false };
+    let status = await this.#query.check(check, context);
     if (status !== 'notFound' && status.kind === 'asyncCommit') {
       const recovery = await this.#recover(about.startTs, status.primaryLock, context);
       if (recovery !== undefined) {
         await this.#cleaner.resolveKeys(about.startTs, recovery.status, recovery.keys, context);
         return recovery.status;
       }
-      status = await this.#query.ask({ ...question, forceSyncCommit: true }, context);
+      status = await this.#query.check({ ...check, forceSyncCommit: true }, context);
     }
     return status === 'notFound' ? { kind: 'undecided' } : status;
   }

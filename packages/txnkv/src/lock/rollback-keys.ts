@@ -61,7 +61,7 @@ export async function releasePessimisticLocks(
 }
 
 /** Rolls a key back permanently, even if a lock request for it is still waiting in a store. */
-export async function refuseLock(
+export async function cancelLockRequest(
   components: RequestComponents,
   core: TransactionCore,
   key: Uint8Array,

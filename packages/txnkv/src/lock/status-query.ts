@@ -3,7 +3,7 @@ import { copyBytes, equalBytes } from '@tikv-client/codec';
 import { TxnNotFoundError } from '@tikv-client/errors';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import { commands } from '@tikv-client/kvproto';
-import type { StatusQuestion } from '../request/check-txn-status.js';
+import type { StatusCheck } from '../request/check-txn-status.js';
 import { checkTxnStatusRequest } from '../request/check-txn-status.js';
 import { keyErrorOf } from '../request/key-error.js';
 import type { LockComponents } from './components.js';
@@ -17,7 +17,7 @@ import { isFinal, txnStatusOf } from './txn-status.js';
 export const maxTs = 2n ** 64n - 1n;
 
 /** A status check, and whether its result may be cached. */
-interface Question extends StatusQuestion {
+interface Check extends StatusCheck {
   /** The primary key did not come from a lock and may be wrong, so the result must not be used to resolve locks. */
   readonly unproven?: boolean | undefined;
 }
@@ -47,27 +47,26 @@ export class StatusQuery {
    * `rollbackIfNotExist` is off. If the lock may look live only because the cached timestamp is old, it checks again
    * with a new one.
    */
-  async ask(question: Question, context: ResolveContext): Promise<TxnStatus | 'notFound'> {
-    const status = await this.#askOnce(question, context);
-    if (status === 'notFound' || status.kind !== 'alive' || status.pushed || question.currentTs === maxTs)
-      return status;
+  async check(check: Check, context: ResolveContext): Promise<TxnStatus | 'notFound'> {
+    const status = await this.#checkOnce(check, context);
+    if (status === 'notFound' || status.kind !== 'alive' || status.pushed || check.currentTs === maxTs) return status;
     const { timestamps } = this.#components;
-    if (!timestamps.mayHaveExpired(question.startTs, status.ttlMs)) return status;
-    return this.#askOnce({ ...question, currentTs: await timestamps.fresh(context) }, context);
+    if (!timestamps.mayHaveExpired(check.startTs, status.ttlMs)) return status;
+    return this.#checkOnce({ ...check, currentTs: await timestamps.fresh(context) }, context);
   }
 
-  async #askOnce(question: Question, context: ResolveContext): Promise<TxnStatus | 'notFound'> {
+  async #checkOnce(check: Check, context: ResolveContext): Promise<TxnStatus | 'notFound'> {
     const { requester, timestamps, settings } = this.#components;
-    const { startTs, primary, currentTs, forceSyncCommit } = question;
+    const { startTs, primary, currentTs, forceSyncCommit } = check;
     const expired = (ttlMs: bigint): boolean => currentTs === maxTs || timestamps.untilExpiredMs(startTs, ttlMs) <= 0;
     const status = await requester.send(
       commands.KvCheckTxnStatus,
-      checkTxnStatusRequest(question),
+      checkTxnStatusRequest(check),
       { ...context, key: primary, operation: 'transaction status check' },
       (response): TxnStatus | 'notFound' => {
         const { error } = response;
         if (error?.txnNotFound !== undefined) return 'notFound';
-        if (error?.primaryMismatch !== undefined && question.pessimistic) {
+        if (error?.primaryMismatch !== undefined && check.pessimistic) {
           return { kind: 'undecided', primaryMismatch: true };
         }
         if (error !== undefined) throw keyErrorOf(error, settings.redactKeys);
@@ -75,17 +74,15 @@ export class StatusQuery {
       },
     );
     if (status === 'notFound') return status;
-    if (isFinal(status) && question.unproven !== true) this.#cache.save(startTs, status);
-    return status.kind === 'undecided' && status.primaryMismatch !== true
-      ? this.#asAbandoned(status, question)
-      : status;
+    if (isFinal(status) && check.unproven !== true) this.#cache.save(startTs, status);
+    return status.kind === 'undecided' && status.primaryMismatch !== true ? this.#asAbandoned(status, check) : status;
   }
 
   /**
    * Remembers that a primary lock expired and was removed, so that the transaction also counts as dead at its other
    * locks.
    */
-  #asAbandoned(status: TxnStatus & { readonly kind: 'undecided' }, { startTs, primary }: Question): TxnStatus {
+  #asAbandoned(status: TxnStatus & { readonly kind: 'undecided' }, { startTs, primary }: Check): TxnStatus {
     if (status.expired === true) {
       this.#abandoned.set(startTs, copyBytes(primary));
       const [oldest] = this.#abandoned.keys();
@@ -117,8 +114,8 @@ export class StatusQuery {
     for (;;) {
       // A store reports a TTL of 0 for a lock that must be resolved unconditionally.
       const currentTs = lockTtl === 0n ? maxTs : await timestamps.forExpiry(startTs, lockTtl, context);
-      const question = { startTs, primary, callerStartTs, currentTs, rollbackIfNotExist, forceSyncCommit, pessimistic };
-      const status = await this.ask(question, context);
+      const check = { startTs, primary, callerStartTs, currentTs, rollbackIfNotExist, forceSyncCommit, pessimistic };
+      const status = await this.check(check, context);
       if (status !== 'notFound') return { status, cached: false };
       if (currentTs === maxTs || timestamps.untilExpiredMs(startTs, lockTtl) <= 0) {
         if (rollbackIfNotExist) throw new TxnNotFoundError({ startTs, primary }, { redact: settings.redactKeys });

@@ -16,9 +16,9 @@ import { storeWaitMs } from './lock-options.js';
 
 /** A lock that changed hands within this time is live, so its status is not checked (client-go: skip resolving). */
 const freshLockMs = 300;
-const atOnceMs = 5;
+const immediateResponseMs = 5;
 /** With less time left, a retry would time out before it could report the blocking lock. */
-const leastRestMs = 5;
+const minRemainingMs = 5;
 
 /** Locks keys of one region, waiting for other transactions' locks as `lockSettings.wait` allows. */
 export async function lockBatch(
@@ -32,10 +32,10 @@ export async function lockBatch(
   const { lockSettings, onReachedStore } = attempt;
   const deadline = Math.min(target.deadline, retryCause?.deadline ?? Infinity);
   let holderTtlMs: number | undefined;
-  let obstacle: Error | undefined;
+  let blockingLock: Error | undefined;
   for (;;) {
-    const askedAt = clock.monotonic();
-    const answer = await requester
+    const requestedAt = clock.monotonic();
+    const result = await requester
       .sendToRegion(
         commands.KvPessimisticLock,
         // Built for each attempt, so that the lock's TTL and the wait count from now.
@@ -51,13 +51,13 @@ export async function lockBatch(
         },
       )
       .catch((error: unknown) => {
-        throw naming(obstacle, error, clock.now());
+        throw withBlockingLock(blockingLock, error, clock.now());
       });
-    if (answer === regroup || Array.isArray(answer)) {
-      retryCause?.end(obstacle);
-      return answer as readonly LockFinding[] | Regroup;
+    if (result === regroup || Array.isArray(result)) {
+      retryCause?.end(blockingLock);
+      return result as readonly LockFinding[] | Regroup;
     }
-    const met = answer as kvrpcpb.LockInfo;
+    const met = result as kvrpcpb.LockInfo;
     const locks = singleLocks(met);
     // The lock that errors report. Any holder of a shared lock will do.
     const lock = locks[0] ?? met;
@@ -77,23 +77,23 @@ export async function lockBatch(
     const now = clock.monotonic();
     if (now >= lockSettings.wait.untilMs) throw keyLockedError(lock, settings.redactKeys, 'waitTimeout');
     target.signal?.throwIfAborted();
-    obstacle = keyLockedError(lock, settings.redactKeys);
-    retryCause?.note(backoffKinds.txnLockFast.name, obstacle);
+    blockingLock = keyLockedError(lock, settings.redactKeys);
+    retryCause?.note(backoffKinds.txnLockFast.name, blockingLock);
     // The store has already waited for the lock, so only the call's deadline is left to check.
-    if (deadline - now < leastRestMs) {
+    if (deadline - now < minRemainingMs) {
       const waited = keyLockedError(lock, settings.redactKeys, 'waitTimeout');
-      throw naming(waited, target.backoffer().deadlineError('lock keys'), clock.now());
+      throw withBlockingLock(waited, target.backoffer().deadlineError('lock keys'), clock.now());
     }
     // Avoid a busy loop if the store responds without waiting.
-    if (now - askedAt < atOnceMs) {
-      await target.backoffer().backoffWithMax(backoffKinds.txnLockFast, ttlMs, obstacle);
+    if (now - requestedAt < immediateResponseMs) {
+      await target.backoffer().backoffWithMax(backoffKinds.txnLockFast, ttlMs, blockingLock);
     }
   }
 }
 
 /** Adds the blocking lock, if known, to a `DeadlineExceededError`. */
-function naming(obstacle: Error | undefined, error: unknown, time: number): unknown {
-  if (obstacle === undefined || !(error instanceof DeadlineExceededError)) return error;
-  const attempts = [...error.attempts, { kind: backoffKinds.txnLockFast.name, reason: obstacle, time }];
+function withBlockingLock(blockingLock: Error | undefined, error: unknown, time: number): unknown {
+  if (blockingLock === undefined || !(error instanceof DeadlineExceededError)) return error;
+  const attempts = [...error.attempts, { kind: backoffKinds.txnLockFast.name, reason: blockingLock, time }];
   return new DeadlineExceededError({ what: error.what, attempts });
 }

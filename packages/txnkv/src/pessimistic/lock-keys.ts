@@ -40,9 +40,9 @@ export async function lockKeys(
       send: async (part, where) => {
         const mine = part.flatMap((at) => indexes[at] ?? []);
         const its = mine.flatMap((index) => targets[index] ?? []);
-        const answer = await lockBatch(components, core, its, attempt, where);
-        if (answer === regroup) return regroup;
-        for (const [at, index] of mine.entries()) found[index] = (answer as readonly LockFinding[])[at] ?? unknown;
+        const result = await lockBatch(components, core, its, attempt, where);
+        if (result === regroup) return regroup;
+        for (const [at, index] of mine.entries()) found[index] = (result as readonly LockFinding[])[at] ?? unknown;
         if (mine.includes(0) && mine.length < targets.length) heartbeat?.start(targets[0]?.key ?? nothing);
         return undefined;
       },

@@ -89,7 +89,7 @@ export function resolveLockSettings(options: LockKeysOptions | undefined, nowMs:
 }
 
 /** Maximum wait in a store, after which the request is sent again. It keeps a missing response distinct from a wait. */
-export const longestStoreWaitMs = 2000;
+export const maxStoreWaitMs = 2000;
 
 /**
  * With at most this much time left, an attempt may use all of it, and otherwise half (see the requester's
@@ -97,7 +97,7 @@ export const longestStoreWaitMs = 2000;
  */
 const undividedMs = 1000;
 /** Time reserved for the response to arrive before the deadline. */
-const answerMs = 50;
+const responseMarginMs = 50;
 
 /**
  * Computes a request's `wait_timeout`. -1 means no wait, and 0 would select the store's default.
@@ -108,7 +108,7 @@ const answerMs = 50;
  */
 export function storeWaitMs(wait: LockWait, nowMs: number, restMs: number, ttlMs = Infinity): bigint {
   if (wait.kind === 'noWait') return -1n;
-  const patience = restMs > undividedMs ? restMs * 0.4 : Math.max(restMs - answerMs, restMs / 2);
-  const left = Math.min(wait.untilMs - nowMs, longestStoreWaitMs, patience, Math.max(1, ttlMs));
+  const attemptShareMs = restMs > undividedMs ? restMs * 0.4 : Math.max(restMs - responseMarginMs, restMs / 2);
+  const left = Math.min(wait.untilMs - nowMs, maxStoreWaitMs, attemptShareMs, Math.max(1, ttlMs));
   return left < 1 ? -1n : BigInt(Math.floor(left));
 }

@@ -1,13 +1,13 @@
 import { compareBytes } from '@tikv-client/codec';
 import type { CallLimits } from '@tikv-client/runtime';
-import { refuseLock, releasePessimisticLocks } from '../lock/rollback-keys.js';
+import { cancelLockRequest, releasePessimisticLocks } from '../lock/rollback-keys.js';
 import { textOf } from '../arguments/bytes.js';
 import { until } from '../lock/until.js';
 import type { LockTarget } from '../request/pessimistic-lock.js';
 import type { ReadComponents } from '../snapshot/components.js';
 import type { TransactionCore } from '../state/transaction-core.js';
 import type { TransactionState } from '../state/transaction-state.js';
-import { longestStoreWaitMs } from './lock-options.js';
+import { maxStoreWaitMs } from './lock-options.js';
 
 /** Releases one transaction's locks in the background, one group at a time. */
 export class LockReleases {
@@ -35,7 +35,7 @@ export class LockReleases {
       for (const { key } of targets) {
         const awaited = this.#awaited.get(textOf(key));
         // Do not mistake this call's lock for an orphaned one.
-        if (awaited !== undefined) awaited.askedUntilMs = limits.deadline + longestStoreWaitMs;
+        if (awaited !== undefined) awaited.requestedUntilMs = limits.deadline + maxStoreWaitMs;
       }
     }
     await this.#over(limits);
@@ -52,11 +52,11 @@ export class LockReleases {
   /** Releases the locks of a finished transaction, and makes its queued lock requests fail. */
   async finish(held: readonly Uint8Array[], limits: CallLimits): Promise<void> {
     await this.#over(limits);
-    const refused = Array.from(this.#awaited.values(), async ({ key }) =>
-      refuseLock(this.#components, this.#core, key, limits),
+    const cancelled = Array.from(this.#awaited.values(), async ({ key }) =>
+      cancelLockRequest(this.#components, this.#core, key, limits),
     );
     const released = releasePessimisticLocks(this.#components, this.#core, held, this.#core.forUpdateTs, limits);
-    await Promise.all([...refused, released]);
+    await Promise.all([...cancelled, released]);
     this.#awaited.clear();
   }
 
@@ -64,10 +64,10 @@ export class LockReleases {
    * Releases the locks on `keys` that were taken at or before `forUpdateTs`. `outcomeUnknown` means that their lock
    * request got no response.
    */
-  start(keys: readonly Uint8Array[], forUpdateTs: bigint, unheard = false): void {
+  start(keys: readonly Uint8Array[], forUpdateTs: bigint, outcomeUnknown = false): void {
     const { clock, settings, timestamps, background } = this.#components;
     // A store hands a lock only to a fair request for a single key. Other waiters are woken to retry.
-    if (unheard && settings.fairLocking && keys.length === 1) for (const key of keys) this.#await(key);
+    if (outcomeUnknown && settings.fairLocking && keys.length === 1) for (const key of keys) this.#await(key);
     const release = async (signal: AbortSignal): Promise<void> => {
       const limits = { deadline: clock.monotonic() + settings.managedLockTtlMs, signal };
       // A fair lock may have been taken above the requested timestamp.
@@ -90,8 +90,8 @@ export class LockReleases {
   }
 
   #await(key: Uint8Array): void {
-    const untilMs = this.#components.clock.monotonic() + longestStoreWaitMs;
-    this.#awaited.set(textOf(key), { key, untilMs, askedUntilMs: untilMs });
+    const untilMs = this.#components.clock.monotonic() + maxStoreWaitMs;
+    this.#awaited.set(textOf(key), { key, untilMs, requestedUntilMs: untilMs });
     if (!this.#isWatching) void this.#watch();
   }
 
@@ -101,11 +101,11 @@ export class LockReleases {
     this.#isWatching = true;
     try {
       while (this.#awaited.size > 0) {
-        await clock.sleep(longestStoreWaitMs, background.signal);
+        await clock.sleep(maxStoreWaitMs, background.signal);
         const now = clock.monotonic();
-        const isAsking = !ended.has(this.#core.state.kind);
+        const isRequesting = !ended.has(this.#core.state.kind);
         const due = [...this.#awaited].filter(
-          ([, { untilMs, askedUntilMs }]) => untilMs <= now && !(isAsking && askedUntilMs > now),
+          ([, { untilMs, requestedUntilMs }]) => untilMs <= now && !(isRequesting && requestedUntilMs > now),
         );
         for (const [name] of due) this.#awaited.delete(name);
         this.#releaseUnheld(due.map(([, { key }]) => key));
@@ -123,7 +123,7 @@ interface Awaited {
   /** Until this monotonic time, a store may still lock the key for the abandoned request. */
   readonly untilMs: number;
   /** Until this monotonic time, a later call may still be requesting the lock. */
-  askedUntilMs: number;
+  requestedUntilMs: number;
 }
 
 /** States in which the transaction requests no more locks. */

@@ -28,7 +28,7 @@ export class PessimisticLocks {
   readonly #core: TransactionCore;
   readonly #heartbeat: Heartbeat;
   readonly #held = new Map<string, Held>();
-  readonly #refused = new Set<string>();
+  readonly #failed = new Set<string>();
   /** Keys that had to be absent, but exist. */
   readonly #existing = new Set<string>();
   /** A delayed copy of a fair request can replace a lost lock despite a conflict, so the prewrite checks these locks' timestamps. */
@@ -59,7 +59,7 @@ export class PessimisticLocks {
 
   /** Whether the last attempt to lock the key failed without revealing anything about its value. */
   lastLockFailed(key: Uint8Array): boolean {
-    return this.#refused.size > 0 && this.#refused.has(textOf(key));
+    return this.#failed.size > 0 && this.#failed.has(textOf(key));
   }
 
   /** Throws if the transaction holds only a shared lock on the key. */
@@ -187,7 +187,7 @@ export class PessimisticLocks {
         this.#held.delete(textOf(key));
         this.#core.buffer.setFlags(key, 'deleteLocked');
       }
-      this.#refuse(taken, forUpdateTs, undefined, error);
+      this.#onLockFailure(taken, forUpdateTs, undefined, error);
       throw error;
     }
   }
@@ -312,9 +312,9 @@ export class PessimisticLocks {
     let forUpdateTs = firstTs;
     // Only an existing key is locked and can be the primary, so try one key at a time until there is one.
     while (missing.length > 1 && lockSettings.lockOnlyIfExists && this.#core.primary === undefined) {
-      forUpdateTs = await this.#lockAnew(missing.splice(0, 1), lockSettings, limits, forUpdateTs, newTs, findings);
+      forUpdateTs = await this.#acquire(missing.splice(0, 1), lockSettings, limits, forUpdateTs, newTs, findings);
     }
-    if (missing.length > 0) await this.#lockAnew(missing, lockSettings, limits, forUpdateTs, newTs, findings);
+    if (missing.length > 0) await this.#acquire(missing, lockSettings, limits, forUpdateTs, newTs, findings);
     return targets.map(({ key }) => findings.get(textOf(key)) ?? unknown);
   }
 
@@ -344,7 +344,7 @@ export class PessimisticLocks {
     return !(target.mustBeAbsent || lockSettings.checkExistence) || held.exists !== undefined;
   }
 
-  async #lockAnew(
+  async #acquire(
     targets: readonly LockTarget[],
     lockSettings: LockSettings,
     limits: CallLimits,
@@ -384,11 +384,11 @@ export class PessimisticLocks {
             forUpdateTs = await newTs(error.conflictCommitTs);
             continue;
           } catch (failure) {
-            this.#refuse(targets, forUpdateTs, chosen, failure);
+            this.#onLockFailure(targets, forUpdateTs, chosen, failure);
             throw failure;
           }
         }
-        this.#refuse(targets, hasReachedStore ? forUpdateTs : undefined, chosen, error);
+        this.#onLockFailure(targets, hasReachedStore ? forUpdateTs : undefined, chosen, error);
         throw error;
       }
     }
@@ -428,7 +428,7 @@ export class PessimisticLocks {
     const name = textOf(key);
     const before = this.#held.get(name);
     this.#held.set(name, held);
-    this.#refused.delete(name);
+    this.#failed.delete(name);
     if (before === undefined) this.#statement?.taken.add(name);
     this.#statement?.spare.delete(name);
     const locked = shared ? 'setLockedShared' : 'setLocked';
@@ -439,7 +439,7 @@ export class PessimisticLocks {
   /**
    * Releases any locks that a failed call may have taken. `forUpdateTs` is `undefined` if no request reached a store.
    */
-  #refuse(
+  #onLockFailure(
     targets: readonly LockTarget[],
     forUpdateTs: bigint | undefined,
     chosen: Uint8Array | undefined,
@@ -449,17 +449,17 @@ export class PessimisticLocks {
     const keys = targets.flatMap(({ key }) => (this.holds(key) ? [] : [key]));
     const certain = error instanceof WriteConflictError || error instanceof KeyExistsError;
     if (error instanceof KeyExistsError) this.#existing.add(textOf(error.key));
-    else for (const key of keys) this.#refused.add(textOf(key));
+    else for (const key of keys) this.#failed.add(textOf(key));
     // A store locks all keys of a request or none, so a single key that it definitely rejected is not locked.
     if (forUpdateTs === undefined || keys.length === 0 || (certain && targets.length === 1)) return;
     this.#releaseLater(keys, forUpdateTs, !(error instanceof KeyError));
   }
 
   /** Releases, in the background, the locks taken at or before `forUpdateTs`. The next lock call waits for that. */
-  #releaseLater(keys: readonly Uint8Array[], forUpdateTs = this.#core.forUpdateTs, unheard = false): void {
+  #releaseLater(keys: readonly Uint8Array[], forUpdateTs = this.#core.forUpdateTs, outcomeUnknown = false): void {
     if (keys.length === 0) return;
     this.#needsNewTs = true;
-    this.#releases.start(keys, forUpdateTs, unheard);
+    this.#releases.start(keys, forUpdateTs, outcomeUnknown);
   }
 }
 

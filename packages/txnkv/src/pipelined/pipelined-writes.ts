@@ -67,7 +67,7 @@ export class PipelinedWrites {
   readonly #pace: FlushPace;
   readonly #onEnd: () => void;
   readonly #end = new AbortController();
-  #gathering: MemBuffer;
+  #buffer: MemBuffer;
   #flushing: MemBuffer | undefined;
   /** Never rejects: see `#failure`. */
   #flush: Promise<void> | undefined;
@@ -93,7 +93,7 @@ export class PipelinedWrites {
     this.#settings = settings;
     this.#pace = new FlushPace(settings.throttleRatio);
     this.#onEnd = onEnd;
-    this.#gathering = this.#newBuffer();
+    this.#buffer = this.#newBuffer();
   }
 
   /** Number of flushes so far, including the one in flight. */
@@ -103,12 +103,12 @@ export class PipelinedWrites {
 
   /** Bytes of keys and values that are still buffered. */
   get buffered(): number {
-    return this.#gathering.size + (this.#flushing?.size ?? 0);
+    return this.#buffer.size + (this.#flushing?.size ?? 0);
   }
 
   /** Totals of all writes, flushed or not. A key counts once for each flush that contains it. */
   get written(): { readonly keys: number; readonly bytes: number } {
-    const { count, size } = this.#gathering;
+    const { count, size } = this.#buffer;
     return { keys: this.#flushedKeys + count, bytes: this.#flushedBytes + size };
   }
 
@@ -120,15 +120,15 @@ export class PipelinedWrites {
 
   /** The buffered value of a key. A delete is `tombstone`. */
   local(key: Uint8Array): Uint8Array | undefined {
-    return this.#gathering.get(key)?.value ?? this.#flushing?.get(key)?.value;
+    return this.#buffer.get(key)?.value ?? this.#flushing?.get(key)?.value;
   }
 
   /**
    * Buffers a write without copying it. Resolves when the buffer has capacity again. `limits` apply only to that wait.
    */
   put(key: Uint8Array, value: Uint8Array, limits: CallLimits): Promise<void> {
-    this.#gathering.set(key, value);
-    return this.#room(limits);
+    this.#buffer.set(key, value);
+    return this.#afterWrite(limits);
   }
 
   insert(key: Uint8Array, value: Uint8Array, limits: CallLimits): Promise<void> {
@@ -136,14 +136,14 @@ export class PipelinedWrites {
     if (there !== undefined && there !== tombstone) {
       throw new KeyExistsError({ key }, { redact: this.#components.settings.redactKeys });
     }
-    if (there === undefined) this.#gathering.set(key, value, 'setPresumeNotExists', 'setNewlyInserted');
-    else this.#gathering.set(key, value);
-    return this.#room(limits);
+    if (there === undefined) this.#buffer.set(key, value, 'setPresumeNotExists', 'setNewlyInserted');
+    else this.#buffer.set(key, value);
+    return this.#afterWrite(limits);
   }
 
   delete(key: Uint8Array, limits: CallLimits): Promise<void> {
-    this.#gathering.delete(key);
-    return this.#room(limits);
+    this.#buffer.delete(key);
+    return this.#afterWrite(limits);
   }
 
   async commit(constraints: CommitConstraints, limits: CallLimits): Promise<bigint | undefined> {
@@ -152,7 +152,7 @@ export class PipelinedWrites {
     core.moveTo({ kind: 'committing' });
     try {
       await this.#flushed(limits);
-      if (this.#gathering.count > 0) this.#startFlush();
+      if (this.#buffer.count > 0) this.#startFlush();
       await this.#flushed(limits);
       const { primary } = core;
       if (primary === undefined) {
@@ -182,7 +182,7 @@ export class PipelinedWrites {
   rollback(): void {
     if (this.core.state.kind === 'rolledBack') return;
     this.core.assertActive();
-    this.#giveUp();
+    this.#abort();
   }
 
   async outcome(limits: CallLimits): Promise<TransactionOutcome> {
@@ -205,20 +205,20 @@ export class PipelinedWrites {
 
   /** Rolls back a transaction that was garbage-collected while open. */
   abandon(): void {
-    if (this.core.state.kind === 'active') this.#giveUp();
+    if (this.core.state.kind === 'active') this.#abort();
   }
 
   /** Handles the loss of the primary lock, after which further writes are pointless. */
   #lost(error: Error): void {
     if (this.core.state.kind !== 'active') return;
     this.#failure ??= { error };
-    this.#giveUp();
+    this.#abort();
   }
 
-  #giveUp(): void {
+  #abort(): void {
     this.core.moveTo({ kind: 'rolledBack' });
     this.#heartbeat.stop();
-    this.#gathering = this.#newBuffer();
+    this.#buffer = this.#newBuffer();
     this.#cleanUp();
     this.#onEnd();
   }
@@ -228,32 +228,32 @@ export class PipelinedWrites {
     return new MemBuffer({ ...this.#components.settings, maxTxnBytes: Infinity });
   }
 
-  #room(limits: CallLimits): Promise<void> {
+  #afterWrite(limits: CallLimits): Promise<void> {
     this.#flushIfDue();
-    const room = this.#isFull ? this.#waitForRoom(limits) : ready;
+    const capacity = this.#isFull ? this.#waitForCapacity(limits) : ready;
     this.#sinceTurn += 1;
-    if (this.#sinceTurn < writesPerTurn) return room;
+    if (this.#sinceTurn < writesPerTurn) return capacity;
     this.#sinceTurn = 0;
-    return this.#afterTurn(room);
+    return this.#afterTurn(capacity);
   }
 
-  async #afterTurn(room: Promise<void>): Promise<void> {
-    await room;
+  async #afterTurn(capacity: Promise<void>): Promise<void> {
+    await capacity;
     await new Promise<void>((resolve) => this.#components.clock.nextTurn(resolve));
   }
 
   get #isFull(): boolean {
-    return memoryOf(this.#gathering) >= this.#settings.maxBufferedBytes;
+    return memoryOf(this.#buffer) >= this.#settings.maxBufferedBytes;
   }
 
   #flushIfDue(): void {
     if (this.#flush !== undefined) return;
     const { flushKeys, flushBytes } = this.#settings;
-    const isEnough = this.#gathering.count >= flushKeys && memoryOf(this.#gathering) >= flushBytes;
+    const isEnough = this.#buffer.count >= flushKeys && memoryOf(this.#buffer) >= flushBytes;
     if (isEnough || this.#isFull) this.#startFlush();
   }
 
-  async #waitForRoom(limits: CallLimits): Promise<void> {
+  async #waitForCapacity(limits: CallLimits): Promise<void> {
     const { clock, retryCause } = this.#components;
     while (this.#flush !== undefined && this.#isFull) {
       await until(this.#flush, 'buffer space for further writes (this write is kept)', clock, limits, retryCause);
@@ -269,8 +269,8 @@ export class PipelinedWrites {
   }
 
   #startFlush(): void {
-    const buffer = this.#gathering;
-    this.#gathering = this.#newBuffer();
+    const buffer = this.#buffer;
+    this.#buffer = this.#newBuffer();
     this.#flushing = buffer;
     this.#flushedKeys += buffer.count;
     this.#flushedBytes += buffer.size;
@@ -279,7 +279,7 @@ export class PipelinedWrites {
       .catch((error: unknown) => {
         this.#failure ??= { error };
         // During a commit, `commit` reports the failure instead.
-        if (this.core.state.kind === 'active') this.#giveUp();
+        if (this.core.state.kind === 'active') this.#abort();
       })
       .then(() => {
         this.#flushing = undefined;
@@ -313,7 +313,7 @@ export class PipelinedWrites {
       const large: LargeTransaction = {
         onLost: (error) => this.#lost(error),
         onBeat: (minCommitTs) =>
-          this.#inBackground('transaction status broadcast', (signal) => this.#tell({ minCommitTs }, signal)),
+          this.#inBackground('transaction status broadcast', (signal) => this.#broadcast({ minCommitTs }, signal)),
       };
       this.#heartbeat.start(chosen.key, { large });
       rest = mutations.filter((mutation) => mutation !== chosen);
@@ -324,7 +324,7 @@ export class PipelinedWrites {
   }
 
   #finish(commitTs: bigint): void {
-    this.#inBackground('commit of flushed keys', async (signal) => this.#settle(commitTs, signal));
+    this.#inBackground('commit of flushed keys', async (signal) => this.#resolveLocks(commitTs, signal));
   }
 
   #cleanUp(): void {
@@ -336,28 +336,28 @@ export class PipelinedWrites {
       if (primary === undefined) return;
       const deadline = deadlineAfter(this.#components.clock, flushMs);
       await rollbackKeys(this.#components, this.core, [primary], { deadline, signal });
-      await this.#settle(0n, signal);
+      await this.#resolveLocks(0n, signal);
     });
   }
 
   /** Broadcasts the outcome, and then resolves the locks region by region. */
-  async #settle(commitTs: bigint, signal: AbortSignal): Promise<void> {
+  async #resolveLocks(commitTs: bigint, signal: AbortSignal): Promise<void> {
     const range = this.flushed.locked.bounds;
     if (range === undefined) return;
-    await this.#tell({ state: commitTs === 0n ? 'rolledBack' : 'committed', commitTs }, signal);
+    await this.#broadcast({ state: commitTs === 0n ? 'rolledBack' : 'committed', commitTs }, signal);
     const limits = { deadline: deadlineAfter(this.#components.clock, resolveMs), signal };
     await resolveFlushed(this.#components, this.core.startTs, commitTs, range, limits);
     // That pass finds only existing locks. Rollback records make the stores reject a flush that arrives after it.
     await rollbackKeys(this.#components, this.core, this.#unconfirmed.splice(0), limits);
     // Stores cache the outcome until they receive this.
-    await this.#tell({ state: 'completed', commitTs }, signal);
+    await this.#broadcast({ state: 'completed', commitTs }, signal);
   }
 
   /** Broadcasts the status. It never rejects, because readers can still check the primary key. */
-  async #tell(news: Partial<LargeTransactionStatus>, signal: AbortSignal): Promise<void> {
+  async #broadcast(fields: Partial<LargeTransactionStatus>, signal: AbortSignal): Promise<void> {
     const { broadcast, clock, logger } = this.#components;
     const { startTs } = this.core;
-    const status = { startTs, state: 'ongoing', commitTs: 0n, minCommitTs: 0n, ...news } as const;
+    const status = { startTs, state: 'ongoing', commitTs: 0n, minCommitTs: 0n, ...fields } as const;
     await broadcast?.(status, { deadline: deadlineAfter(clock, broadcastMs), signal }).catch((error: unknown) =>
       logger.warn('could not broadcast the status of a transaction', { startTs, error }),
     );

@@ -11,7 +11,7 @@ import { resolveLockRequest } from '../request/resolve-lock.js';
 /** Resolving a whole region can be slow. */
 const attemptTimeoutMs = 30_000;
 /** Regions resolved in parallel (as in client-go). */
-const atOnce = 8;
+const concurrency = 8;
 
 /**
  * Commits all locks of a transaction in a range, or rolls them back if `commitTs` is 0n. After a failure it waits for
@@ -64,7 +64,7 @@ export async function resolveFlushed(
       .catch(fail)
       .finally(() => running.delete(pass));
     running.add(pass);
-    if (running.size >= atOnce) await Promise.race(running);
+    if (running.size >= concurrency) await Promise.race(running);
   }
   await Promise.all(running);
   if (failure !== undefined) throw failure.error;

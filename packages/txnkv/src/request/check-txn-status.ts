@@ -1,7 +1,7 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 
 /** The parameters of a transaction status check. */
-export interface StatusQuestion {
+export interface StatusCheck {
   readonly startTs: bigint;
   readonly primary: Uint8Array;
   /** A live transaction's commit is pushed above this timestamp. 0n pushes nothing. */
@@ -17,8 +17,8 @@ export interface StatusQuestion {
 }
 
 /** KvCheckTxnStatus: returns a transaction's status, and rolls it back if its primary lock has expired. */
-export function checkTxnStatusRequest(question: StatusQuestion): kvrpcpb.CheckTxnStatusRequest {
-  const { primary, startTs, callerStartTs, currentTs, rollbackIfNotExist, forceSyncCommit, pessimistic } = question;
+export function checkTxnStatusRequest(check: StatusCheck): kvrpcpb.CheckTxnStatusRequest {
+  const { primary, startTs, callerStartTs, currentTs, rollbackIfNotExist, forceSyncCommit, pessimistic } = check;
   return {
     context: undefined,
     primaryKey: primary,

@@ -34,7 +34,7 @@ export interface LockQuestion {
 }
 
 /** The fields shared by all requests of one attempt to lock keys. */
-export interface LockAttempt<Wish extends LockQuestion = LockQuestion> {
+export interface LockAttempt<Settings extends LockQuestion = LockQuestion> {
   readonly primary: Uint8Array;
   readonly forUpdateTs: bigint;
   readonly isFirstLock: boolean;
@@ -42,7 +42,7 @@ export interface LockAttempt<Wish extends LockQuestion = LockQuestion> {
    * Whether the store hands the lock over after a wait, even if the key has changed meanwhile. Only for a single key.
    */
   readonly isFair: boolean;
-  readonly lockSettings: Wish;
+  readonly lockSettings: Settings;
   /** Called when a store has processed one of the requests, or may have. */
   readonly onReachedStore?: (() => void) | undefined;
 }

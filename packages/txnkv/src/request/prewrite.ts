@@ -47,7 +47,7 @@ export function prewriteRequest(core: TransactionCore, batch: PrewriteBatch): kv
   const { mode } = batch;
   const { startTs, forUpdateTs, pessimistic, primary = nothing, assertionLevel } = core;
   const newest = forUpdateTs > startTs ? forUpdateTs : startTs;
-  const least = mode.kind !== '2pc' && mode.minCommitTs > newest ? mode.minCommitTs : newest + 1n;
+  const minCommitTs = mode.kind !== '2pc' && mode.minCommitTs > newest ? mode.minCommitTs : newest + 1n;
   return {
     context: undefined,
     mutations: batch.mutations,
@@ -62,7 +62,7 @@ export function prewriteRequest(core: TransactionCore, batch: PrewriteBatch): kv
       : [],
     txnSize: batch.txnSize,
     forUpdateTs: pessimistic ? newest : 0n,
-    minCommitTs: least,
+    minCommitTs: minCommitTs,
     useAsyncCommit: mode.kind === 'async',
     secondaries: batch.secondaries,
     tryOnePc: mode.kind === '1pc',

@@ -15,7 +15,7 @@ export function resolveLockRequest(
 }
 
 /** KvResolveLock for several transactions, identified by start timestamp: resolves all their locks in the region. */
-export function resolveManyLocksRequest(fates: Iterable<readonly [bigint, CommitTs]>): kvrpcpb.ResolveLockRequest {
-  const txnInfos = Array.from(fates, ([txn, status]) => ({ txn, status, isTxnFile: false }));
+export function resolveManyLocksRequest(outcomes: Iterable<readonly [bigint, CommitTs]>): kvrpcpb.ResolveLockRequest {
+  const txnInfos = Array.from(outcomes, ([txn, status]) => ({ txn, status, isTxnFile: false }));
   return { ...everyLock, startVersion: 0n, commitVersion: 0n, txnInfos, keys: [] };
 }

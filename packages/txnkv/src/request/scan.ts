@@ -1,6 +1,6 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 
-export interface ScanQuestion {
+export interface ScanParams {
   /** The start key (inclusive), or the end key (exclusive) of a reverse scan. */
   readonly from: Uint8Array;
   /** The end key (exclusive), or the start key (inclusive) of a reverse scan. */
@@ -12,6 +12,6 @@ export interface ScanQuestion {
 }
 
 /** KvScan: reads pairs of one region at a timestamp. */
-export function scanRequest({ from, to, limit, version, keyOnly, reverse }: ScanQuestion): kvrpcpb.ScanRequest {
+export function scanRequest({ from, to, limit, version, keyOnly, reverse }: ScanParams): kvrpcpb.ScanRequest {
   return { context: undefined, startKey: from, endKey: to, limit, version, keyOnly, reverse, sampleStep: 0 };
 }

@@ -132,7 +132,7 @@ async function checkChosen(
 ): Promise<void> {
   if (timestamp !== undefined) {
     if (staleRead !== true && cachedSafePoint !== true) return checkReadTimestamp(components, timestamp, limits);
-    await checkHasCome(components, timestamp, limits);
+    await checkIssued(components, timestamp, limits);
   }
   return components.safePoint.check(chosen, limits);
 }
@@ -144,11 +144,11 @@ export async function checkReadTimestamp(
   limits: CallLimits,
 ): Promise<void> {
   if (timestamp === maxTs) return;
-  await checkHasCome(components, timestamp, limits);
+  await checkIssued(components, timestamp, limits);
   await components.safePoint.checkFresh(timestamp, limits);
 }
 
-async function checkHasCome(components: ReadComponents, timestamp: bigint, limits: CallLimits): Promise<void> {
+async function checkIssued(components: ReadComponents, timestamp: bigint, limits: CallLimits): Promise<void> {
   if (checkTimestamp('timestamp', timestamp) > maxInt64) {
     throw new InvalidArgumentError('timestamp', `from 1 to ${maxInt64}, or ${maxTs}`, String(timestamp));
   }

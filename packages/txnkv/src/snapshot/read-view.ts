@@ -122,22 +122,22 @@ export class ReadView {
     const plan = this.#plan(range, options, reverse);
     // Validate the options now, not in the first iteration.
     this.#limits(options, scanOptionNames);
-    const most: unknown = options?.limit ?? Infinity;
-    if (typeof most !== 'number' || !(most === Infinity || Number.isInteger(most)) || most < 1) {
-      throw InvalidArgumentError.of('limit', 'an integer of at least 1', most);
+    const limit: unknown = options?.limit ?? Infinity;
+    if (typeof limit !== 'number' || !(limit === Infinity || Number.isInteger(limit)) || limit < 1) {
+      throw InvalidArgumentError.of('limit', 'an integer of at least 1', limit);
     }
     const abort = new AbortController();
     const end = (): void => abort.abort(new Error('the iteration has ended'));
-    return new EndableIterator(this.#pairs(plan, options, most, abort), end);
+    return new EndableIterator(this.#pairs(plan, options, limit, abort), end);
   }
 
   async *#pairs(
     plan: ScanPlan,
     options: SnapshotIterateOptions | undefined,
-    most: number,
+    limit: number,
     abort: AbortController,
   ): AsyncGenerator<TxnPair, void, undefined> {
-    let left = most;
+    let left = limit;
     const fetch = (cursor: Uint8Array): Promise<ScanPage> => {
       const { deadline, signal } = this.#limits(options, scanOptionNames);
       const either = followSignals(signal, abort.signal);

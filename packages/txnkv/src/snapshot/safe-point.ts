@@ -13,7 +13,7 @@ export interface SafePointSource {
 const refreshAfterMs = 10_000;
 /** Reads wait for a refresh of a safe point this old (client-go: its cache lifetime minus a margin). */
 const trustedMs = 90_000;
-const askMs = 5000;
+const queryTimeoutMs = 5000;
 
 /** Rejects timestamps whose versions may have been garbage-collected. */
 export class SafePoint {
@@ -21,10 +21,10 @@ export class SafePoint {
   readonly #clock: Clock;
   readonly #background: BackgroundWork;
   #known = 0n;
-  #heardAt = -Infinity;
-  #askedAt = -Infinity;
+  #refreshedAt = -Infinity;
+  #requestedAt = -Infinity;
   /** The lookup in flight that reads wait for. */
-  #asking: Promise<void> | undefined;
+  #lookup: Promise<void> | undefined;
 
   constructor(source: SafePointSource | undefined, clock: Clock, background: BackgroundWork) {
     this.#source = source;
@@ -44,14 +44,14 @@ export class SafePoint {
   check(timestamp: bigint, limits: CallLimits): Promise<void> | undefined {
     if (this.#source === undefined) return undefined;
     const now = this.#clock.monotonic();
-    if (now - this.#heardAt >= trustedMs) return this.#checkSince(now - trustedMs, timestamp, limits);
-    if (now - this.#heardAt >= refreshAfterMs && now - this.#askedAt >= refreshAfterMs / 10) {
-      this.#askedAt = now;
+    if (now - this.#refreshedAt >= trustedMs) return this.#checkSince(now - trustedMs, timestamp, limits);
+    if (now - this.#refreshedAt >= refreshAfterMs && now - this.#requestedAt >= refreshAfterMs / 10) {
+      this.#requestedAt = now;
       this.#background.tryStart('safe point lookup', async (signal) =>
-        this.#refresh({ deadline: now + askMs, signal }),
+        this.#refresh({ deadline: now + queryTimeoutMs, signal }),
       );
     }
-    this.#refuse(timestamp);
+    this.#assertReadable(timestamp);
     return undefined;
   }
 
@@ -66,31 +66,31 @@ export class SafePoint {
    * only the caller that started it gets the error, and the others retry.
    */
   async #checkSince(since: number, timestamp: bigint, limits: CallLimits): Promise<void> {
-    while (this.#asking !== undefined) {
-      await until(this.#asking, 'GC safe point lookup in PD', this.#clock, limits);
-      if (this.#heardAt > since) {
-        this.#refuse(timestamp);
+    while (this.#lookup !== undefined) {
+      await until(this.#lookup, 'GC safe point lookup in PD', this.#clock, limits);
+      if (this.#refreshedAt > since) {
+        this.#assertReadable(timestamp);
         return;
       }
     }
-    const asking = this.#refresh(limits);
-    this.#asking = asking;
+    const lookup = this.#refresh(limits);
+    this.#lookup = lookup;
     try {
-      await asking;
+      await lookup;
     } finally {
-      this.#asking = undefined;
+      this.#lookup = undefined;
     }
-    this.#refuse(timestamp);
+    this.#assertReadable(timestamp);
   }
 
-  #refuse(timestamp: bigint): void {
+  #assertReadable(timestamp: bigint): void {
     if (timestamp < this.#known) throw new TxnAbortedByGcError(timestamp, this.#known);
   }
 
   async #refresh(limits: CallLimits): Promise<void> {
-    const askedAt = this.#clock.monotonic();
+    const requestedAt = this.#clock.monotonic();
     const safePoint = await this.#source?.txnSafePoint(limits);
     if (safePoint !== undefined && safePoint > this.#known) this.#known = safePoint;
-    this.#heardAt = askedAt;
+    this.#refreshedAt = requestedAt;
   }
 }

@@ -92,10 +92,10 @@ export class SafeTimestamps {
     this.#listed = await this.#source.stores(limits).catch(() => this.#listed);
     const ids = this.#listed.map(({ id }) => id);
     const none: ReadonlyMap<bigint, bigint> = new Map();
-    const told = await this.#source.ofStores(ids, limits).catch(() => none);
+    const reported = await this.#source.ofStores(ids, limits).catch(() => none);
     await Promise.all(
       this.#listed.map(async (store) => {
-        const value = told.get(store.id) ?? 0n;
+        const value = reported.get(store.id) ?? 0n;
         this.#learn(store.id, isValid(value) ? value : await store.safeTs(limits).catch(() => maxTs));
       }),
     );

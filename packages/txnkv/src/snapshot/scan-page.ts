@@ -56,7 +56,7 @@ export async function fetchPage(
   for (let locked = false; ;) {
     const sentWith = reader.fields;
     const { replicaRead, staleRead, matchLabels, busyThresholdMs } = reader.routes.ofRange(locked);
-    const answer = await components.requester.send(
+    const result = await components.requester.send(
       commands.KvScan,
       (region, items) =>
         scanRequest({
@@ -92,17 +92,17 @@ export async function fetchPage(
         return { pairs, next, isFull: pairs.length >= (keyOnly ? limit : items) };
       },
     );
-    if (answer.locked !== undefined) {
+    if (result.locked !== undefined) {
       locked = true;
-      await reader.meetLocks([answer.locked], sentWith, limits, backoffer, false);
+      await reader.meetLocks([result.locked], sentWith, limits, backoffer, false);
       continue;
     }
-    const { pairs } = answer;
+    const { pairs } = result;
     const last = pairs.at(-1);
-    const full = last !== undefined && answer.isFull;
+    const full = last !== undefined && result.isFull;
     const lastKey = last === undefined ? nothing : keyOf(last);
-    const next = !full ? answer.next : reverse ? lastKey : nextKey(lastKey);
-    const read = await settle(components, reader, pairs, keyOnly, limits, async (locks) =>
+    const next = !full ? result.next : reverse ? lastKey : nextKey(lastKey);
+    const read = await resolvePairs(components, reader, pairs, keyOnly, limits, async (locks) =>
       reader.meetLocks(locks, sentWith, limits, backoffer, false),
     );
     await reader.check(limits);
@@ -116,7 +116,7 @@ export function isOver(next: Uint8Array, { range, reverse }: ScanPlan): boolean 
 }
 
 /** Converts a response's pairs. It resolves the locks, reads those keys again, and omits the absent ones. */
-async function settle(
+async function resolvePairs(
   components: ReadComponents,
   reader: SnapshotReader,
   pairs: readonly kvrpcpb.KvPair[],

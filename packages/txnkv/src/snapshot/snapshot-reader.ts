@@ -33,11 +33,11 @@ export class MetLock {
   }
 }
 
-type GetAnswer = Uint8Array | undefined | MetLock;
+type GetResult = Uint8Array | undefined | MetLock;
 
 const nothing = new Uint8Array(0);
 /** Minimum number of transactions whose locks a snapshot remembers. Large batch gets raise it. */
-const leastKeptLocks = 8192;
+const minKeptLocks = 8192;
 
 /**
  * Reads at one timestamp, and resolves blocking locks. Later requests carry the status of those transactions, so a read
@@ -74,8 +74,8 @@ export class SnapshotReader {
     const caches = isKept && options.cache !== false && snapshotCacheBytes > 0;
     this.#cache = caches ? new ValueCache(snapshotCacheBytes) : undefined;
     // More than one batch get can encounter.
-    const mostLocks = Math.max(leastKeptLocks, 2 * components.settings.batchGetKeys);
-    this.#passed = new PassedLocks(mostLocks, baseFields(options));
+    const maxLocks = Math.max(minKeptLocks, 2 * components.settings.batchGetKeys);
+    this.#passed = new PassedLocks(maxLocks, baseFields(options));
     if (passes.length > 0) this.#passed.learn(passes);
   }
 
@@ -109,9 +109,9 @@ export class SnapshotReader {
         key,
         limits,
         undefined,
-        (answer) => {
-          if (answer instanceof MetLock) this.#getPastLocks(key, answer, limits).then(resolve, reject);
-          else this.#finish(key, answer, limits, resolve, reject);
+        (result) => {
+          if (result instanceof MetLock) this.#getPastLocks(key, result, limits).then(resolve, reject);
+          else this.#finish(key, result, limits, resolve, reject);
         },
         reject,
       );
@@ -183,7 +183,7 @@ export class SnapshotReader {
     key: Uint8Array,
     limits: CallLimits,
     backoffer: (() => Backoffer) | undefined,
-    resolve: (answer: GetAnswer) => void,
+    resolve: (result: GetResult) => void,
     reject: (error: unknown) => void,
   ): void {
     const { deadline, signal } = limits;
@@ -207,7 +207,7 @@ export class SnapshotReader {
         attemptTimeoutMs: this.attemptTimeoutMs,
         context: sentWith,
       },
-      (response): GetAnswer => {
+      (response): GetResult => {
         if (response.error !== undefined) return new MetLock(this.#lockOf(response.error), sentWith);
         if (response.notFound) return undefined;
         return response.value.length === 0 ? this.#emptyValue() : copyOf(response.value);
@@ -227,15 +227,15 @@ export class SnapshotReader {
       } else {
         await this.meetLocks([lock], sentWith, limits, backoffer, true);
       }
-      const answer = await new Promise<GetAnswer>((resolve, reject) => {
+      const result = await new Promise<GetResult>((resolve, reject) => {
         this.#sendGet(key, limits, backoffer, resolve, reject);
       });
-      if (!(answer instanceof MetLock)) {
+      if (!(result instanceof MetLock)) {
         await this.check(limits);
-        this.#cache?.save(key, answer);
-        return answer;
+        this.#cache?.save(key, result);
+        return result;
       }
-      met = answer;
+      met = result;
     }
   }
 
@@ -283,13 +283,13 @@ export class SnapshotReader {
     const { region, deadline, signal, backoffer, items } = context;
     const isOpen = (index: number): boolean => done[index] !== true;
     // After a regroup, some keys may be done already.
-    let asked = indexes.every(isOpen) ? indexes : indexes.filter(isOpen);
-    for (let locked = false; asked.length > 0; locked = true) {
+    let requested = indexes.every(isOpen) ? indexes : indexes.filter(isOpen);
+    for (let locked = false; requested.length > 0; locked = true) {
       const sentWith = this.#passed.fields;
-      const { replicaRead, staleRead, matchLabels, busyThresholdMs } = this.routes.ofKeys(asked.length, locked);
+      const { replicaRead, staleRead, matchLabels, busyThresholdMs } = this.routes.ofKeys(requested.length, locked);
       const locks = await this.#components.requester.sendToRegion(
         commands.KvBatchGet,
-        batchGetRequest(keysAt(keys, asked), this.timestamp, batch.commitTs !== undefined),
+        batchGetRequest(keysAt(keys, requested), this.timestamp, batch.commitTs !== undefined),
         {
           region,
           deadline,
@@ -304,21 +304,21 @@ export class SnapshotReader {
           attemptTimeoutMs: this.attemptTimeoutMs,
           context: sentWith,
         } satisfies BatchContext & ReplicaRoute & SendOptions,
-        (response) => this.#takeBatch(response, asked, batch),
+        (response) => this.#takeBatch(response, requested, batch),
       );
       if (locks === regroup) return regroup;
       if (locks.length === 0) return undefined;
-      asked = asked.filter(isOpen);
+      requested = requested.filter(isOpen);
       await this.meetLocks(locks, sentWith, context, context.backoffer, false);
     }
     return undefined;
   }
 
   /** Records the values, marks their keys as done, and returns the locks that block the other keys. */
-  #takeBatch(response: kvrpcpb.BatchGetResponse, asked: readonly number[], batch: BatchGet): kvrpcpb.LockInfo[] {
+  #takeBatch(response: kvrpcpb.BatchGetResponse, requested: readonly number[], batch: BatchGet): kvrpcpb.LockInfo[] {
     if (response.error !== undefined) return [this.#lockOf(response.error)];
     const { wanted, commitTs } = batch;
-    const indexOf = wanted.finder(asked);
+    const indexOf = wanted.finder(requested);
     const locks: kvrpcpb.LockInfo[] = [];
     let locked: Set<number> | undefined;
     for (const pair of response.pairs) {
@@ -337,7 +337,7 @@ export class SnapshotReader {
         (locked ??= new Set()).add(index);
       }
     }
-    for (const index of asked) {
+    for (const index of requested) {
       if (wanted.done[index] === true || locked?.has(index) === true) continue;
       wanted.done[index] = true;
       this.#cache?.saveOneOfMany(wanted.keys[index] ?? nothing, undefined, wanted.keys.length);

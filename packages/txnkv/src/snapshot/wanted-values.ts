@@ -13,14 +13,14 @@ export class WantedValues {
   /** Indexes of the keys by their text, built lazily. */
   #indexes: Map<string, number> | undefined;
   /** The index in `keys` of each requested key, or `undefined` if there are no duplicates. */
-  readonly #asked: number[] | undefined;
+  readonly #requested: number[] | undefined;
 
   /** `keys` are in the caller's order, and may contain duplicates. */
   constructor(keys: readonly Uint8Array[]) {
     if (mayRepeat(keys)) {
       const distinct: Uint8Array[] = [];
       const indexes = new Map<string, number>();
-      this.#asked = keys.map((key) => {
+      this.#requested = keys.map((key) => {
         const name = textOf(key);
         const known = indexes.get(name);
         if (known !== undefined) return known;
@@ -36,12 +36,12 @@ export class WantedValues {
   }
 
   /** Returns a function that maps a response's keys to their indexes. `requested` has the indexes that were sent. */
-  finder(asked: readonly number[]): (key: Uint8Array) => number | undefined {
+  finder(requested: readonly number[]): (key: Uint8Array) => number | undefined {
     let position = 0;
     return (key) => {
       // Stores respond in request order, and omit absent keys.
-      while (position < asked.length) {
-        const index = asked[position] ?? 0;
+      while (position < requested.length) {
+        const index = requested[position] ?? 0;
         position += 1;
         if (equalBytes(this.keys[index] ?? key, key)) return index;
       }
@@ -52,16 +52,16 @@ export class WantedValues {
 
   /** The values in the caller's order. The caller owns the result, so call this only once. */
   valuesInOrder(): (Uint8Array | undefined)[] {
-    return this.#asked === undefined ? this.values : this.inOrder((value) => value);
+    return this.#requested === undefined ? this.values : this.inOrder((value) => value);
   }
 
   /**
    * Maps each requested key through `entry`, in the caller's order. A duplicate key gets a separate copy of its value.
    */
   inOrder<T>(entry: (value: Uint8Array | undefined, index: number) => T): T[] {
-    if (this.#asked === undefined) return this.values.map(entry);
+    if (this.#requested === undefined) return this.values.map(entry);
     const given = new Set<number>();
-    return this.#asked.map((index) => {
+    return this.#requested.map((index) => {
       const value = this.values[index];
       if (value === undefined || !given.has(index)) {
         given.add(index);

@@ -11,7 +11,7 @@ export interface TimestampLimits {
 
 /** A cached timestamp this old is fetched again. */
 const staleAfterMs = 2000;
-const shortestWaitMs = 20;
+const minWaitMs = 20;
 const renewalMs = 3000;
 
 /**
@@ -38,13 +38,13 @@ export class RecentTimestamp {
 
   /** Gets a new timestamp from PD. */
   async fresh(limits: TimestampLimits): Promise<bigint> {
-    const askedAt = this.#clock.monotonic();
+    const requestedAt = this.#clock.monotonic();
     // Callers pass objects with further fields, and the oracle rejects unknown options.
     const { deadline, signal } = limits;
     const timestamp = await this.#oracle.getTimestamp({ deadline, signal });
     if (timestamp > this.#latest) {
       this.#latest = timestamp;
-      this.#seenAt = askedAt;
+      this.#seenAt = requestedAt;
       this.#arrivedAt = this.#clock.monotonic();
     }
     return timestamp;
@@ -132,7 +132,7 @@ export class RecentTimestamp {
    */
   waitMs(startTs: bigint, ttlMs: bigint): number {
     const left = Math.max(0, this.untilExpiredMs(startTs, ttlMs));
-    return left === 0 ? 0 : Math.max(shortestWaitMs, left - this.#ageMs);
+    return left === 0 ? 0 : Math.max(minWaitMs, left - this.#ageMs);
   }
 
   get #ageMs(): number {

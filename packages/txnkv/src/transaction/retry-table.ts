@@ -23,15 +23,15 @@ const verdicts: Readonly<Partial<Record<TikvErrorCode, RetryVerdict | ((error: T
   RPC: 'retry',
   BODY_MISSING: 'retry',
   STORE_LIMIT: 'retry',
-  REGION: (error) => (error instanceof RegionError && lasting.has(error.kind) ? 'fail' : 'retry'),
-  PD: (error) => (error instanceof PdError && passing.has(error.kind) ? 'retry' : 'fail'),
+  REGION: (error) => (error instanceof RegionError && permanent.has(error.kind) ? 'fail' : 'retry'),
+  PD: (error) => (error instanceof PdError && transient.has(error.kind) ? 'retry' : 'fail'),
 };
 
 /** Names of TiKV errors that mean that this transaction has lost a lock. */
 const lostLock = /PessimisticLockNotFound|PessimisticLockRolledBack|LockTypeNotMatch|TxnLockNotFound|WriteConflict/;
 
 /** Region errors that a retry would encounter again. */
-const lasting: ReadonlySet<RegionErrorKind> = new Set([
+const permanent: ReadonlySet<RegionErrorKind> = new Set([
   'raftEntryTooLarge',
   'keyNotInRegion',
   'flashbackInProgress',
@@ -40,7 +40,7 @@ const lasting: ReadonlySet<RegionErrorKind> = new Set([
 ]);
 
 /** Transient PD errors. */
-const passing: ReadonlySet<PdErrorKind> = new Set(['noLeader', 'notLeader', 'unreachable']);
+const transient: ReadonlySet<PdErrorKind> = new Set(['noLeader', 'notLeader', 'unreachable']);
 
 /**
  * Whether a transaction that failed with `error` may be run again from the start. Only errors that rule out a commit

@@ -335,12 +335,12 @@ export class Transaction {
     const { core, locks, committer } = this.#own;
     core.assertActive();
     const limits = this.#limits(options, commitOptionNames);
-    const demands = resolveCommitConstraints(options);
+    const constraints = resolveCommitConstraints(options);
     this.#assertNotLocking('it commits');
     if (locks?.inStatement === true)
       throw new InvalidArgumentError('transaction', 'free of open statements (call end() or cancel() first)');
     try {
-      return await committer.commit(demands, limits);
+      return await committer.commit(constraints, limits);
     } finally {
       this.#onEnd();
     }

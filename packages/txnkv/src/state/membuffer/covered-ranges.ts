@@ -3,7 +3,7 @@ import type { KeyBounds } from '../../arguments/key-bounds.js';
 import type { MemBuffer } from './mem-buffer.js';
 
 /** At this many ranges, all are dropped. Scans then just read those ranges again. */
-const mostRanges = 1024;
+const maxRanges = 1024;
 
 const nothing = new Uint8Array(0);
 
@@ -73,7 +73,7 @@ export class CoveredRanges {
         if (compareEndKeys(one.end, end) > 0) end = one.end;
       }
     }
-    if (apart.length >= mostRanges) apart.length = at = 0;
+    if (apart.length >= maxRanges) apart.length = at = 0;
     apart.splice(at, 0, { start, end });
     this.#ranges = apart;
   }

@@ -479,22 +479,19 @@ describe('models', () => {
     );
   });
 
-  test.each([false, true])(
-    'iteration keeps its position across writes and reverts (reverse: %s)',
-    (reverse) => {
-      const base = buffer(['b', '1'], ['d', '1'], ['f', '1'], ['h', '1']);
-      const seen: (string | undefined)[] = [];
-      const before = base.checkpoint();
-      for (const { key } of base.iterate(all, reverse)) {
-        seen.push(text(key));
-        if (text(key) === 'd') {
-          base.set(bytes('a'), bytes('2'));
-          base.set(bytes('e'), bytes('2'));
-          base.set(bytes('g'), bytes('2'));
-        }
-        if (text(key) === 'f' && !reverse) base.revertToCheckpoint(before);
+  test.each([false, true])('iteration keeps its position across writes and reverts (reverse: %s)', (reverse) => {
+    const base = buffer(['b', '1'], ['d', '1'], ['f', '1'], ['h', '1']);
+    const seen: (string | undefined)[] = [];
+    const before = base.checkpoint();
+    for (const { key } of base.iterate(all, reverse)) {
+      seen.push(text(key));
+      if (text(key) === 'd') {
+        base.set(bytes('a'), bytes('2'));
+        base.set(bytes('e'), bytes('2'));
+        base.set(bytes('g'), bytes('2'));
       }
-      expect(seen).toEqual(reverse ? ['h', 'f', 'd', 'b', 'a'] : ['b', 'd', 'e', 'f', 'h']);
-    },
-  );
+      if (text(key) === 'f' && !reverse) base.revertToCheckpoint(before);
+    }
+    expect(seen).toEqual(reverse ? ['h', 'f', 'd', 'b', 'a'] : ['b', 'd', 'e', 'f', 'h']);
+  });
 });
