@@ -28,11 +28,11 @@ export interface AttemptContext {
 }
 
 /** The request source prefix of a request to the leader. */
-export const leaderWay = 'leader_';
+export const leaderPrefix = 'leader_';
 
 /** The request source prefix, such as `leader_` or `stale_follower_`, by which stores label their metrics. */
-export function wayTo(region: Region, { index, staleRead }: Target): string {
-  return `${staleRead === true ? 'stale_' : ''}${index === region.leader ? leaderWay : 'follower_'}`;
+export function sourcePrefixOf(region: Region, { index, staleRead }: Target): string {
+  return `${staleRead === true ? 'stale_' : ''}${index === region.leader ? leaderPrefix : 'follower_'}`;
 }
 
 const usualAttempt: Omit<AttemptContext, 'maxExecutionDurationMs'> = {
@@ -40,7 +40,7 @@ const usualAttempt: Omit<AttemptContext, 'maxExecutionDurationMs'> = {
   replicaRead: false,
   staleRead: false,
   busyThresholdMs: 0,
-  way: leaderWay,
+  way: leaderPrefix,
   fields: undefined,
 };
 

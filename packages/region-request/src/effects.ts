@@ -15,7 +15,12 @@ import type { SendOptions } from './send-options.js';
  * Updates the cached region after a response without a region error. `values` is the response, if the request read
  * values.
  */
-export function learnFromAnswer(cache: RegionCache, region: Region, target: Target, values: object | undefined): void {
+export function learnFromResponse(
+  cache: RegionCache,
+  region: Region,
+  target: Target,
+  values: object | undefined,
+): void {
   // If another replica served a write or a leader read, it is now the leader.
   if (target.index !== region.leader && !target.replicaRead && target.staleRead !== true) {
     cache.updateLeader(region, target.replica.peer.id);
@@ -36,7 +41,7 @@ export interface AfterRegionError {
  * Classifies a region error, and applies its effects to the selector, the cache and the connections. `address` is where
  * the attempt was sent, which may no longer be the store's address.
  */
-export async function settleRegionError(
+export async function handleRegionError(
   parts: RequesterParts,
   one: RegionErrorCase & { readonly address: string; readonly repeatable: boolean; readonly shortTimeout: boolean },
   options: SendOptions,

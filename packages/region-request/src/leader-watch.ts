@@ -37,7 +37,7 @@ export class LeaderWatch {
     this.#parts = parts;
     this.#attempt = attempt;
     if (attempt.signal !== undefined) shareSignal(attempt.signal).addEventListener('abort', this);
-    this.#timer = this.#askIn(attempt.isRetry ? 0 : parts.options.attemptTimeoutMs);
+    this.#timer = this.#scheduleCheck(attempt.isRetry ? 0 : parts.options.attemptTimeoutMs);
   }
 
   /** The caller's signal was aborted. */
@@ -52,14 +52,14 @@ export class LeaderWatch {
     this.#attempt.signal?.removeEventListener('abort', this);
   }
 
-  #askIn(ms: number): Timer {
-    return this.#parts.clock.setTimer(ms, () => void this.#ask());
+  #scheduleCheck(ms: number): Timer {
+    return this.#parts.clock.setTimer(ms, () => void this.#checkLeader());
   }
 
-  async #ask(): Promise<void> {
+  async #checkLeader(): Promise<void> {
     const { cache, options } = this.#parts;
     const { region, storeId, leftFor } = this.#attempt;
-    this.#timer = this.#askIn(options.attemptTimeoutMs);
+    this.#timer = this.#scheduleCheck(options.attemptTimeoutMs);
     const leader = await cache.askForLeader(region);
     if (this.#isOver || leader === undefined || leader === storeId || leader === leftFor) return;
     this.successor = leader;

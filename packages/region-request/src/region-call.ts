@@ -7,7 +7,7 @@ import type { Command, errorpb, kvrpcpb } from '@tikv-client/kvproto';
 import type { LocateOptions, PendingBackoff, Region, Target } from '@tikv-client/region-cache';
 import { ReplicaSelector, sameVerId } from '@tikv-client/region-cache';
 import { RpcError } from '@tikv-client/rpc';
-import { AskedValues } from './decide/asked-values.js';
+import { ValueRequestPlan } from './decide/asked-values.js';
 import { deadlineError, redacted, serverError, tooLargeError } from './decide/call-errors.js';
 import { canFailOver, failoverMs } from './decide/failover.js';
 import { mayBeApplied, settlesEarlierAttempts } from './decide/may-be-applied.js';
@@ -15,8 +15,8 @@ import { regionBackoffKinds } from './decide/region-backoff.js';
 import { regionUnavailable } from './decide/region-unavailable.js';
 import { isReplaceable, leaderTarget, selectOptions } from './decide/select-options.js';
 import { sendVerdict } from './decide/send-failure.js';
-import { learnFromAnswer, settleRegionError } from './effects.js';
-import { leaderWay, wayTo } from './context.js';
+import { learnFromResponse, handleRegionError } from './effects.js';
+import { leaderPrefix, sourcePrefixOf } from './context.js';
 import { startIntercepted } from './interceptors/intercepted.js';
 import { waitForPermit } from './interceptors/admission.js';
 import type { Abandonment } from './interceptors/interceptor-wait.js';
@@ -60,13 +60,13 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   /** Whether that is true of an attempt before the current one. */
   #earlierOutcomeUnknown = false;
   /** Set for reads of values, and for any other request once a response was too large. */
-  #values: AskedValues | undefined;
+  #values: ValueRequestPlan | undefined;
   /** The current attempt has the short timeout of `failoverMs`. */
   #failsOver = false;
   /** Whether all replicas have exceeded the caller's own attempt timeout. */
-  #patient = false;
-  /** The replica type of the first attempt. See `wayTo`. */
-  #firstWay = leaderWay;
+  #ignoresShortTimeout = false;
+  /** The replica type of the first attempt. See `sourcePrefixOf`. */
+  #firstPrefix = leaderPrefix;
   /** Watches for a leader change while the attempt has a raised timeout. */
   #watch: LeaderWatch | undefined;
   /** See `WatchedAttempt`. */
@@ -91,7 +91,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     this.#resolve = resolve;
     this.#reject = reject;
     const { items, region } = options;
-    this.#values = items === undefined ? undefined : new AskedValues(items, region !== undefined);
+    this.#values = items === undefined ? undefined : new ValueRequestPlan(items, region !== undefined);
   }
 
   start(): void {
@@ -120,14 +120,14 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
       this.#recover(this.#exhausted(region));
       return;
     }
-    const owed = this.#selector?.takePending(target.replica.store.id);
-    if (owed === undefined) this.#dispatch(region, target, now);
-    else this.#recover(this.#pay(region, target, owed));
+    const pending = this.#selector?.takePending(target.replica.store.id);
+    if (pending === undefined) this.#dispatch(region, target, now);
+    else this.#recover(this.#sleepPending(region, target, pending));
   }
 
   /** Sleeps the store's deferred backoff before sending to it again. */
-  async #pay(region: Region, target: Target, owed: PendingBackoff): Promise<void> {
-    await this.#backoff().backoff(regionBackoffKinds[owed.kind], owed.reason);
+  async #sleepPending(region: Region, target: Target, pending: PendingBackoff): Promise<void> {
+    await this.#backoff().backoff(regionBackoffKinds[pending.kind], pending.reason);
     this.#dispatch(region, target, this.#parts.clock.monotonic());
   }
 
@@ -152,7 +152,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     this.#attempt += 1;
     const { replica, proxy } = target;
     const { address, patience } = (proxy ?? replica).store;
-    const wanted = this.#patient ? undefined : this.#options.attemptTimeoutMs;
+    const wanted = this.#ignoresShortTimeout ? undefined : this.#options.attemptTimeoutMs;
     const waitsLonger = patience.isRaised && wanted === undefined && this.#repeatable && !isReplaceable(target);
     const usual = waitsLonger ? patience.of(options.attemptTimeoutMs) : (wanted ?? options.attemptTimeoutMs);
     const fullTimeout = attemptTimeout(rest, usual, this.#repeatable);
@@ -250,15 +250,15 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   }
 
   #contextFor(region: Region, target: Target, timeout: number): kvrpcpb.Context {
-    const way = wayTo(region, target);
-    if (this.#attempt === 1) this.#firstWay = way;
+    const sourcePrefix = sourcePrefixOf(region, target);
+    if (this.#attempt === 1) this.#firstPrefix = sourcePrefix;
     return this.#parts.contexts.of(region, target.replica, {
       maxExecutionDurationMs: timeout,
       retry: this.#attempt > 1,
       replicaRead: target.replicaRead,
       staleRead: target.staleRead === true,
       busyThresholdMs: this.#selector?.busyThresholdMs ?? 0,
-      way: this.#attempt === 1 ? way : `retry_${this.#firstWay}${way}`,
+      way: this.#attempt === 1 ? sourcePrefix : `retry_${this.#firstPrefix}${sourcePrefix}`,
       fields: this.#options.context,
     });
   }
@@ -309,7 +309,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
         this.#recover(this.#afterRegionError(region, target, response.regionError));
         return;
       }
-      learnFromAnswer(this.#parts.cache, region, target, this.#options.items === undefined ? undefined : response);
+      learnFromResponse(this.#parts.cache, region, target, this.#options.items === undefined ? undefined : response);
       this.#outcomeUnknown = this.#earlierOutcomeUnknown && !settlesEarlierAttempts(response);
       result = this.#read(response, region, this.#values?.count ?? 0);
     } catch (failure) {
@@ -340,9 +340,9 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   }
 
   /** Whether the caller prefers trying another replica to waiting for this one. */
-  get #hurries(): boolean {
+  get #hasShortTimeout(): boolean {
     const { attemptTimeoutMs = longestAttemptMs } = this.#options;
-    return attemptTimeoutMs < longestAttemptMs && !this.#patient && this.#command.access === 'read';
+    return attemptTimeoutMs < longestAttemptMs && !this.#ignoresShortTimeout && this.#command.access === 'read';
   }
 
   get #repeatable(): boolean {
@@ -410,15 +410,15 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   async #exhausted(region: Region): Promise<void> {
     const { cache } = this.#parts;
     const selector = this.#selector;
-    const owed = selector?.takeLargestPending((kind) => regionBackoffKinds[kind].baseMs);
+    const pending = selector?.takeLargestPending((kind) => regionBackoffKinds[kind].baseMs);
     if (selector?.exhaustionInvalidates !== false) cache.invalidate(region, 'other');
-    else this.#patient = true;
+    else this.#ignoresShortTimeout = true;
     if (selector?.proxiesFailed === true && region.leaderReplica !== undefined) {
       cache.stores.failed(region.leaderReplica.store);
     }
     const reason = regionUnavailable(region, selector, this.#parts.rpc);
-    const kind = owed === undefined ? backoffKinds.regionMiss : regionBackoffKinds[owed.kind];
-    await this.#backoff().backoff(kind, owed?.reason ?? reason);
+    const kind = pending === undefined ? backoffKinds.regionMiss : regionBackoffKinds[pending.kind];
+    await this.#backoff().backoff(kind, pending?.reason ?? reason);
     await this.#handUp();
   }
 
@@ -431,8 +431,8 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     const selector = this.#selectorFor(region, target);
     selector.spent(target.index, this.#parts.clock.monotonic() - this.#startedAt);
     const met = { region, target, selector, error, address: this.#address };
-    const caller = { repeatable: this.#repeatable, shortTimeout: this.#hurries || this.#failsOver };
-    const { action, backoff, reason } = await settleRegionError(this.#parts, { ...met, ...caller }, this.#options);
+    const caller = { repeatable: this.#repeatable, shortTimeout: this.#hasShortTimeout || this.#failsOver };
+    const { action, backoff, reason } = await handleRegionError(this.#parts, { ...met, ...caller }, this.#options);
     if (!this.#repeatable && (this.#outcomeUnknown || reason.kind === 'undeterminedResult')) {
       throw new UndeterminedError(this.#operation, { cause: reason });
     }
@@ -461,9 +461,9 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     const now = clock.monotonic();
     const verdict = sendVerdict(error, {
       repeatable: this.#repeatable,
-      storeAnswers: store.answeredSentAt >= this.#startedAt,
+      storeResponds: store.answeredSentAt >= this.#startedAt,
       waitedMs: now - this.#startedAt,
-      callerGaveUp: now >= deadline || this.#hurries,
+      callerGaveUp: now >= deadline || this.#hasShortTimeout,
     });
     if (verdict.timedOut && this.#failsOver) {
       // The probe keeps later reads away from a store that is down. This read does not wait for it.
@@ -480,7 +480,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     if (now >= deadline) throw this.#deadlineError(error);
     const selector = this.#selectorFor(region, target);
     selector.spent(target.index, now - this.#startedAt);
-    if (verdict.timedOut && this.#hurries) {
+    if (verdict.timedOut && this.#hasShortTimeout) {
       selector.flag(target.index, 'deadline');
       this.#send(region);
       return;
@@ -495,7 +495,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
 
   /** Retries with fewer values or on the other connection. Throws when neither can help. */
   #afterTooLarge(region: Region, error: RpcError): void {
-    this.#values ??= AskedValues.indivisible();
+    this.#values ??= ValueRequestPlan.indivisible();
     const valueBytes = this.#values.refused(region.valueBytes);
     if (valueBytes === 'never') throw tooLargeError(this.#command.name, error);
     if (valueBytes !== 'elsewhere') region.valueBytes = valueBytes;

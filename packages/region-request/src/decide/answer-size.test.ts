@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { bytesAfterRefusal, answerSizeOf, itemsAtOnce, learntBytes } from './answer-size.js';
+import { bytesAfterOverflow, responseSizeOf, itemsAtOnce, learntBytes } from './answer-size.js';
 
 const kibibyte = 1024;
 const mebibyte = 1024 * kibibyte;
@@ -20,7 +20,7 @@ describe('how many values to request at once', () => {
     [5, 8 * mebibyte, 1, 'large'],
   ])('%i of values of %i bytes: %i', (wanted, valueBytes, items, answer) => {
     expect(itemsAtOnce(wanted, valueBytes)).toBe(items);
-    expect(answerSizeOf(items, valueBytes)).toBe(answer);
+    expect(responseSizeOf(items, valueBytes)).toBe(answer);
   });
 
   test('the estimate rises immediately and falls gradually', () => {
@@ -40,7 +40,7 @@ describe('how many values to request at once', () => {
         let known = believed;
         let refusals = 0;
         while (itemsAtOnce(wanted, known) * real > limit) {
-          known = bytesAfterRefusal(known, itemsAtOnce(wanted, known), limit);
+          known = bytesAfterOverflow(known, itemsAtOnce(wanted, known), limit);
           refusals += 1;
         }
         expect(refusals).toBeLessThanOrEqual(5);

@@ -6,7 +6,7 @@ import type { AnswerSize } from '@tikv-client/rpc';
  */
 
 /** Target size of a response. Decoding it blocks the event loop for a few milliseconds. */
-const answerBytes = 4 * 1024 * 1024;
+const targetResponseBytes = 4 * 1024 * 1024;
 /** Values per request while their size is unknown. */
 const carefulItems = 16;
 /** Assumed size of such a value. */
@@ -18,7 +18,7 @@ const safeItems = 30;
 
 /** How many of `wanted` values to request from a region at once. */
 export function itemsAtOnce(wanted: number, valueBytes: number): number {
-  const fitting = valueBytes === 0 ? carefulItems : Math.max(1, Math.floor(answerBytes / valueBytes));
+  const fitting = valueBytes === 0 ? carefulItems : Math.max(1, Math.floor(targetResponseBytes / valueBytes));
   return Math.min(wanted, fitting);
 }
 
@@ -26,7 +26,7 @@ export function itemsAtOnce(wanted: number, valueBytes: number): number {
  * Classifies the expected response. It is `large` if it would delay other responses on a shared connection, and
  * `unsure` if it could exceed the receive limit, which would fail the other requests on its stream.
  */
-export function answerSizeOf(items: number, valueBytes: number): AnswerSize {
+export function responseSizeOf(items: number, valueBytes: number): AnswerSize {
   if (items * (valueBytes === 0 ? unknownBytes : valueBytes) > sharedBytes) return 'large';
   return items > safeItems ? 'unsure' : 'small';
 }
@@ -41,12 +41,12 @@ export function learntBytes(valueBytes: number, items: number, bytes: number): n
 }
 
 /** Updates the value size estimate after a response of up to `items` values exceeded `limitBytes`. */
-export function bytesAfterRefusal(valueBytes: number, items: number, limitBytes: number): number {
+export function bytesAfterOverflow(valueBytes: number, items: number, limitBytes: number): number {
   return Math.max(2 * valueBytes, Math.ceil(limitBytes / items));
 }
 
 /** The response fields that carry values, across all read commands. */
-interface ValuesInAnswer {
+interface ValuesInResponse {
   readonly value?: Uint8Array | undefined;
   readonly values?: readonly Uint8Array[] | undefined;
   readonly pairs?: readonly { readonly value: Uint8Array }[] | undefined;
@@ -54,8 +54,8 @@ interface ValuesInAnswer {
 }
 
 /** The new `Region.valueBytes` after this response. */
-export function learntFrom(answer: object, valueBytes: number): number {
-  const { value, values, pairs: found, kvs } = answer as ValuesInAnswer;
+export function learntFrom(response: object, valueBytes: number): number {
+  const { value, values, pairs: found, kvs } = response as ValuesInResponse;
   if (values !== undefined) {
     return learntBytes(
       valueBytes,

@@ -1,16 +1,16 @@
 import { largestAnswerBytes } from '@tikv-client/rpc';
 import type { AnswerSize } from '@tikv-client/rpc';
-import { answerSizeOf, bytesAfterRefusal, itemsAtOnce } from './answer-size.js';
+import { responseSizeOf, bytesAfterOverflow, itemsAtOnce } from './answer-size.js';
 
 /** Plans the next attempt of a read: how many values to request, and on which connection. */
-export class AskedValues {
+export class ValueRequestPlan {
   readonly #wanted: number;
   readonly #allAtOnce: boolean;
   #count = 0;
-  #answer: AnswerSize = 'small';
+  #responseSize: AnswerSize = 'small';
   /** Which connections have rejected a response to this read as too large. */
-  #sharedRefused = false;
-  #largeRefused = false;
+  #sharedOverflowed = false;
+  #largeOverflowed = false;
 
   /** @param allAtOnce The caller has fixed the number of values. */
   constructor(wanted: number, allAtOnce: boolean) {
@@ -19,8 +19,8 @@ export class AskedValues {
   }
 
   /** For a request that cannot be split, after its response was too large for the shared connection. */
-  static indivisible(): AskedValues {
-    return new AskedValues(0, true);
+  static indivisible(): ValueRequestPlan {
+    return new ValueRequestPlan(0, true);
   }
 
   get count(): number {
@@ -29,14 +29,14 @@ export class AskedValues {
 
   /** The expected size of the response. */
   get answer(): AnswerSize {
-    return this.#answer;
+    return this.#responseSize;
   }
 
   /** Plans an attempt on a region whose estimated value size is `valueBytes`. */
   plan(valueBytes: number): void {
     this.#count = this.#allAtOnce ? this.#wanted : itemsAtOnce(this.#wanted, valueBytes);
-    if (this.#sharedRefused) this.#answer = 'large';
-    else this.#answer = this.#largeRefused ? 'small' : answerSizeOf(this.#count, valueBytes);
+    if (this.#sharedOverflowed) this.#responseSize = 'large';
+    else this.#responseSize = this.#largeOverflowed ? 'small' : responseSizeOf(this.#count, valueBytes);
   }
 
   /**
@@ -45,12 +45,12 @@ export class AskedValues {
    * `never` if both have rejected the response.
    */
   refused(valueBytes: number): number | 'elsewhere' | 'never' {
-    const wasLarge = this.#answer === 'large';
-    if (wasLarge && this.#count > 1) return bytesAfterRefusal(valueBytes, this.#count, largestAnswerBytes);
+    const wasLarge = this.#responseSize === 'large';
+    if (wasLarge && this.#count > 1) return bytesAfterOverflow(valueBytes, this.#count, largestAnswerBytes);
     // On the shared connection, the oversized response may have been another call's. The separate connection has a
     // lower limit, but blocks no other calls.
-    if (wasLarge) this.#largeRefused = true;
-    else this.#sharedRefused = true;
-    return this.#largeRefused && this.#sharedRefused ? 'never' : 'elsewhere';
+    if (wasLarge) this.#largeOverflowed = true;
+    else this.#sharedOverflowed = true;
+    return this.#largeOverflowed && this.#sharedOverflowed ? 'never' : 'elsewhere';
   }
 }

@@ -49,8 +49,8 @@ export function regionErrorOf(
   error: errorpb.Error,
   redactKeys: RedactMode,
 ): RegionError {
-  const words = error.message === '' ? (error.serverIsBusy?.reason ?? '') : error.message;
-  const message = mayNameKeys.has(kind) ? redactText(words, redactKeys) : words;
+  const text = error.message === '' ? (error.serverIsBusy?.reason ?? '') : error.message;
+  const message = mayNameKeys.has(kind) ? redactText(text, redactKeys) : text;
   return new RegionError({ kind, message, regionId: region.id, storeId: target.replica.store.id });
 }
 

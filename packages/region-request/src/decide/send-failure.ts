@@ -25,7 +25,7 @@ export interface SendFacts {
   /** Whether the request is idempotent. */
   readonly repeatable: boolean;
   /** Whether the store has responded to any request sent after this attempt. */
-  readonly storeAnswers: boolean;
+  readonly storeResponds: boolean;
   /** How long the attempt waited, ms. */
   readonly waitedMs: number;
   /** Whether the caller's own timeout has expired, not only the attempt's. */
@@ -33,7 +33,7 @@ export interface SendFacts {
 }
 
 /** A caller's timeout shorter than this does not show that the connection is dead, and slower calls still use it. */
-const shortestSilenceMs = 1000;
+const minSilenceMs = 1000;
 
 export function sendVerdict(error: Pick<RpcError, 'status' | 'sent'>, facts: SendFacts): SendVerdict {
   const timedOut = error.status === deadlineExceeded;
@@ -50,8 +50,8 @@ export function sendVerdict(error: Pick<RpcError, 'status' | 'sent'>, facts: Sen
       return { action: 'retry', closePool: 'yes', timedOut };
     // Close the connection only if later requests got no response either. One slow request is not enough.
     case deadlineExceeded: {
-      const silent = error.sent && !facts.storeAnswers;
-      const hurried = facts.callerGaveUp && facts.waitedMs < shortestSilenceMs;
+      const silent = error.sent && !facts.storeResponds;
+      const hurried = facts.callerGaveUp && facts.waitedMs < minSilenceMs;
       return { action: 'retry', closePool: silent ? (hurried ? 'unconnected' : 'yes') : 'no', timedOut };
     }
     default:

@@ -28,7 +28,7 @@ export function areInterceptors(value: unknown): value is readonly RpcIntercepto
 /** Receives an attempt's result, once. `outcomeUnknown` means that a store may have applied it without the caller knowing. */
 export interface InterceptedEnd {
   /** The interceptors have finished. If `error` is `undefined`, `response` is their result. */
-  settled(error: unknown, answer: unknown, outcomeUnknown: boolean): void;
+  settled(error: unknown, response: unknown, outcomeUnknown: boolean): void;
   /** The call has stopped waiting for the named interceptors. */
   abandoned(why: Abandonment, names: readonly string[], outcomeUnknown: boolean): void;
 }
@@ -47,8 +47,8 @@ export function startIntercepted(
     end.abandoned(why, names, outcomeUnknown);
   });
   sendThrough(rpc, call, layers, options, wait).then(
-    (answer) => {
-      if (wait.settle()) end.settled(undefined, answer, wait.outcomeUnknown);
+    (response) => {
+      if (wait.settle()) end.settled(undefined, response, wait.outcomeUnknown);
     },
     (error: unknown) => {
       if (wait.settle())

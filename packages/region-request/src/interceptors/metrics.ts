@@ -91,13 +91,13 @@ export function requestMetrics(meter: Meter, clock: Clock): RequestMetrics {
         const labels: Attributes = { type: call.command.name, store: storeId.toString() };
         let result = 'ok';
         try {
-          const answer = await next(call);
-          const storeNanos = storeNanosOf(answer);
+          const response = await next(call);
+          const storeNanos = storeNanosOf(response);
           if (storeNanos > 0) {
             const netMs = Math.max(0, clock.monotonic() - start - storeNanos / 1e6);
             netSeconds.record(netMs / 1000, { store: storeId.toString() });
           }
-          return answer;
+          return response;
         } catch (error) {
           result = 'fail';
           if (error instanceof StoreLimitError) overLimit.add(1, { address: error.address, store: storeId.toString() });
@@ -126,7 +126,7 @@ export function requestMetrics(meter: Meter, clock: Clock): RequestMetrics {
 }
 
 /** The store's reported time from receiving the request to responding, or 0 if it reports none. */
-function storeNanosOf(answer: unknown): number {
-  const { execDetailsV2 } = (answer ?? {}) as { readonly execDetailsV2?: kvrpcpb.ExecDetailsV2 | undefined };
+function storeNanosOf(response: unknown): number {
+  const { execDetailsV2 } = (response ?? {}) as { readonly execDetailsV2?: kvrpcpb.ExecDetailsV2 | undefined };
   return Number(execDetailsV2?.timeDetailV2?.totalRpcWallTimeNs ?? 0n);
 }

@@ -35,7 +35,7 @@ export interface RequestStatsSnapshot extends StoreWork {
   readonly slowest: SlowestAttempt | undefined;
 }
 
-interface Answer {
+interface AttemptResponse {
   readonly regionError?: errorpb.Error | undefined;
   readonly execDetailsV2?: kvrpcpb.ExecDetailsV2 | undefined;
 }
@@ -60,16 +60,16 @@ export class RequestStats implements RpcInterceptor {
 
   async intercept(call: RpcCall, next: (call: RpcCall) => Promise<unknown>): Promise<unknown> {
     const start = this.#clock.monotonic();
-    let answer: Answer | undefined;
+    let response: AttemptResponse | undefined;
     try {
-      answer = (await next(call)) as Answer;
-      if (answer.regionError !== undefined) this.#count(regionErrorKind(answer.regionError));
-      return answer;
+      response = (await next(call)) as AttemptResponse;
+      if (response.regionError !== undefined) this.#count(regionErrorKind(response.regionError));
+      return response;
     } catch (error) {
       this.#count(error instanceof RpcError ? `rpc ${error.status}` : error instanceof Error ? error.name : 'unknown');
       throw error;
     } finally {
-      this.#record(call, this.#clock.monotonic() - start, workOf(answer?.execDetailsV2));
+      this.#record(call, this.#clock.monotonic() - start, workOf(response?.execDetailsV2));
     }
   }
 

@@ -11,11 +11,11 @@ export interface StoreSpan {
 }
 
 /** A phase as a store reports it: a duration and subphases. */
-interface Told {
+interface ReportedPhase {
   readonly name: string;
   /** 0 means the total of its subphases. */
   readonly nanos: bigint;
-  readonly parts?: readonly Told[];
+  readonly parts?: readonly ReportedPhase[];
   readonly parallel?: boolean;
 }
 
@@ -46,7 +46,7 @@ export function storeSpan(details: kvrpcpb.ExecDetailsV2 | undefined): StoreSpan
   );
 }
 
-function writing(write: kvrpcpb.WriteDetail): Told {
+function writing(write: kvrpcpb.WriteDetail): ReportedPhase {
   return {
     name: 'tikv.AsyncWrite',
     nanos: 0n,
@@ -80,7 +80,7 @@ function writing(write: kvrpcpb.WriteDetail): Told {
   };
 }
 
-function placed({ name, nanos, parts = [], parallel = false }: Told, startMs: number): StoreSpan {
+function placed({ name, nanos, parts = [], parallel = false }: ReportedPhase, startMs: number): StoreSpan {
   const found: StoreSpan[] = [];
   let at = startMs;
   for (const part of parts) {

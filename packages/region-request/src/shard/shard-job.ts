@@ -167,9 +167,9 @@ class ShardRun {
         const ready = batch.indexes;
         batch.indexes = [];
         batch.bytes = 0;
-        const room = full(batch.region, ready);
-        if (room !== undefined) {
-          await room;
+        const capacity = full(batch.region, ready);
+        if (capacity !== undefined) {
+          await capacity;
           now = clock.monotonic();
           if (this.#stopped) return;
         }
@@ -179,8 +179,8 @@ class ShardRun {
     }
     for (const [region, batch] of open) {
       if (batch.indexes.length === 0) continue;
-      const room = full(region, batch.indexes);
-      if (room !== undefined) await room;
+      const capacity = full(region, batch.indexes);
+      if (capacity !== undefined) await capacity;
     }
   }
 
