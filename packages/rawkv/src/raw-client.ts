@@ -30,7 +30,7 @@ import { packKeys, packPairs } from './batch/pack-pairs.js';
 import type { RawClientOptions, ResolvedRawClientOptions } from './options.js';
 import { resolveRawClientOptions } from './options.js';
 import type { ScanPlan } from './range/scan-plan.js';
-import { toMostPairs, toScanLimit, toScanPlan } from './range/scan-plan.js';
+import { toIterationLimit, toScanLimit, toScanPlan } from './range/scan-plan.js';
 import { scanEach } from './range/scan-each.js';
 import { iterate, scanAll } from './range/scanner.js';
 import { sweep } from './range/sweep.js';
@@ -307,7 +307,7 @@ export class RawClient {
   compareAndSwap(key: Bytes, swap: RawCompareAndSwap, options?: RawPutOptions): Promise<RawCompareAndSwapResult> {
     return new Promise((resolve, reject) => {
       const { maxKeyBytes, maxEntryBytes, ttl } = this.#options;
-      this.#demandAtomic('compareAndSwap');
+      this.#assertAtomic('compareAndSwap');
       const bytes = toKey(key, 'key', maxKeyBytes);
       checkNames(swap, 'swap', swapNames);
       // Require the field, because omitting it by mistake would mean "must be absent".
@@ -355,7 +355,7 @@ export class RawClient {
     options?: RawPutOptions,
   ): Promise<Uint8Array | undefined> {
     const { maxKeyBytes, maxEntryBytes, ttl } = this.#options;
-    this.#demandAtomic('update');
+    this.#assertAtomic('update');
     if (typeof change !== 'function') throw InvalidArgumentError.of('change', 'a function', change);
     const bytes = toKey(key, 'key', maxKeyBytes);
     const limits = this.#limits(options, putOptionNames);
@@ -393,7 +393,7 @@ export class RawClient {
    * ```
    */
   async increment(key: Bytes, by: number | bigint = 1n, options?: RawPutOptions): Promise<bigint> {
-    this.#demandAtomic('increment');
+    this.#assertAtomic('increment');
     const step = toStep(by);
     return readCounter(await this.update(key, (value) => writeCounter(readCounter(value) + step), options));
   }
@@ -444,7 +444,7 @@ export class RawClient {
     return jsonReady(sum);
   }
 
-  #demandAtomic(call: string): void {
+  #assertAtomic(call: string): void {
     if (this.#options.atomic) return;
     throw new InvalidArgumentError(call, 'used on a client with the option raw: { atomic: true }');
   }
@@ -471,8 +471,8 @@ export class RawClient {
     // Validate the options now, not in the first iteration.
     this.#limits(options, scanOptionNames);
     const limits = (): CallLimits => this.#limits(options, scanOptionNames);
-    const most = toMostPairs(options);
-    return iterate(this.#requester, plan, { pagePairs: this.#options.scanPagePairs, most }, limits);
+    const maxPairs = toIterationLimit(options);
+    return iterate(this.#requester, plan, { pagePairs: this.#options.scanPagePairs, maxPairs }, limits);
   }
 }
 

@@ -22,7 +22,7 @@ test('a batch get holds its keys as objects only while their request is in fligh
   }
   const keys = new WatchedList(1000);
   for (let i = 0; i < 1000; i += 1) keys.push(Buffer.from(`key ${i}`));
-  const asked: string[] = [];
+  const requested: string[] = [];
   let held = Infinity;
   const requester = {
     sendShards: async ({ count, key, send }: ShardJob) => {
@@ -37,13 +37,13 @@ test('a batch get holds its keys as objects only while their request is in fligh
       held = made.filter((one) => one.deref() !== undefined).length;
     },
     sendToRegion: async (_command: unknown, request: { readonly keys: readonly Uint8Array[] }) => {
-      asked.push(...request.keys.map((key) => Buffer.from(key).toString()));
+      requested.push(...request.keys.map((key) => Buffer.from(key).toString()));
       return Promise.resolve();
     },
   };
   const batches = new RawBatches(requester as unknown as RegionRequester, resolveRawClientOptions());
   await batches.get(keys, '', {} as never, { deadline: Infinity, signal: undefined });
-  expect(asked).toEqual(Array.from({ length: 1000 }, (_, i) => `key ${i}`));
+  expect(requested).toEqual(Array.from({ length: 1000 }, (_, i) => `key ${i}`));
   expect(made).toHaveLength(1000);
   expect(held).toBeLessThanOrEqual(perRequest);
 });

@@ -40,10 +40,10 @@ export class RawBatches {
       maxItems: this.#options.batchKeys,
       readsValues: true,
       send: (indexes, { region, deadline, signal, backoffer, items }) => {
-        const asked = indexes.map(take);
+        const requested = indexes.map(take);
         return this.#requester.sendToRegion(
           commands.RawBatchGet,
-          { context: undefined, keys: asked, cf },
+          { context: undefined, keys: requested, cf },
           // Written out, because V8 reads the fields of an object built by a spread more slowly.
           {
             region,
@@ -56,7 +56,7 @@ export class RawBatches {
             operation: 'raw batchGet',
           } satisfies BatchContext & RawRoute & SendOptions,
           ({ pairs }) =>
-            alignPairs(asked, pairs, (position, pair) => {
+            alignPairs(requested, pairs, (position, pair) => {
               if (pair.error !== undefined) throw rawError('RawBatchGet', pair.error.abort);
               const index = indexes[position];
               if (index !== undefined) values[index] = ownValue(pair.value);

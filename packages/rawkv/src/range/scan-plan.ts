@@ -49,10 +49,10 @@ export function toScanLimit(options: RawScanOptions | undefined, maxScanLimit: n
 }
 
 /** Validates the `limit` of an iterator, which is unlimited by default. */
-export function toMostPairs(options: RawIterateOptions | undefined): number {
-  const most: unknown = options?.limit ?? Infinity;
-  if (typeof most !== 'number' || !(most === Infinity || Number.isInteger(most)) || most < 1) {
-    throw InvalidArgumentError.of('limit', 'an integer of at least 1', most);
+export function toIterationLimit(options: RawIterateOptions | undefined): number {
+  const maxPairs: unknown = options?.limit ?? Infinity;
+  if (typeof maxPairs !== 'number' || !(maxPairs === Infinity || Number.isInteger(maxPairs)) || maxPairs < 1) {
+    throw InvalidArgumentError.of('limit', 'an integer of at least 1', maxPairs);
   }
-  return most;
+  return maxPairs;
 }

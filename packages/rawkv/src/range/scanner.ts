@@ -27,7 +27,7 @@ export interface Page {
 /** An iterator's page size and total limit, in pairs. */
 export interface IterationSize {
   readonly pagePairs: number;
-  readonly most: number;
+  readonly maxPairs: number;
 }
 
 /** The limit of a request has 32 bits. */
@@ -126,11 +126,11 @@ export function iterate(
 async function* pages(
   requester: RegionRequester,
   plan: ScanPlan,
-  { pagePairs, most }: IterationSize,
+  { pagePairs, maxPairs }: IterationSize,
   limits: () => PageLimits,
   { abort, end }: { readonly abort: AbortController; readonly end: () => void },
 ): AsyncGenerator<RawPair, void, undefined> {
-  let left = most;
+  let left = maxPairs;
   const fetch = (cursor: Uint8Array | undefined): Promise<Page> | undefined => {
     if (cursor === undefined || left <= 0) return undefined;
     const { deadline, signal } = limits();
