@@ -161,7 +161,7 @@ export function resolveTikvClientOptions(given: TikvClientOptions | string | URL
   const options = expandConnectionUrl(given) as TikvClientOptions;
   if (typeof options !== 'object' || options === null || Array.isArray(options))
     throw new ConfigError('options', "must be an object, as { pd: '127.0.0.1:2379' }, or a tikv:// URL");
-  refuseUnknown(options, known, '');
+  rejectUnknown(options, known, '');
   const resolved: Record<string, unknown> = { ...options };
   for (const [name, [byDefault, lowest]] of Object.entries(numbers)) {
     const value: unknown = resolved[name] === undefined ? byDefault : resolved[name];
@@ -181,9 +181,9 @@ export function resolveTikvClientOptions(given: TikvClientOptions | string | URL
   if (!redactModes.includes(options.redactKeys)) throw new ConfigError('redactKeys', "must be 'off', 'on' or 'marker'");
   checkTls(options.tls);
   if (options.addressMap !== undefined) resolveAddressMap(options.addressMap, 'addressMap');
-  refuseInside('channel', section(options, 'channel'), ['tls']);
+  rejectInside('channel', section(options, 'channel'), ['tls']);
   renamed('channel.', '', () => resolveChannelOptions(section(options, 'channel')));
-  refuseInside('pdClient', section(options, 'pdClient'), [
+  rejectInside('pdClient', section(options, 'pdClient'), [
     'endpoints',
     'tls',
     'channel',
@@ -192,7 +192,7 @@ export function resolveTikvClientOptions(given: TikvClientOptions | string | URL
   ]);
   renamed('pd', 'pd.endpoints', () => resolvePdClientOptions({ endpoints: options.pd }));
   renamed('pdClient', 'pd', () => resolvePdClientOptions({ ...section(options, 'pdClient'), endpoints: options.pd }));
-  refuseInside('rpc', section(options, 'rpc'), ['channel', 'addressMap']);
+  rejectInside('rpc', section(options, 'rpc'), ['channel', 'addressMap']);
   resolveStoreRpcOptions(section(options, 'rpc'));
   resolveRegionCacheOptions(section(options, 'regionCache'));
   resolveRawClientOptions(section(options, 'raw'));
@@ -211,7 +211,7 @@ function checkKeyspace({ apiVersion, keyspace, raw }: TikvClientOptions): void {
 }
 
 /** Rejects fields of a nested section that must be set on the client itself. */
-function refuseInside(name: string, part: object, fields: readonly string[]): void {
+function rejectInside(name: string, part: object, fields: readonly string[]): void {
   for (const field of fields) {
     if (field in part) throw new ConfigError(`${name}.${field}`, 'is not an option here');
   }
@@ -242,7 +242,7 @@ function section<Name extends 'raw' | 'txn' | 'regionCache' | 'rpc' | 'pdClient'
 function checkTls(tls: unknown): void {
   if (tls === undefined) return;
   if (typeof tls !== 'object' || tls === null) throw new ConfigError('tls', 'must be an object');
-  refuseUnknown(tls, tlsFields, 'tls.');
+  rejectUnknown(tls, tlsFields, 'tls.');
   for (const [name, value] of Object.entries(tls) as [string, unknown][]) {
     if (name === 'opensslOnly') {
       if (value !== undefined && typeof value !== 'boolean')
@@ -255,7 +255,7 @@ function checkTls(tls: unknown): void {
   if ((cert === undefined) !== (key === undefined)) throw new ConfigError('tls', 'needs cert and key together');
 }
 
-function refuseUnknown(options: object, names: ReadonlySet<string>, prefix: string): void {
+function rejectUnknown(options: object, names: ReadonlySet<string>, prefix: string): void {
   for (const name of Object.keys(options)) {
     if (!names.has(name)) throw ConfigError.unknown(`${prefix}${name}`, names, depNames);
   }

@@ -36,7 +36,7 @@ import type { GarbageCollectorOptions } from './gc/collector-options.js';
 import type { GarbageCollector } from './gc/garbage-collector.js';
 import { OpenReads } from './gc/open-reads.js';
 import { startCollector } from './gc/running-collector.js';
-import { askHealthFeedback } from './health/ask-health-feedback.js';
+import { healthFeedbackQuery } from './health/ask-health-feedback.js';
 import type { TikvHealth } from './health/health.js';
 import { checkHealth } from './health/health.js';
 import { useKeyspace } from './keyspace/use-keyspace.js';
@@ -50,7 +50,7 @@ import { scatterRegions, splitRegionsAt } from './regions/split-regions.js';
 import { safeTsSource } from './safe-ts/safe-ts-source.js';
 import { rowStores } from './stores/row-stores.js';
 import { Telemetry } from './telemetry/telemetry.js';
-import { askApiVersion, resolveApiVersion } from './server-config/api-version.js';
+import { fetchApiVersion, resolveApiVersion } from './server-config/api-version.js';
 import { apiV1Guard, probeApiVersion } from './server-config/api-version-probe.js';
 import { mappedHttpGet, systemHttpGet } from './server-config/http-get.js';
 import { broadcastStatus } from './txn/broadcast-status.js';
@@ -65,7 +65,7 @@ export interface MinSafeTsOptions extends CallOptions {
 }
 
 /** How often `close` checks whether the client is idle. */
-const drainLookMs = 10;
+const drainPollMs = 10;
 
 /** TiKV's `storage.max-key-size` minus the keyspace prefix. */
 const v2MaxRawKeyBytes = 8 * 1024 - keyspacePrefixLength;
@@ -176,7 +176,7 @@ export class TikvClient {
         random,
         logger,
         probe: async (address, deadline) => rpc.liveness(address, deadline),
-        askHealth: askHealthFeedback(rpc, clock),
+        askHealth: healthFeedbackQuery(rpc, clock),
       },
       requesterDeps: {
         rpc,
@@ -380,7 +380,7 @@ export class TikvClient {
     while (this.#closed === undefined && this.#isBusy()) {
       const leftMs = this.#drainUntil - this.#clock.monotonic();
       if (leftMs <= 0) return;
-      await this.#clock.sleep(Math.min(drainLookMs, leftMs));
+      await this.#clock.sleep(Math.min(drainPollMs, leftMs));
     }
   }
 
@@ -446,8 +446,8 @@ export class TikvClient {
         keyspace: this.keyspace,
         feeds: this.#feeds.sourceOf('txn', mode.cache),
         broadcastStatus: broadcastStatus(this.pd, this.#rpc),
-        demandSharedLocks: async (limits) => features.demand('sharedLocks', 'options.shared', limits),
-        demandPipelining: async (limits) => features.demand('pipelinedTransactions', 'beginPipelined', limits),
+        demandSharedLocks: async (limits) => features.assertSupported('sharedLocks', 'options.shared', limits),
+        demandPipelining: async (limits) => features.assertSupported('pipelinedTransactions', 'beginPipelined', limits),
         allowsFairLocks: async (limits) => features.has('fairLocks', limits),
         splitRegions: async (keys, limits) =>
           scatterRegions(this.pd, clock, (await splitRegionsAt(mode, keys, false, limits)).made, limits),
@@ -507,7 +507,7 @@ export async function createTikvClient(
       // Half of the time is kept for the gRPC ports, in case a firewall drops the packets to the status ports.
       const httpMs = Math.max(0, limits.deadline - clock.monotonic()) / 2;
       if (http !== undefined) {
-        running = await askApiVersion(stores, http, httpMs, { clock, logger, tls: tls !== undefined, signal });
+        running = await fetchApiVersion(stores, http, httpMs, { clock, logger, tls: tls !== undefined, signal });
       }
       if (running === undefined) {
         const rpc = createStoreRpc(connectionOptions(resolved), { transport, clock, logger: silentLogger });

@@ -21,7 +21,7 @@ import type { ApiVersion } from '../options.js';
 import { listRegions } from '../regions/list-regions.js';
 import type { RegionPlace } from '../regions/list-regions.js';
 import { scatterRegions, splitRegionsAt, waitUntilReported } from '../regions/split-regions.js';
-import { askEveryStore, askStore } from '../stores/ask-stores.js';
+import { callEveryStore, callStore } from '../stores/ask-stores.js';
 import type { StoreAccess } from '../stores/ask-stores.js';
 import { announceSafePoint } from '../txn/announced-safe-point.js';
 import { gcSafePoint } from '../txn/gc-safe-point.js';
@@ -98,10 +98,10 @@ const compactTimeoutMs = 3_600_000;
 const splitTimeoutMs = 300_000;
 const collectTimeoutMs = 3_600_000;
 const findTimeoutMs = 300_000;
-const lookTimeoutMs = 30_000;
+const queryTimeoutMs = 30_000;
 /** How long `unsafeDestroyRange` waits for the client's background commits. */
 const idleMs = 5000;
-const mostThreads = 256;
+const maxThreads = 256;
 
 /**
  * The administrative API, available as `client.admin`. Its calls act on whole stores and bypass Raft. They are not
@@ -152,9 +152,9 @@ export class AdminClient {
     const limits = this.#limits(options, destroyTimeoutMs);
     await this.#counted(async () => {
       if (codec.mode === 'txn') await this.#finishOwnCommits({ start: startKey, end: endKey }, limits);
-      await askEveryStore(this.#parts, command.name, limits, async (store) => {
+      await callEveryStore(this.#parts, command.name, limits, async (store) => {
         const request = { context: undefined, startKey: encoded.startKey, endKey: encoded.endKey };
-        const { error } = await askStore(this.#parts, store, command, request, limits);
+        const { error } = await callStore(this.#parts, store, command, request, limits);
         if (error !== '') throw new ServerError({ command: command.name, message: error, address: store.address });
       });
     });
@@ -207,7 +207,7 @@ export class AdminClient {
     checkOptionNames(options, callOptionNames);
     checkProtection(protection);
     const { pd, keyspace } = this.#parts;
-    return this.#counted(async () => protectHistory(pd, keyspace, protection, this.#limits(options, lookTimeoutMs)));
+    return this.#counted(async () => protectHistory(pd, keyspace, protection, this.#limits(options, queryTimeoutMs)));
   }
 
   /** Removes a protection, if it exists. @default timeoutMs 30000 */
@@ -215,7 +215,7 @@ export class AdminClient {
     checkOptionNames(options, callOptionNames);
     checkProtectionId(id);
     const { pd, keyspace } = this.#parts;
-    return this.#counted(async () => unprotectHistory(pd, keyspace, id, this.#limits(options, lookTimeoutMs)));
+    return this.#counted(async () => unprotectHistory(pd, keyspace, id, this.#limits(options, queryTimeoutMs)));
   }
 
   /**
@@ -226,13 +226,13 @@ export class AdminClient {
     checkOptionNames(options, callOptionNames);
     checkTimestamp('timestamp', timestamp);
     const source = gcSafePoint(this.#parts.pd, this.#parts.keyspaceId);
-    return this.#counted(async () => checkHistory(source, timestamp, this.#limits(options, lookTimeoutMs)));
+    return this.#counted(async () => checkHistory(source, timestamp, this.#limits(options, queryTimeoutMs)));
   }
 
   /** Lists the service safe points and GC barriers of the whole cluster, oldest first. @default timeoutMs 30000 */
   async holds(options: CallOptions = {}): Promise<GcHold[]> {
     checkOptionNames(options, callOptionNames);
-    return this.#counted(async () => listHolds(this.#parts.pd, this.#limits(options, lookTimeoutMs)));
+    return this.#counted(async () => listHolds(this.#parts.pd, this.#limits(options, queryTimeoutMs)));
   }
 
   /**
@@ -242,7 +242,7 @@ export class AdminClient {
   async removeHold(id: string, options: CallOptions = {}): Promise<GcHold[]> {
     checkOptionNames(options, callOptionNames);
     checkHoldId(id);
-    return this.#counted(async () => removeHold(this.#parts.pd, id, this.#limits(options, lookTimeoutMs)));
+    return this.#counted(async () => removeHold(this.#parts.pd, id, this.#limits(options, queryTimeoutMs)));
   }
 
   /**
@@ -255,7 +255,7 @@ export class AdminClient {
     if (typeof allKeyspaces !== 'boolean')
       throw InvalidArgumentError.of('options.allKeyspaces', 'a boolean', allKeyspaces);
     const { pd, keyspaceId } = this.#parts;
-    const limits = this.#limits(options, lookTimeoutMs);
+    const limits = this.#limits(options, queryTimeoutMs);
     return this.#counted(async () => findTidb(pd, (id) => allKeyspaces || id === keyspaceId, limits));
   }
 
@@ -273,8 +273,8 @@ export class AdminClient {
   async compact(range: TxnRange = {}, options: CompactOptions = {}): Promise<void> {
     checkOptionNames(options, ['data', 'threads', 'bottommost', ...callOptionNames]);
     const { threads = 8, bottommost = 'default' } = options;
-    if (!Number.isInteger(threads) || threads < 1 || threads > mostThreads) {
-      throw InvalidArgumentError.of('options.threads', `an integer from 1 to ${mostThreads}`, threads);
+    if (!Number.isInteger(threads) || threads < 1 || threads > maxThreads) {
+      throw InvalidArgumentError.of('options.threads', `an integer from 1 to ${maxThreads}`, threads);
     }
     if (!Object.hasOwn(bottommostLevels, bottommost)) {
       throw InvalidArgumentError.of('options.bottommost', "'skip', 'default' or 'force'", bottommost);
@@ -288,7 +288,7 @@ export class AdminClient {
       const safePoint = hasVersions
         ? await pd.getGcSafePoint({ deadline: limits.deadline, signal: limits.signal })
         : 0n;
-      await askEveryStore(this.#parts, 'Compact', limits, async (store) => {
+      await callEveryStore(this.#parts, 'Compact', limits, async (store) => {
         if (!(await waitForSafePoint(this.#parts, store, safePoint, limits))) {
           logger.warn('compacting a store that has not polled the GC safe point: old versions may stay', {
             storeId: store.id,
@@ -310,7 +310,7 @@ export class AdminClient {
   async splitRegions(keys: readonly Bytes[], options: SplitRegionsOptions = {}): Promise<bigint[]> {
     checkOptionNames(options, ['data', 'scatter', ...callOptionNames]);
     if (!Array.isArray(keys)) throw InvalidArgumentError.of('keys', 'an array', keys);
-    const borders = keys.map((key: unknown, i) => toKey(key, `keys[${i}]`, Infinity));
+    const splitKeys = keys.map((key: unknown, i) => toKey(key, `keys[${i}]`, Infinity));
     const { scatter = true } = options;
     if (typeof scatter !== 'boolean' && scatter !== 'all') {
       throw InvalidArgumentError.of('options.scatter', "a boolean or 'all'", scatter);
@@ -319,7 +319,7 @@ export class AdminClient {
     const { modeOf, pd, clock } = this.#parts;
     return this.#counted(async () => {
       const limits = this.#limits(options, splitTimeoutMs);
-      const { made, there } = await splitRegionsAt(modeOf(mode), borders, mode === 'raw', limits);
+      const { made, there } = await splitRegionsAt(modeOf(mode), splitKeys, mode === 'raw', limits);
       await waitUntilReported(pd, clock, made, limits);
       if (scatter !== false) await scatterRegions(pd, clock, scatter === 'all' ? [...made, ...there] : made, limits);
       return jsonReady([...made]);
@@ -342,7 +342,7 @@ export class AdminClient {
           this.#parts.modeOf(mode).loader,
           this.#parts.clock,
           keys,
-          this.#limits(options, lookTimeoutMs),
+          this.#limits(options, queryTimeoutMs),
         ),
       ),
     );
@@ -365,7 +365,7 @@ export class AdminClient {
       throw InvalidArgumentError.of('regionId', 'a bigint of at least 1', regionId);
     }
     return this.#counted(async () => {
-      const limits = this.#limits(options, lookTimeoutMs);
+      const limits = this.#limits(options, queryTimeoutMs);
       const { deadline, signal } = limits;
       const region = await this.#parts.pd.getRegionById(regionId, { deadline, signal });
       const stores = await this.#parts.pd.getAllStores({ deadline, signal });
@@ -374,7 +374,7 @@ export class AdminClient {
       if (store === undefined)
         throw new PdError({ kind: 'regionNotFound', message: `region ${regionId} does not exist` });
       const command = debugCommands.GetRegionProperties;
-      const { props } = await askStore(this.#parts, store, command, { regionId }, limits).catch((error: unknown) => {
+      const { props } = await callStore(this.#parts, store, command, { regionId }, limits).catch((error: unknown) => {
         if (!(error instanceof RpcError && error.message.includes('all CFs are empty'))) throw error;
         const message = `region ${regionId} is empty or has no data in SST files yet; admin.compact() flushes its range`;
         throw new ServerError({ command: command.name, message, address: store.address }, { cause: error });
@@ -392,10 +392,10 @@ export class AdminClient {
     checkOptionNames(options, callOptionNames);
     const codec = this.#codec({ data: 'txn' });
     const command = commands.GetLockWaitInfo;
-    const limits = this.#limits(options, lookTimeoutMs);
+    const limits = this.#limits(options, queryTimeoutMs);
     return this.#counted(async () => {
-      const found = await askEveryStore(this.#parts, command.name, limits, async (store) => {
-        const { error, entries } = await askStore(this.#parts, store, command, { context: undefined }, limits);
+      const found = await callEveryStore(this.#parts, command.name, limits, async (store) => {
+        const { error, entries } = await callStore(this.#parts, store, command, { context: undefined }, limits);
         if (error !== '') throw new ServerError({ command: command.name, message: error, address: store.address });
         return lockWaitsOf(entries, codec);
       });

@@ -3,7 +3,7 @@ import type { KeyRange, KeyspaceCodec } from '@tikv-client/codec';
 import { debugCommands, debugpb } from '@tikv-client/kvproto';
 import type { metapb } from '@tikv-client/kvproto';
 import type { CallLimits } from '@tikv-client/runtime';
-import { askStore } from '../stores/ask-stores.js';
+import { callStore } from '../stores/ask-stores.js';
 import type { StoreAccess } from '../stores/ask-stores.js';
 
 /** How a compaction treats the bottommost level, which holds most data. The names are TiKV's. */
@@ -39,7 +39,7 @@ export async function compactStore(
   };
   // `write` comes first, because dropping old versions there deletes their values in `default`.
   for (const cf of codec.mode === 'txn' ? ['write', 'default'] : ['default']) {
-    await askStore(access, store, debugCommands.Compact, { ...request, cf }, limits);
+    await callStore(access, store, debugCommands.Compact, { ...request, cf }, limits);
   }
 }
 

@@ -2,7 +2,7 @@ import { debugCommands } from '@tikv-client/kvproto';
 import type { metapb } from '@tikv-client/kvproto';
 import { RpcError } from '@tikv-client/rpc';
 import type { CallLimits } from '@tikv-client/runtime';
-import { askStore } from '../stores/ask-stores.js';
+import { callStore } from '../stores/ask-stores.js';
 import type { StoreAccess } from '../stores/ask-stores.js';
 
 /** Stores poll PD for the safe point every 10 s. This allows for one failed poll. */
@@ -37,7 +37,7 @@ async function polledSafePoint(
   limits: CallLimits,
 ): Promise<number | undefined> {
   try {
-    const { prometheus } = await askStore(access, store, debugCommands.GetMetrics, { all: false }, limits);
+    const { prometheus } = await callStore(access, store, debugCommands.GetMetrics, { all: false }, limits);
     // The gauge appears with the first safe point.
     return Number(/^tikv_gcworker_autogc_safe_point (\S+)$/m.exec(prometheus)?.[1] ?? 0);
   } catch (error) {

@@ -7,7 +7,7 @@ import type { Clock } from '@tikv-client/runtime';
 const timeoutMs = 2000;
 
 /** Returns a function that queries a store's slow score. */
-export function askHealthFeedback(rpc: Pick<StoreRpc, 'send'>, clock: Clock): HealthQuestion {
+export function healthFeedbackQuery(rpc: Pick<StoreRpc, 'send'>, clock: Clock): HealthQuestion {
   return async (address) =>
     new Promise((resolve) => {
       const request = commands.GetHealthFeedback.request.fromPartial({});

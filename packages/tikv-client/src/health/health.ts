@@ -37,9 +37,9 @@ export interface TikvHealth {
 }
 
 /** Number of regions searched for one that each store leads. */
-const regionsSeen = 256;
+const regionsSearched = 256;
 /** Timeout of the PD checks if the call has no deadline. */
-const longestPdMs = 5000;
+const maxPdMs = 5000;
 /** `metapb.StoreState.Up`. */
 const up = 0;
 
@@ -72,7 +72,7 @@ export async function checkHealth(
   const { deadline, signal } = limits;
   const now = clock.monotonic();
   // An unresponsive PD must leave time to check the stores, which can serve cached regions without it.
-  const pdDeadline = deadline === Infinity ? now + longestPdMs : now + (deadline - now) / 2;
+  const pdDeadline = deadline === Infinity ? now + maxPdMs : now + (deadline - now) / 2;
   const options = { deadline: pdDeadline, ...(signal === undefined ? {} : { signal }) };
   const timestamp = timed(async () => pd.getTimestamp(options));
   let stores: readonly KnownStore[] = [];
@@ -116,13 +116,13 @@ export async function checkHealth(
     }),
   );
   await leaderless;
-  const asked = await timestamp;
+  const timestampCheck = await timestamp;
   signal?.throwIfAborted();
-  const placement = asked.ok ? listing : asked;
+  const placement = timestampCheck.ok ? listing : timestampCheck;
   const all = placement.ok && results.every(({ ok }) => ok);
   return jsonReady({
     status: served.size === 0 ? 'down' : all ? 'ok' : 'degraded',
-    pd: placement.ok ? asked : placement,
+    pd: placement.ok ? timestampCheck : placement,
     stores: results,
   });
 }
@@ -141,7 +141,7 @@ async function listStores(
 ): Promise<KnownStore[]> {
   const metas = await pd.getAllStores(options);
   const empty = new Uint8Array(0);
-  const regions = await loader.scanRegions(empty, empty, regionsSeen, options);
+  const regions = await loader.scanRegions(empty, empty, regionsSearched, options);
   return metas
     .filter((store) => store.state === up && storeEngine(store) === 'tikv')
     .map(({ id, address }) => {
@@ -152,7 +152,7 @@ async function listStores(
 
 /** The cached stores, for when PD does not respond. */
 function cachedStores({ cache }: RegionRequester): KnownStore[] {
-  const regions = cache.index.overlapping('', '', regionsSeen).filter(({ valid }) => valid);
+  const regions = cache.index.overlapping('', '', regionsSearched).filter(({ valid }) => valid);
   return cache.stores
     .snapshot()
     .filter(({ state, address }) => state !== 'tombstone' && address !== '')

@@ -43,9 +43,9 @@ test('thousands of regions are fetched in pages, and each is listed once', async
 });
 
 test('no region is omitted: a lagging follower falls back to the leader, whose gap is an error', async () => {
-  const borders = ['', 'b', 'd', ''].map((border) => Buffer.from(border));
-  const regions = borders.slice(1).map((endKey, index) => ({
-    meta: { id: BigInt(index + 1), startKey: borders[index], endKey, peers: [] },
+  const splitKeys = ['', 'b', 'd', ''].map((border) => Buffer.from(border));
+  const regions = splitKeys.slice(1).map((endKey, index) => ({
+    meta: { id: BigInt(index + 1), startKey: splitKeys[index], endKey, peers: [] },
     leader: undefined,
   }));
   let isLeaderWhole = true;
@@ -68,9 +68,9 @@ test('no region is omitted: a lagging follower falls back to the leader, whose g
 
 test('a gap that fills before the deadline is waited for', async () => {
   const clock = new SimulatedClock();
-  const borders = ['', 'b', 'd', ''].map((border) => Buffer.from(border));
-  const regions = borders.slice(1).map((endKey, index) => ({
-    meta: { id: BigInt(index + 1), startKey: borders[index], endKey, peers: [] },
+  const splitKeys = ['', 'b', 'd', ''].map((border) => Buffer.from(border));
+  const regions = splitKeys.slice(1).map((endKey, index) => ({
+    meta: { id: BigInt(index + 1), startKey: splitKeys[index], endKey, peers: [] },
   }));
   const loader = {
     scanRegions: async () => Promise.resolve(regions.filter(({ meta }) => meta.id !== 2n || clock.monotonic() > 5000)),

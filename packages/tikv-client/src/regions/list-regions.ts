@@ -18,7 +18,7 @@ export interface RegionPlace {
 }
 
 /** Regions per request to PD. */
-const regionsAtOnce = 1024;
+const regionsPerPage = 1024;
 const maxPauseMs = 1000;
 
 /**
@@ -35,7 +35,7 @@ export async function listRegions(
   for (let pauseMs = 10; ; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
     const rest = { startKey: places.at(-1)?.endKey ?? range.startKey, endKey: range.endKey };
     try {
-      for await (const page of allRegions(loader, () => ({ deadline, signal }), rest, regionsAtOnce)) {
+      for await (const page of allRegions(loader, () => ({ deadline, signal }), rest, regionsPerPage)) {
         for (const region of page) append(places, region);
       }
       return places;

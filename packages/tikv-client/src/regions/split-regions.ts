@@ -5,10 +5,10 @@ import type { CallLimits, Clock } from '@tikv-client/runtime';
 import type { ModeRequester } from '../mode/mode-requester.js';
 
 /** Limits per split request (client-go: `splitBatchRegionLimit`). */
-const keysAtOnce = 2048;
-const bytesAtOnce = 1024 * 1024;
+const keysPerRequest = 2048;
+const bytesPerRequest = 1024 * 1024;
 /** Interval between two checks of a region's progress. */
-const lookMs = 100;
+const pollMs = 100;
 /** Attempts to scatter the regions that PD rejects, with exponential backoff. */
 const scatterRounds = 5;
 const maxReportMs = 10_000;
@@ -31,14 +31,14 @@ export async function splitRegionsAt(
   const made = new Set<bigint>();
   const there = new Set<bigint>();
   /** Indexes of the keys for which a split request has been sent. */
-  const asked = new Set<number>();
+  const requested = new Set<number>();
   const key = (index: number): Uint8Array => keys[index] ?? nothing;
   await requester.sendShards({
     count: keys.length,
     key,
     bytes: (index) => key(index).length,
-    maxItems: keysAtOnce,
-    maxBytes: bytesAtOnce,
+    maxItems: keysPerRequest,
+    maxBytes: bytesPerRequest,
     deadline,
     signal,
     send: async (indexes, target) => {
@@ -47,11 +47,11 @@ export async function splitRegionsAt(
       for (const index of indexes) {
         if (!equalBytes(key(index), region.startKey)) inside.push(index);
         // The split succeeded, but its response was lost.
-        else if (asked.has(index)) made.add(region.id);
+        else if (requested.has(index)) made.add(region.id);
         else there.add(region.id);
       }
       if (inside.length === 0) return undefined;
-      for (const index of inside) asked.add(index);
+      for (const index of inside) requested.add(index);
       const splitKeys = inside.map(key);
       const request = { context: undefined, splitKey: nothing, splitKeys, isRawKv };
       return requester.sendToRegion(
@@ -85,7 +85,7 @@ export async function waitUntilReported(
     while ((await pd.getRegionById(id, { deadline, signal, leaderOnly: true })) === undefined) {
       if (clock.monotonic() + pauseMs >= end) return;
       await clock.sleep(pauseMs, signal);
-      pauseMs = Math.min(2 * pauseMs, lookMs);
+      pauseMs = Math.min(2 * pauseMs, pollMs);
     }
   }
 }
@@ -103,17 +103,17 @@ export async function scatterRegions(
   const limits = { deadline, signal };
   const pause = async (ms: number): Promise<void> =>
     clock.sleep(Math.min(ms, Math.max(0, deadline - clock.monotonic())), signal);
-  let refused = await operations.scatter(regionIds, undefined, limits);
-  for (let round = 1; refused.length > 0 && round < scatterRounds; round += 1) {
-    await pause(lookMs * 2 ** (round - 1));
-    refused = await operations.scatter(refused, undefined, limits);
+  let rejected = await operations.scatter(regionIds, undefined, limits);
+  for (let round = 1; rejected.length > 0 && round < scatterRounds; round += 1) {
+    await pause(pollMs * 2 ** (round - 1));
+    rejected = await operations.scatter(rejected, undefined, limits);
   }
   for (const id of regionIds) {
-    if (refused.includes(id)) continue;
+    if (rejected.includes(id)) continue;
     for (;;) {
       const operator = await operations.operator(id, limits);
       if (operator?.status !== 'running' || operator.description !== 'scatter-region') break;
-      await pause(lookMs);
+      await pause(pollMs);
     }
   }
 }

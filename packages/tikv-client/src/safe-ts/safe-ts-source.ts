@@ -20,14 +20,14 @@ export interface SafeTsParts {
 
 const path = '/pd/api/v1/min-resolved-ts';
 /** Maximum timeout of a query to PD's HTTP API. */
-const longestMs = 30_000;
+const maxTimeoutMs = 30_000;
 const noKey = new Uint8Array(0);
 
 /** Gets safe timestamps from PD's HTTP API and from the stores. */
 export function safeTsSource(parts: SafeTsParts): SafeTimestampSource {
   return {
-    ofCluster: async (limits) => (await askPd(parts, path, limits)).minimum,
-    ofStores: async (ids, limits) => (await askPd(parts, `${path}?scope=${ids.join(',')}`, limits)).stores,
+    ofCluster: async (limits) => (await queryPd(parts, path, limits)).minimum,
+    ofStores: async (ids, limits) => (await queryPd(parts, `${path}?scope=${ids.join(',')}`, limits)).stores,
     stores: async ({ deadline, signal }) =>
       (await parts.pd.getAllStores({ deadline, signal }))
         .filter((store) => storeEngine(store) !== 'tiflash_compute')
@@ -54,13 +54,13 @@ function safeTsStore({ rpc }: SafeTsParts, { id, address, peerAddress, labels }:
 }
 
 /** Queries the leader, and then the other members, until one responds. */
-async function askPd({ pd, http, clock }: SafeTsParts, target: string, limits: CallLimits): Promise<MinResolvedTs> {
+async function queryPd({ pd, http, clock }: SafeTsParts, target: string, limits: CallLimits): Promise<MinResolvedTs> {
   if (http === undefined) throw new Error('no HTTP client');
   const { deadline, signal } = limits;
   const members = await pd.members({ deadline, signal });
   const urls = members.toSorted((a, b) => Number(b.isLeader) - Number(a.isLeader)).flatMap((one) => one.clientUrls);
-  const bounds = { deadline: Math.min(deadline, clock.monotonic() + longestMs), signal };
-  const ask = async (running: AbortSignal): Promise<MinResolvedTs> => {
+  const bounds = { deadline: Math.min(deadline, clock.monotonic() + maxTimeoutMs), signal };
+  const query = async (running: AbortSignal): Promise<MinResolvedTs> => {
     let failure: unknown = new Error('PD reported no members');
     for (const url of urls) {
       try {
@@ -72,5 +72,5 @@ async function askPd({ pd, http, clock }: SafeTsParts, target: string, limits: C
     }
     throw failure;
   };
-  return runWithin(ask, clock, bounds, () => new Error('timed out'));
+  return runWithin(query, clock, bounds, () => new Error('timed out'));
 }

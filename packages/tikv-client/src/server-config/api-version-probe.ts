@@ -6,7 +6,7 @@ import type { RpcInterceptor } from '@tikv-client/region-request';
 import type { StoreRpc } from '@tikv-client/rpc';
 import type { CallLimits, Logger } from '@tikv-client/runtime';
 import type { ApiVersion } from '../options.js';
-import { askStore } from '../stores/ask-stores.js';
+import { callStore } from '../stores/ask-stores.js';
 
 const command = commands.RawChecksum;
 
@@ -29,7 +29,7 @@ export async function probeApiVersion(
   logger: Logger,
 ): Promise<ApiVersion | undefined> {
   const probe = async (store: metapb.Store): Promise<ApiVersion> => {
-    const version = versionIn(await askStore({ rpc }, store, command, probeRequest(), limits));
+    const version = versionIn(await callStore({ rpc }, store, command, probeRequest(), limits));
     if (version === undefined) throw new Error(`store ${store.id} did not report its API version`);
     return version;
   };

@@ -2,7 +2,7 @@ import { ConfigError } from '@tikv-client/errors';
 import { metapb } from '@tikv-client/kvproto';
 import { SimulatedClock, silentLogger } from '@tikv-client/runtime';
 import { describe, expect, test } from 'vitest';
-import { apiVersionOf, askApiVersion, resolveApiVersion } from './api-version.js';
+import { apiVersionOf, fetchApiVersion, resolveApiVersion } from './api-version.js';
 import type { HttpGet } from './http-get.js';
 
 const config = (version: unknown, ttl?: boolean): string =>
@@ -28,7 +28,7 @@ describe('askApiVersion', () => {
   const ask = async (get: HttpGet, all = stores) => {
     const clock = new SimulatedClock();
     const deps = { clock, logger: silentLogger, tls: false };
-    const version = await clock.runUntil(askApiVersion(all, get, 100, deps));
+    const version = await clock.runUntil(fetchApiVersion(all, get, 100, deps));
     return { version, at: clock.monotonic(), timers: clock.pendingTimers };
   };
 

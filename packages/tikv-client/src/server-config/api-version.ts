@@ -25,7 +25,7 @@ export function apiVersionOf(config: string): ApiVersion | undefined {
  * Queries the status ports of all TiKV stores in parallel, and uses the first response, as all stores of a cluster run
  * the same API version. Resolves to `undefined` if none responds in time.
  */
-export async function askApiVersion(
+export async function fetchApiVersion(
   stores: readonly metapb.Store[],
   get: HttpGet,
   timeoutMs: number,
@@ -38,14 +38,14 @@ export async function askApiVersion(
 ): Promise<ApiVersion | undefined> {
   const { clock, logger, tls, signal } = deps;
   // Cancels the other requests after the first response.
-  const answered = new AbortController();
-  const ask = (running: AbortSignal): Promise<ApiVersion> => {
-    const asking = followSignals(running, answered.signal).signal;
+  const done = new AbortController();
+  const query = (running: AbortSignal): Promise<ApiVersion> => {
+    const requestSignal = followSignals(running, done.signal).signal;
     return Promise.any(
       stores
         .filter((store) => store.statusAddress !== '' && storeEngine(store) === 'tikv')
         .map(async (store) => {
-          const config = await get(`${tls ? 'https' : 'http'}://${store.statusAddress}/config`, asking);
+          const config = await get(`${tls ? 'https' : 'http'}://${store.statusAddress}/config`, requestSignal);
           const version = apiVersionOf(config);
           if (version === undefined) throw new Error("the store's configuration has no API version");
           return version;
@@ -54,13 +54,13 @@ export async function askApiVersion(
   };
   try {
     const limits = { deadline: clock.monotonic() + timeoutMs, signal };
-    return await runWithin(ask, clock, limits, () => new Error('timed out'));
+    return await runWithin(query, clock, limits, () => new Error('timed out'));
   } catch (error) {
     signal?.throwIfAborted();
     logger.info('could not read the API version from a status port', { error });
     return undefined;
   } finally {
-    answered.abort();
+    done.abort();
   }
 }
 

@@ -12,7 +12,7 @@ import type { AddressMap, ChannelTls } from '@tikv-client/transport';
  */
 export type HttpGet = (url: string, signal: AbortSignal, authority?: string) => Promise<string>;
 
-const longestBody = 4 * 1024 * 1024;
+const maxBodyBytes = 4 * 1024 * 1024;
 
 /** One connection per request, so that nothing stays open. */
 export function systemHttpGet(tls: ChannelTls | undefined): HttpGet {
@@ -26,7 +26,7 @@ export function systemHttpGet(tls: ChannelTls | undefined): HttpGet {
         let size = 0;
         response.on('data', (chunk: Uint8Array) => {
           size += chunk.length;
-          if (size > longestBody) request.destroy(new Error('the response is too large'));
+          if (size > maxBodyBytes) request.destroy(new Error('the response is too large'));
           else chunks.push(chunk);
         });
         response.on('error', reject);

@@ -13,7 +13,7 @@ export interface StoreAccess {
 }
 
 /** Sends one request to one store, without retries. Rejects with the `StoreRpc` error or `signal.reason`. */
-export async function askStore<Req, Res>(
+export async function callStore<Req, Res>(
   { rpc }: Pick<StoreAccess, 'rpc'>,
   { address }: Pick<metapb.Store, 'address'>,
   command: Command<Req, Res>,
@@ -32,23 +32,23 @@ export async function askStore<Req, Res>(
  * Runs `call` for all TiKV stores in parallel, and waits for all of them even if one fails. One error names all stores
  * that failed: `DeadlineExceededError` after the deadline, and otherwise `ServerError`.
  */
-export async function askEveryStore<T>(
+export async function callEveryStore<T>(
   access: StoreAccess,
   operation: string,
   limits: CallLimits,
-  ask: (store: metapb.Store) => Promise<T>,
+  call: (store: metapb.Store) => Promise<T>,
 ): Promise<T[]> {
   const stores = await rowStores(access.pd, limits);
-  const outcomes = await Promise.allSettled(stores.map(ask));
+  const outcomes = await Promise.allSettled(stores.map(call));
   limits.signal?.throwIfAborted();
-  const answers: T[] = [];
+  const results: T[] = [];
   const failures: { readonly store: metapb.Store; readonly reason: Error }[] = [];
   for (const [index, outcome] of outcomes.entries()) {
-    if (outcome.status === 'fulfilled') answers.push(outcome.value);
+    if (outcome.status === 'fulfilled') results.push(outcome.value);
     else failures.push({ store: stores[index] as metapb.Store, reason: outcome.reason as Error });
   }
   const [first] = failures;
-  if (first === undefined) return answers;
+  if (first === undefined) return results;
   if (first.reason instanceof ClosedError || !(first.reason instanceof TikvError)) throw first.reason;
   if (access.clock.monotonic() >= limits.deadline) {
     const attempts = failures.map(({ reason }) => ({ kind: undefined, reason, time: access.clock.now() }));

@@ -43,9 +43,9 @@ export class ObservedLoader implements RegionLoader {
       const type = types[lookup];
       let result = 'err';
       try {
-        const answer = await work();
+        const loaded = await work();
         result = 'ok';
-        return answer;
+        return loaded;
       } finally {
         count?.add(1, { type, result });
         seconds?.record((clock.monotonic() - start) / 1000, { type });

@@ -23,9 +23,9 @@ export function txnRequestMetrics(meter: Meter, clock: Pick<Clock, 'monotonic'>)
   });
   const act = (type: string): void => actions.add(1, { type });
 
-  const look = (name: string, request: unknown, answer: unknown): void => {
+  const countRequest = (name: string, request: unknown, response: unknown): void => {
     if (name === commands.KvCheckTxnStatus.name) {
-      const { commitVersion, lockTtl, regionError, error } = answer as kvrpcpb.CheckTxnStatusResponse;
+      const { commitVersion, lockTtl, regionError, error } = response as kvrpcpb.CheckTxnStatusResponse;
       act('query_txn_status');
       if (regionError !== undefined || error !== undefined || lockTtl > 0n) return;
       act(commitVersion > 0n ? 'query_txn_status_committed' : 'query_txn_status_rolled_back');
@@ -36,7 +36,7 @@ export function txnRequestMetrics(meter: Meter, clock: Pick<Clock, 'monotonic'>)
       act(keys.length > 0 ? 'query_resolve_lock_lite' : 'query_resolve_locks');
     } else if (name === commands.KvPrewrite.name) {
       const { tryOnePc, mutations } = request as kvrpcpb.PrewriteRequest;
-      const { onePcCommitTs, errors, regionError } = answer as kvrpcpb.PrewriteResponse;
+      const { onePcCommitTs, errors, regionError } = response as kvrpcpb.PrewriteResponse;
       if (regionError !== undefined || errors.length > 0) return;
       for (const { assertion } of mutations) assertions.add(1, { type: assertionTypes[assertion] ?? 'unknown' });
       if (tryOnePc && onePcCommitTs === 0n) onePhase.add(1, { type: 'fallback' });
@@ -48,17 +48,17 @@ export function txnRequestMetrics(meter: Meter, clock: Pick<Clock, 'monotonic'>)
     async intercept(call, next) {
       const { name } = call.command;
       if (name !== commands.KvTxnHeartBeat.name) {
-        const answer = await next(call);
-        look(name, call.request, answer);
-        return answer;
+        const response = await next(call);
+        countRequest(name, call.request, response);
+        return response;
       }
       const start = clock.monotonic();
       let type = 'err';
       try {
-        const answer = await next(call);
-        const { regionError, error } = answer as kvrpcpb.TxnHeartBeatResponse;
+        const response = await next(call);
+        const { regionError, error } = response as kvrpcpb.TxnHeartBeatResponse;
         if (regionError === undefined && error === undefined) type = 'ok';
-        return answer;
+        return response;
       } finally {
         beats.record((clock.monotonic() - start) / 1000, { type });
       }

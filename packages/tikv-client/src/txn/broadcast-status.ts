@@ -15,11 +15,11 @@ export function broadcastStatus(pd: Pick<PdClient, 'getAllStores'>, rpc: Pick<St
     const stores = all.filter(({ version }) => supportOf('statusBroadcast', version) === 'yes');
     const rolledBack = commitTs === 0n && state !== 'ongoing';
     const status = { startTs, commitTs, minCommitTs, rolledBack, isCompleted: state === 'completed' };
-    const tell = async (address: string): Promise<void> =>
+    const notify = async (address: string): Promise<void> =>
       new Promise((resolve) => {
         const request = { txnStatus: [status] };
         rpc.send(address, commands.BroadcastTxnStatus, request, { deadline, signal }, () => resolve());
       });
-    await Promise.all(stores.map(async ({ address }) => tell(address)));
+    await Promise.all(stores.map(async ({ address }) => notify(address)));
   };
 }

@@ -21,7 +21,8 @@ function clusterOf(...versions: string[]) {
     clock,
     logger: { ...silentLogger, warn: (message) => state.warnings.push(message) },
   });
-  const demandSharedLocks = async (): Promise<void> => features.demand('sharedLocks', 'options.shared', limits);
+  const demandSharedLocks = async (): Promise<void> =>
+    features.assertSupported('sharedLocks', 'options.shared', limits);
   return { state, clock, features, demandSharedLocks };
 }
 

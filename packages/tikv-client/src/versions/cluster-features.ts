@@ -45,7 +45,7 @@ export class ClusterFeatures {
   }
 
   /** Throws `InvalidArgumentError` for `field`, naming a store, unless every store has the feature at this moment. */
-  async demand(name: FeatureName, field: string, limits: CallLimits): Promise<void> {
+  async assertSupported(name: FeatureName, field: string, limits: CallLimits): Promise<void> {
     if (this.#supported.has(name)) return;
     const store = await this.#lacking(name, await this.#deps.stores(limits), limits);
     if (store === undefined) return;
