@@ -181,14 +181,14 @@ export class RegionCache {
     enter: (region: Region) => boolean = () => true,
   ): Promise<KeyGroup[]> {
     const groups = new Map<Region, number[]>();
-    const refused = new Set<Region>();
+    const omitted = new Set<Region>();
     for (const [i, key] of keys.entries()) {
       const region = this.tryLocate(key) ?? (await this.#locateForScan(key, options));
       const group = groups.get(region);
       if (group !== undefined) group.push(i);
-      else if (!refused.has(region)) {
+      else if (!omitted.has(region)) {
         if (enter(region)) groups.set(region, [i]);
-        else refused.add(region);
+        else omitted.add(region);
       }
     }
     return [...groups].map(([region, indexes]) => ({ region, indexes }));

@@ -27,7 +27,7 @@ export interface Target {
 }
 
 /** The criteria for choosing among all replicas. */
-interface Contest {
+interface Criteria {
   readonly replicaRead: ReplicaRead;
   /** The labels and stores that the request prefers. */
   readonly preferences: SelectOptions;
@@ -45,7 +45,7 @@ export class ReplicaSelector {
   readonly #options: SelectOptions;
   readonly #random: Random;
   readonly #trials: readonly Trial[];
-  readonly #debts = new PendingBackoffs();
+  readonly #pendingBackoffs = new PendingBackoffs();
   /** Becomes `leader` after a leader hint. */
   #strategy: ReplicaRead;
   #busyThresholdMs: number;
@@ -191,17 +191,17 @@ export class ReplicaSelector {
   }
 
   owe(storeId: bigint, pending: PendingBackoff): void {
-    this.#debts.owe(storeId, pending);
+    this.#pendingBackoffs.owe(storeId, pending);
   }
 
   /** Removes and returns the deferred backoff of a store. */
   takePending(storeId: bigint): PendingBackoff | undefined {
-    return this.#debts.take(storeId);
+    return this.#pendingBackoffs.take(storeId);
   }
 
   /** Removes and returns the largest deferred backoff, which is due when no candidate is left. */
   takeLargestPending(base: BackoffBase): PendingBackoff | undefined {
-    return this.#debts.takeLargest(base);
+    return this.#pendingBackoffs.takeLargest(base);
   }
 
   /** Whether running out of candidates means that the region is stale. A caller's short timeout does not mean that. */
@@ -259,11 +259,11 @@ export class ReplicaSelector {
     const best = this.#best({ replicaRead: this.#strategy, preferences: this.#options });
     if (best === undefined) return undefined;
     // A replica read needs a responsive leader for its read index. Without one, only a stale read can succeed.
-    const leaderAnswers = trial.attempts > 0 && !trial.has('deadline') && !trial.has('busy') && !this.#lacksLeader;
+    const leaderResponds = trial.attempts > 0 && !trial.has('deadline') && !trial.has('busy') && !this.#lacksLeader;
     // From TiKV 7.5 a leader serves a stale read above its safe timestamp without raising max_ts, so a delayed one-phase
     // or async commit could land below the snapshot. The leader gets an ordinary read.
     const mayLead = best.index === leader && !trial.has('notLeader');
-    if (stale && !leaderAnswers && !mayLead) return { ...best, replicaRead: false, staleRead: true };
+    if (stale && !leaderResponds && !mayLead) return { ...best, replicaRead: false, staleRead: true };
     return { ...best, replicaRead: this.#options.read && best.index !== leader };
   }
 
@@ -305,7 +305,7 @@ export class ReplicaSelector {
     return undefined;
   }
 
-  #best({ replicaRead, preferences, accept }: Contest): Choice | undefined {
+  #best({ replicaRead, preferences, accept }: Criteria): Choice | undefined {
     let best: Choice | undefined;
     let bestScore = -1;
     let ties = 0;
@@ -339,8 +339,8 @@ export class ReplicaSelector {
     if (!isLeader && replicaRead === 'preferLeader' && store.slow) return false;
     const trial = this.#trial(index);
     // A follower whose data was not ready can still serve a replica read. A former leader can still serve a stale read.
-    const hasSecondWay = isLeader ? this.#lacksLeader : trial.has('dataNotReady');
-    return trial.attempts < (hasSecondWay ? 2 : 1);
+    const hasSecondAttempt = isLeader ? this.#lacksLeader : trial.has('dataNotReady');
+    return trial.attempts < (hasSecondAttempt ? 2 : 1);
   }
 
   /** Whether this replica can be tried as the leader. Its store must be known to be reachable. */

@@ -3,7 +3,7 @@ export const lowestScore = 1;
 export const highestScore = 100;
 /** The initial latency estimate, and the latency that immediately gives the highest score. */
 const usualMs = 500;
-const longestMs = 30_000;
+const maxMs = 30_000;
 /**
  * Maximum factor by which a score rises in one interval, and maximum step by which it falls (client-go: locate, slow
  * score).
@@ -44,7 +44,7 @@ export class LatencyScore {
       this.value = lowestScore;
       this.#usualMs = usualMs;
       this.#sumMs = ms;
-    } else if (ms >= longestMs) this.value = highestScore;
+    } else if (ms >= maxMs) this.value = highestScore;
     else this.#sumMs += ms;
   }
 

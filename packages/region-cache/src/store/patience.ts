@@ -1,30 +1,30 @@
 /** Upper limit of the timeout. client-go uses this timeout for every request. */
-const longestMs = 30_000;
+const maxMs = 30_000;
 
 /**
  * A store's adaptive attempt timeout. Retrying on a store that is busy for longer than the timeout would keep it busy
  * without ever getting a response, so each timeout doubles the next one.
  */
 export class Patience {
-  #leastMs = 0;
+  #minMs = 0;
 
   /** Whether attempts may take longer than usual. */
   get isRaised(): boolean {
-    return this.#leastMs > 0;
+    return this.#minMs > 0;
   }
 
   /** The timeout for an attempt whose default timeout is `usualMs`. */
   of(usualMs: number): number {
-    return Math.max(usualMs, this.#leastMs);
+    return Math.max(usualMs, this.#minMs);
   }
 
   /** Records an attempt that timed out after `waitedMs`. */
   gaveUp(waitedMs: number): void {
-    this.#leastMs = Math.max(this.#leastMs, Math.min(longestMs, 2 * waitedMs));
+    this.#minMs = Math.max(this.#minMs, Math.min(maxMs, 2 * waitedMs));
   }
 
   /** Records a response. One that takes at most half of the default timeout resets the timeout. */
   answered(tookMs: number, usualMs: number): void {
-    if (tookMs <= usualMs / 2) this.#leastMs = 0;
+    if (tookMs <= usualMs / 2) this.#minMs = 0;
   }
 }

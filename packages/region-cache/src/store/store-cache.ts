@@ -42,7 +42,7 @@ export class StoreCache {
   readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #probe: LivenessProbe | undefined;
-  readonly #askHealth: HealthQuestion | undefined;
+  readonly #queryHealth: HealthQuestion | undefined;
   readonly #stores = new Map<bigint, Store>();
   readonly #resolving = new Map<bigint, Promise<boolean>>();
   readonly #recovering = new Map<Store, Timer | undefined>();
@@ -64,7 +64,7 @@ export class StoreCache {
     this.#clock = deps.clock;
     this.#logger = deps.logger;
     this.#probe = deps.probe;
-    this.#askHealth = deps.askHealth;
+    this.#queryHealth = deps.askHealth;
   }
 
   get(id: bigint): Store {
@@ -213,13 +213,13 @@ export class StoreCache {
     // so look it up again at growing intervals.
     const { recoveryIntervalMs, resolveIntervalMs } = this.#options;
     let resolvedAt = this.#clock.monotonic();
-    let patienceMs = Math.min(recoveryIntervalMs, resolveIntervalMs);
+    let intervalMs = Math.min(recoveryIntervalMs, resolveIntervalMs);
     void this.resolve(store);
     const round = async (): Promise<void> => {
       const now = this.#clock.monotonic();
-      if (now - resolvedAt >= patienceMs) {
+      if (now - resolvedAt >= intervalMs) {
         resolvedAt = now;
-        patienceMs = Math.min(2 * patienceMs, resolveIntervalMs);
+        intervalMs = Math.min(2 * intervalMs, resolveIntervalMs);
         await this.resolve(store);
       }
       if (this.#probe !== undefined && store.state === 'resolved') {
@@ -266,11 +266,11 @@ export class StoreCache {
   async #followHealth(store: Store): Promise<void> {
     const { health, address } = store;
     if (
-      this.#askHealth !== undefined &&
+      this.#queryHealth !== undefined &&
       store.liveness === 'reachable' &&
       health.wantsReport(this.#clock.monotonic())
     ) {
-      const score = await this.#askHealth(address);
+      const score = await this.#queryHealth(address);
       if (score !== undefined) health.report(score, this.#clock.monotonic());
     }
     health.tick(this.#clock.monotonic());

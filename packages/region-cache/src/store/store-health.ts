@@ -4,7 +4,7 @@ import { LatencyScore, highestScore, lowestScore } from './latency-score.js';
 const slowFrom = 80;
 /** Minimum interval between accepted reports, and the age at which a new report is requested. */
 const reportIntervalMs = 100;
-const reportLifeMs = 15_000;
+const reportMaxAgeMs = 15_000;
 /** How much an old reported score decays per millisecond. */
 const decay = 20 / 60_000;
 
@@ -37,13 +37,13 @@ export class StoreHealth {
   /** Records a request's latency. */
   record(ms: number): void {
     this.#timings.record(ms);
-    this.#settle();
+    this.#updateIsSlow();
   }
 
   /** Records that the store failed, or rejected work without an estimated wait. */
   markSlow(): void {
     this.#timings.value = highestScore;
-    this.#settle();
+    this.#updateIsSlow();
   }
 
   /** Records the store's own slow score, from 1 to 100. */
@@ -55,12 +55,12 @@ export class StoreHealth {
     if (this.#reportedAt !== undefined && now - this.#reportedAt < reportIntervalMs) return;
     this.#reported = score;
     this.#reportedAt = now;
-    this.#settle();
+    this.#updateIsSlow();
   }
 
   /** Whether an unhealthy store has been silent long enough to be queried. */
   wantsReport(now: number): boolean {
-    return this.#reported > lowestScore && this.#reportedAt !== undefined && now - this.#reportedAt >= reportLifeMs;
+    return this.#reported > lowestScore && this.#reportedAt !== undefined && now - this.#reportedAt >= reportMaxAgeMs;
   }
 
   /** Ends a measurement interval, and decays an old reported score. */
@@ -70,7 +70,7 @@ export class StoreHealth {
       this.#reported = Math.max(lowestScore, Math.round(this.#reported - decay * (now - (this.#reportedAt ?? now))));
       this.#reportedAt = now;
     }
-    this.#settle();
+    this.#updateIsSlow();
   }
 
   /** Forgets everything, because the store has restarted. */
@@ -78,10 +78,10 @@ export class StoreHealth {
     this.#timings = new LatencyScore();
     this.#reported = lowestScore;
     this.#reportedAt = undefined;
-    this.#settle();
+    this.#updateIsSlow();
   }
 
-  #settle(): void {
+  #updateIsSlow(): void {
     this.isSlow = this.#timings.value >= slowFrom || this.#reported >= slowFrom;
   }
 }

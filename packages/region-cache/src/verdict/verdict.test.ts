@@ -19,7 +19,7 @@ const facts: VerdictFacts = {
 };
 
 /** `backoff(kind) invalidate(reason) action +effects`, in short. */
-function told(kind: RegionErrorKind, over: Partial<VerdictFacts> = {}): string {
+function describeVerdict(kind: RegionErrorKind, over: Partial<VerdictFacts> = {}): string {
   const { action, backoff, invalidate, effects = [] } = regionErrorVerdict(kind, { ...facts, ...over });
   const words = [
     backoff === undefined ? '' : `backoff(${backoff})`,
@@ -120,8 +120,8 @@ const table: ReadonlyArray<readonly [partial: object, kind: RegionErrorKind, fir
 describe('verdict table without a leader hint', () => {
   test.each(table)('%j', (partial, kind, first, repeated) => {
     expect(regionErrorKind(errorpb.Error.fromPartial(partial))).toBe(kind);
-    expect(told(kind)).toBe(first);
-    expect(told(kind, { repeated: true })).toBe(repeated);
+    expect(describeVerdict(kind)).toBe(first);
+    expect(describeVerdict(kind, { repeated: true })).toBe(repeated);
   });
 
   test('no variant of errorpb.Error is missing from the table', () => {
@@ -147,8 +147,8 @@ describe('verdict table with a leader hint', () => {
   test.each(table)('%j: only NotLeader looks at it', (_partial, kind, first, repeated) => {
     for (const hint of ['usable', 'unreachable', 'unknownPeer'] as const) {
       const expected = kind === 'notLeader' ? hints[hint] : first;
-      expect(told(kind, { hint })).toBe(expected);
-      expect(told(kind, { hint, repeated: true })).toBe(kind === 'notLeader' ? hints[hint] : repeated);
+      expect(describeVerdict(kind, { hint })).toBe(expected);
+      expect(describeVerdict(kind, { hint, repeated: true })).toBe(kind === 'notLeader' ? hints[hint] : repeated);
     }
   });
 });
@@ -180,6 +180,6 @@ describe('verdict table, further facts', () => {
     ],
     ['deadlineExceeded', { shortTimeout: true, repeated: true }, 'nextReplica +flagDeadline'],
   ])('%s %j', (kind, over, expected) => {
-    expect(told(kind, over)).toBe(expected);
+    expect(describeVerdict(kind, over)).toBe(expected);
   });
 });
