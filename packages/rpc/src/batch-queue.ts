@@ -7,7 +7,7 @@ export interface FrameLimits {
   readonly maxSize: number;
   readonly maxBytes: number;
   /** Remaining capacity under the in-flight limit. Beyond it, only urgent requests are sent. */
-  readonly room: number;
+  readonly capacity: number;
 }
 
 /**
@@ -54,7 +54,7 @@ export class BatchQueue {
     let bytes = 0;
     let lane = this.#lanes.next(false);
     while (batch.length < limits.maxSize) {
-      const isFull = batch.length >= limits.room;
+      const isFull = batch.length >= limits.capacity;
       if (isFull || lane?.first === undefined) lane = this.#lanes.next(isFull);
       const request = lane?.first;
       if (lane === undefined || request === undefined) return;
@@ -103,8 +103,8 @@ export class BatchQueue {
   }
 }
 
-function fitsInto(requests: readonly PendingRequest[], { maxSize, maxBytes, room }: FrameLimits): boolean {
-  if (requests.length > Math.min(maxSize, room)) return false;
+function fitsInto(requests: readonly PendingRequest[], { maxSize, maxBytes, capacity }: FrameLimits): boolean {
+  if (requests.length > Math.min(maxSize, capacity)) return false;
   let bytes = 0;
   for (const { command, request } of requests) bytes += estimateBytes(command, request);
   return bytes <= maxBytes || requests.length === 1;

@@ -33,7 +33,7 @@ export function createStoreRpc(options?: StoreRpcOptions, deps: StoreRpcDeps = {
 }
 
 /** A pool is closed after this many consecutive idle checks, which together take `idleMs`. */
-const idleLooks = 4;
+const idleChecks = 4;
 
 class StoreRpcClient implements StoreRpc {
   readonly #deps: ConnectionDeps;
@@ -83,7 +83,7 @@ class StoreRpcClient implements StoreRpc {
     if (this.#closed) return queueMicrotask(() => done(closedError(), undefined));
     const { forwardTo } = options;
     const pool = this.#pools.get(poolKey(address, forwardTo)) ?? this.#open(address, forwardTo);
-    pool.idleLooks = 0;
+    pool.idleChecks = 0;
     const { maxPendingPerStore: most } = this.#settings;
     if (most > 0 && pool.load >= most) {
       return queueMicrotask(() => done(new StoreLimitError(address, most), undefined));
@@ -150,10 +150,10 @@ class StoreRpcClient implements StoreRpc {
   }
 
   #open(address: string, forwardTo: string | undefined): StorePool {
-    const tell: FeedbackListener = (from, feedback) => {
+    const notify: FeedbackListener = (from, feedback) => {
       for (const listener of this.#listeners) listener(from, feedback);
     };
-    const pool = new StorePool(this.#deps, address, ++this.#lastVersion, tell, forwardTo);
+    const pool = new StorePool(this.#deps, address, ++this.#lastVersion, notify, forwardTo);
     this.#pools.set(poolKey(address, forwardTo), pool);
     if (this.#sweep === undefined) this.#armSweep();
     return pool;
@@ -178,11 +178,11 @@ class StoreRpcClient implements StoreRpc {
   }
 
   #armSweep(): void {
-    this.#sweep = this.#deps.clock.setTimer(this.#settings.idleMs / idleLooks, () => {
+    this.#sweep = this.#deps.clock.setTimer(this.#settings.idleMs / idleChecks, () => {
       this.#sweep = undefined;
       for (const [key, pool] of this.#pools) {
-        if (pool.load > 0) pool.idleLooks = 0;
-        else if (++pool.idleLooks >= idleLooks) this.#drop(key, pool, 'idle');
+        if (pool.load > 0) pool.idleChecks = 0;
+        else if (++pool.idleChecks >= idleChecks) this.#drop(key, pool, 'idle');
       }
       if (this.#pools.size > 0 && !this.#closed) this.#armSweep();
     });

@@ -25,7 +25,7 @@ export class OverloadWait {
   }
 
   /** Records the load that the store last reported. */
-  heard(load: bigint): void {
+  recordLoad(load: bigint): void {
     const { maxBatchWaitMs, overloadThreshold } = this.#settings;
     this.#isOverloaded = maxBatchWaitMs > 0 && load > overloadThreshold;
   }

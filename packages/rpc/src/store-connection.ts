@@ -53,7 +53,7 @@ export class StoreConnection implements RequestHolder {
   #streamsOpened = 0;
   #framesSent = 0;
   #requestsSent = 0;
-  #outdatedAnswers = 0;
+  #outdatedResponses = 0;
 
   constructor(deps: ConnectionDeps, place: ConnectionPlace, channel: ChannelOptions = deps.settings.channel) {
     this.#deps = deps;
@@ -77,12 +77,12 @@ export class StoreConnection implements RequestHolder {
 
   send(command: AnyCommand, request: object, options: SendOptions, done: SendDone<unknown>): void {
     if (this.load >= this.#deps.settings.maxPendingPerConnection || this.#deps.wheel.size >= maxWatched) {
-      return this.#refuse(done, new StoreLimitError(this.#place.address, this.#deps.settings.maxPendingPerConnection));
+      return this.#reject(done, new StoreLimitError(this.#place.address, this.#deps.settings.maxPendingPerConnection));
     }
     const signal = options.signal;
     const pending = new PendingRequest(this, command, request, options, done);
     if (signal !== undefined) {
-      if (signal.aborted) return this.#refuse(done, this.#error(StatusCode.CANCELLED, 'cancelled', false));
+      if (signal.aborted) return this.#reject(done, this.#error(StatusCode.CANCELLED, 'cancelled', false));
       this.#deps.aborts.add(signal, pending);
     }
     const until =
@@ -151,7 +151,7 @@ export class StoreConnection implements RequestHolder {
       framesSent: this.#framesSent,
       requestsSent: this.#requestsSent,
       requestsPerFrame: this.#framesSent === 0 ? 0 : this.#requestsSent / this.#framesSent,
-      outdatedAnswers: this.#outdatedAnswers,
+      outdatedAnswers: this.#outdatedResponses,
       overloadWaits: this.#overload.waits,
     };
   }
@@ -167,11 +167,11 @@ export class StoreConnection implements RequestHolder {
     this.#flushing = false;
     const { clock, settings } = this.#deps;
     const { maxBatchSize: maxSize, maxBatchBytes: maxBytes } = settings;
-    const most = settings.maxInFlightPerConnection || Infinity;
+    const maxInFlight = settings.maxInFlightPerConnection || Infinity;
     const now = clock.monotonic();
     while (!this.#blocked && !this.#closed && this.#queue.size > 0) {
-      const room = most - this.#pending.size;
-      this.#queue.take(this.#batch, { maxSize, maxBytes, room }, now, this.#expired);
+      const capacity = maxInFlight - this.#pending.size;
+      this.#queue.take(this.#batch, { maxSize, maxBytes, capacity }, now, this.#expired);
       if (this.#batch.length + this.#expired.length === 0) return;
       const frame = this.#encode(this.#batch);
       for (const request of this.#batch) request.request = encoded;
@@ -266,7 +266,7 @@ export class StoreConnection implements RequestHolder {
       const { transportLayerLoad, healthFeedback } = decodeBatchResponse(message, this.#visit);
       if (healthFeedback !== undefined || transportLayerLoad !== this.#load) {
         this.#load = transportLayerLoad;
-        this.#overload.heard(transportLayerLoad);
+        this.#overload.recordLoad(transportLayerLoad);
         this.#place.feedback({ transportLayerLoad: Number(transportLayerLoad), health: healthFeedback });
       }
     } catch (cause) {
@@ -282,7 +282,7 @@ export class StoreConnection implements RequestHolder {
     // This client's ids are always numbers.
     const request = typeof id === 'number' ? this.#pending.take(id) : undefined;
     if (request === undefined) {
-      this.#outdatedAnswers++;
+      this.#outdatedResponses++;
       return;
     }
     const { command, traffic } = request;
@@ -336,7 +336,7 @@ export class StoreConnection implements RequestHolder {
     }
   }
 
-  #refuse(done: SendDone<unknown>, error: TikvError): void {
+  #reject(done: SendDone<unknown>, error: TikvError): void {
     queueMicrotask(() => done(error, undefined));
   }
 

@@ -20,7 +20,7 @@ export class StorePool implements ConnectionPlace {
   readonly poolVersion: number;
   readonly metadata: Metadata | undefined;
   /** Consecutive checks that found the pool idle. The client's idle sweep maintains it. */
-  idleLooks = 0;
+  idleChecks = 0;
   readonly #deps: ConnectionDeps;
   readonly #onFeedback: FeedbackListener;
   readonly #connections: StoreConnection[];

@@ -45,22 +45,22 @@ export class UnaryCalls {
 
   send(command: AnyCommand, request: object, options: SendOptions, done: SendDone<unknown>): void {
     const { settings, clock, wheel } = this.#deps;
-    const refuse = (error: TikvError): void => queueMicrotask(() => done(error, undefined));
+    const reject = (error: TikvError): void => queueMicrotask(() => done(error, undefined));
     let bytes: Uint8Array;
     try {
       bytes = command.request.encode(request);
     } catch (cause) {
       const text = `${command.name} cannot be encoded: ${textOf(cause)}`;
-      return refuse(failureAt(this.#place, StatusCode.INVALID_ARGUMENT, text, false, cause));
+      return reject(failureAt(this.#place, StatusCode.INVALID_ARGUMENT, text, false, cause));
     }
     if (this.#inFlight >= settings.maxPendingPerConnection) {
-      return refuse(new StoreLimitError(this.#place.address, settings.maxPendingPerConnection));
+      return reject(new StoreLimitError(this.#place.address, settings.maxPendingPerConnection));
     }
     let channel: Channel;
     try {
       channel = this.open();
     } catch (cause) {
-      return refuse(notOpened(this.#place, cause));
+      return reject(notOpened(this.#place, cause));
     }
     this.#inFlight++;
     const { signal, silenceMs = Infinity, traffic } = options;

@@ -202,8 +202,8 @@ describe('responses', () => {
   test('carry load and health feedback to the listener', async () => {
     const world = await createWorld();
     world.store.echo = false;
-    const heard: unknown[] = [];
-    const stop = world.rpc.onHealthFeedback((address, feedback) => heard.push([address, feedback]));
+    const recordLoad: unknown[] = [];
+    const stop = world.rpc.onHealthFeedback((address, feedback) => recordLoad.push([address, feedback]));
     const health = kvrpcpb.HealthFeedback.fromPartial({ storeId: 1n, feedbackSeqNo: 4n, slowScore: 80 });
     for (const trailer of [
       { transportLayerLoad: 30n },
@@ -215,7 +215,7 @@ describe('responses', () => {
       reply(world.store.held.splice(0), trailer);
       await world.clock.settle();
     }
-    expect(heard).toEqual([
+    expect(recordLoad).toEqual([
       ['store-1:20160', { transportLayerLoad: 30, health: undefined }],
       ['store-1:20160', { transportLayerLoad: 0, health }],
     ]);
@@ -241,7 +241,7 @@ describe('a store that reports overload', () => {
   const options = { maxBatchWaitMs: 5, overloadThreshold: 150, batchWaitSize: 3 };
 
   /** Completes one request, with this load in its response. */
-  async function tell(world: World, transportLayerLoad: bigint): Promise<void> {
+  async function notify(world: World, transportLayerLoad: bigint): Promise<void> {
     world.store.echo = false;
     const outcome = world.get('first');
     await world.clock.advance(options.maxBatchWaitMs);
@@ -253,7 +253,7 @@ describe('a store that reports overload', () => {
 
   test('gets requests together, after a wait that they share', async () => {
     const world = await createWorld(options);
-    await tell(world, 151n);
+    await notify(world, 151n);
     const first = world.get('a');
     await world.clock.advance(4);
     const second = world.get('b');
@@ -267,13 +267,13 @@ describe('a store that reports overload', () => {
 
   test('gets them immediately when enough are queued, and when it has recovered', async () => {
     const world = await createWorld(options);
-    await tell(world, 151n);
+    await notify(world, 151n);
     const full = [world.get('a')];
     await world.clock.advance(4);
     full.push(world.get('b'), world.get('c'));
     await world.clock.settle();
     expect(full.map(({ value }) => value)).toEqual(['a', 'b', 'c']);
-    await tell(world, 150n);
+    await notify(world, 150n);
     const alone = world.get('d');
     await world.clock.settle();
     expect(alone.value).toBe('d');
@@ -282,7 +282,7 @@ describe('a store that reports overload', () => {
 
   test('gets the next ones after a separate wait', async () => {
     const world = await createWorld(options);
-    await tell(world, 151n);
+    await notify(world, 151n);
     world.store.echo = false;
     world.get('a');
     await world.clock.advance(4);
@@ -299,7 +299,7 @@ describe('a store that reports overload', () => {
 
   test('gets each immediately unless maxBatchWaitMs is set', async () => {
     const world = await createWorld({ ...options, maxBatchWaitMs: 0 });
-    await tell(world, 10_000n);
+    await notify(world, 10_000n);
     const alone = world.get('a');
     await world.clock.settle();
     expect([alone.value, connection(world)?.overloadWaits]).toEqual(['a', 0]);
@@ -308,7 +308,7 @@ describe('a store that reports overload', () => {
 
   test('leaves no timer behind when the client closes', async () => {
     const world = await createWorld(options);
-    await tell(world, 151n);
+    await notify(world, 151n);
     const waiting = world.get('a');
     world.rpc.close();
     expect([waiting.error?.code, world.clock.pendingTimers]).toEqual(['CLOSED', 0]);

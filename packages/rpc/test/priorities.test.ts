@@ -17,10 +17,10 @@ function put(world: World, name: string, context: Fields = {}, more: object = {}
 /** Names of the requests that have arrived and have no response yet, in order. */
 const arrived = ({ store }: World): string[] => store.held.map(({ request }) => Buffer.from(request.key).toString());
 
-async function busyWorld(room: number): Promise<World> {
-  const world = await createWorld({ maxInFlightPerConnection: room });
+async function busyWorld(capacity: number): Promise<World> {
+  const world = await createWorld({ maxInFlightPerConnection: capacity });
   world.store.echo = false;
-  for (let i = 0; i < room; i += 1) put(world, `first ${i}`);
+  for (let i = 0; i < capacity; i += 1) put(world, `first ${i}`);
   await world.clock.settle();
   return world;
 }

@@ -93,17 +93,20 @@ describe.each([
     expect(ended).toMatchObject([{ error: { status: StatusCode.DEADLINE_EXCEEDED } }]);
   });
 
-  test.each(['in', 'out'] as const)('stays pending while bytes are transferred (%s), and fails soon after they stop', async (way) => {
-    const { clock, link, ended, send } = setUp(answer);
-    link.moves = way;
-    link.full = way === 'out';
-    link.stopsAt = 20_000;
-    send();
-    await clock.advance(20_000);
-    expect(ended).toEqual([]);
-    await clock.advance(2 * silenceMs + 20);
-    expect(ended).toMatchObject([{ error: { status: StatusCode.DEADLINE_EXCEEDED } }]);
-  });
+  test.each(['in', 'out'] as const)(
+    'stays pending while bytes are transferred (%s), and fails soon after they stop',
+    async (way) => {
+      const { clock, link, ended, send } = setUp(answer);
+      link.moves = way;
+      link.full = way === 'out';
+      link.stopsAt = 20_000;
+      send();
+      await clock.advance(20_000);
+      expect(ended).toEqual([]);
+      await clock.advance(2 * silenceMs + 20);
+      expect(ended).toMatchObject([{ error: { status: StatusCode.DEADLINE_EXCEEDED } }]);
+    },
+  );
 
   test('fails at its deadline despite progress', async () => {
     const { clock, link, ended, send } = setUp(answer);

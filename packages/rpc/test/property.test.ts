@@ -56,13 +56,13 @@ describe('under random interleavings', () => {
         fc.array(step, { maxLength: 30 }),
         fc.constantFrom(0, 20),
         fc.constantFrom(0, 50),
-        async (steps, room, maxBatchWaitMs) => {
+        async (steps, capacity, maxBatchWaitMs) => {
           const world = await createWorld({
             fillConnectionTo: 60,
             maxBatchSize: 16,
             connectionsPerStore: 2,
             maxPendingPerConnection: 200,
-            maxInFlightPerConnection: room,
+            maxInFlightPerConnection: capacity,
             maxBatchWaitMs,
             batchWaitSize: 60,
           });
