@@ -85,11 +85,11 @@ async function discover(
   await caller.within(options, async ({ deadline, signal }) => {
     const backoffer = new Backoffer({ maxSleepMs: 0 }, { clock, random, signal });
     // Report a wrong address quickly, but wait for a cluster that responds and is not ready yet.
-    const limit = () => (directory.heard ? deadline : Math.min(deadline, started + startTimeoutMs));
+    const limit = () => (directory.hasResponded ? deadline : Math.min(deadline, started + startTimeoutMs));
     const unreachable = (): PdError => {
       const seconds = ((clock.monotonic() - started) / 1000).toFixed(1);
-      const what = directory.heard ? 'the cluster is not ready' : 'no member responded';
-      const advice = directory.heard ? '' : '; startTimeoutMs sets how long to wait for the first response';
+      const what = directory.hasResponded ? 'the cluster is not ready' : 'no member responded';
+      const advice = directory.hasResponded ? '' : '; startTimeoutMs sets how long to wait for the first response';
       const message = `${what} after ${seconds} s${advice}`;
       const cause = directory.lastFailure;
       const text = cause instanceof PdError ? cause.text : cause.message;
@@ -192,19 +192,19 @@ class DirectPdClient implements PdClient {
   async getRegion(key: Uint8Array, options?: RegionCallOptions): Promise<RegionInfo | undefined> {
     checkKey('key', key);
     const fields = { regionKey: key, needBuckets: options?.needBuckets ?? false };
-    return this.#region(this.#caller.call(pdMethods.GetRegion, fields, options, byAnybody(options)));
+    return this.#region(this.#caller.call(pdMethods.GetRegion, fields, options, lookupRules(options)));
   }
 
   async getPrevRegion(key: Uint8Array, options?: RegionCallOptions): Promise<RegionInfo | undefined> {
     checkKey('key', key);
     const fields = { regionKey: key, needBuckets: options?.needBuckets ?? false };
-    return this.#region(this.#caller.call(pdMethods.GetPrevRegion, fields, options, byAnybody(options)));
+    return this.#region(this.#caller.call(pdMethods.GetPrevRegion, fields, options, lookupRules(options)));
   }
 
   async getRegionById(id: bigint, options?: RegionCallOptions): Promise<RegionInfo | undefined> {
     checkUint64('id', id);
     const fields = { regionId: id, needBuckets: options?.needBuckets ?? false };
-    return this.#region(this.#caller.call(pdMethods.GetRegionByID, fields, options, byAnybody(options)));
+    return this.#region(this.#caller.call(pdMethods.GetRegionByID, fields, options, lookupRules(options)));
   }
 
   async scanRegions(
@@ -217,7 +217,7 @@ class DirectPdClient implements PdClient {
     checkKey('endKey', endKey);
     checkLimit(limit);
     const fields = { startKey, endKey, limit };
-    return regionsOf(await this.#caller.call(pdMethods.ScanRegions, fields, options, byAnybody(options)));
+    return regionsOf(await this.#caller.call(pdMethods.ScanRegions, fields, options, lookupRules(options)));
   }
 
   async batchScanRegions(
@@ -228,7 +228,7 @@ class DirectPdClient implements PdClient {
     checkRanges(ranges);
     checkLimit(limit);
     // Copy the keys, because the fallback reads them after the caller has regained control.
-    const asked = ranges.map(({ startKey, endKey }) => ({
+    const requested = ranges.map(({ startKey, endKey }) => ({
       startKey: new Uint8Array(startKey),
       endKey: new Uint8Array(endKey),
     }));
@@ -236,17 +236,22 @@ class DirectPdClient implements PdClient {
       if (!this.#withoutBatchScan) {
         const needBuckets = options?.needBuckets ?? false;
         const containAllKeyRange = options?.containAllKeyRange ?? false;
-        const fields = { ranges: asked, limit, needBuckets, containAllKeyRange };
+        const fields = { ranges: requested, limit, needBuckets, containAllKeyRange };
         try {
-          const answer = await this.#caller.callWithin(pdMethods.BatchScanRegions, fields, limits, byAnybody(options));
-          return answer.regions.map(regionOf).filter((region) => region !== undefined);
+          const response = await this.#caller.callWithin(
+            pdMethods.BatchScanRegions,
+            fields,
+            limits,
+            lookupRules(options),
+          );
+          return response.regions.map(regionOf).filter((region) => region !== undefined);
         } catch (error) {
           if (!(error instanceof PdError) || error.kind !== 'unimplemented') throw error;
           this.#withoutBatchScan = true;
         }
       }
       const found: RegionInfo[] = [];
-      for (const { startKey, endKey } of asked) {
+      for (const { startKey, endKey } of requested) {
         // As in PD, zero or less means no limit.
         const left = limit > 0 ? limit - found.length : limit;
         if (limit > 0 && left <= 0) break;
@@ -356,9 +361,9 @@ class DirectPdClient implements PdClient {
   }
 
   /** PD reports a missing region either as an empty response or as an error. */
-  async #region(answer: Promise<pdpb.GetRegionResponse>): Promise<RegionInfo | undefined> {
+  async #region(response: Promise<pdpb.GetRegionResponse>): Promise<RegionInfo | undefined> {
     try {
-      return regionOf(await answer);
+      return regionOf(await response);
     } catch (error) {
       if (error instanceof PdError && error.kind === 'regionNotFound') return undefined;
       throw error;
@@ -375,6 +380,6 @@ function isUnknownStore(error: PdError): boolean {
 }
 
 /** The rules of region lookups, which followers may serve. */
-function byAnybody(options: RegionCallOptions | undefined): CallRules {
+function lookupRules(options: RegionCallOptions | undefined): CallRules {
   return { followers: options?.leaderOnly !== true, regions: true };
 }

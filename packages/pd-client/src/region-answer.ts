@@ -3,7 +3,7 @@ import { jsonReady } from '@tikv-client/runtime';
 import type { RegionInfo } from './pd-client.js';
 
 /** The part that GetRegion, ScanRegions and QueryRegion have in common. */
-interface RegionAnswer {
+interface RegionResponse {
   readonly region: metapb.Region | undefined;
   readonly leader: metapb.Peer | undefined;
   readonly downPeers: readonly pdpb.PeerStats[];
@@ -21,7 +21,7 @@ class KnownRegion implements RegionInfo {
   readonly pendingPeers: metapb.Peer[];
   readonly buckets: metapb.Buckets | undefined;
 
-  constructor(region: metapb.Region, { leader, downPeers, pendingPeers, buckets }: RegionAnswer) {
+  constructor(region: metapb.Region, { leader, downPeers, pendingPeers, buckets }: RegionResponse) {
     this.meta = { ...region, startKey: ownBytes(region.startKey), endKey: ownBytes(region.endKey) };
     this.leader = leader === undefined || leader.id === 0n ? undefined : leader;
     this.downPeers = downPeers.map(({ peer }) => peer).filter((peer) => peer !== undefined);
@@ -36,9 +36,9 @@ class KnownRegion implements RegionInfo {
 }
 
 /** Converts a response, or returns `undefined` if it has no region. PD represents a missing leader as an empty peer. */
-export function regionOf(answer: RegionAnswer): RegionInfo | undefined {
-  const { region } = answer;
-  return region === undefined || region.id === 0n ? undefined : new KnownRegion(region, answer);
+export function regionOf(response: RegionResponse): RegionInfo | undefined {
+  const { region } = response;
+  return region === undefined || region.id === 0n ? undefined : new KnownRegion(region, response);
 }
 
 /** Copies a decoded key, which is a view that would keep its whole frame alive. */
@@ -47,11 +47,11 @@ function ownBytes(key: Uint8Array): Uint8Array {
 }
 
 /** Converts a scan response. Older PDs fill only `regionMetas` and `leaders`. */
-export function regionsOf(answer: pdpb.ScanRegionsResponse): RegionInfo[] {
-  const full = answer.regions.map(regionOf).filter((region) => region !== undefined);
+export function regionsOf(response: pdpb.ScanRegionsResponse): RegionInfo[] {
+  const full = response.regions.map(regionOf).filter((region) => region !== undefined);
   if (full.length > 0) return full;
-  return answer.regionMetas.flatMap((region, i) => {
-    const info = regionOf({ region, leader: answer.leaders[i], downPeers: [], pendingPeers: [], buckets: undefined });
+  return response.regionMetas.flatMap((region, i) => {
+    const info = regionOf({ region, leader: response.leaders[i], downPeers: [], pendingPeers: [], buckets: undefined });
     return info === undefined ? [] : [info];
   });
 }

@@ -19,7 +19,7 @@ export type BreakerSettings = { readonly [K in keyof RegionBreakerOptions]-?: nu
 
 /** client-go's defaults. It has no default failure percentage, which disables the breaker there. */
 const defaults = { windowMs: 10_000, leastCalls: 100, pauseMs: 10_000, probes: 1 } as const;
-const least: BreakerSettings = { failurePercent: 1, windowMs: 100, leastCalls: 1, pauseMs: 1, probes: 1 };
+const minimums: BreakerSettings = { failurePercent: 1, windowMs: 100, leastCalls: 1, pauseMs: 1, probes: 1 };
 
 /** Fills in the defaults. Throws `ConfigError` that names the field. */
 export function resolveBreaker(field: string, options: unknown): BreakerSettings {
@@ -27,11 +27,11 @@ export function resolveBreaker(field: string, options: unknown): BreakerSettings
     throw new ConfigError(field, `must be an object, got ${describeValue(options)}`);
   }
   for (const name of Object.keys(options)) {
-    if (!(name in least)) throw new ConfigError(`${field}.${name}`, 'is not an option');
+    if (!(name in minimums)) throw new ConfigError(`${field}.${name}`, 'is not an option');
   }
   const values: Record<string, unknown> = { ...defaults };
   for (const [name, value] of Object.entries(options)) if (value !== undefined) values[name] = value;
-  for (const [name, from] of Object.entries(least)) {
+  for (const [name, from] of Object.entries(minimums)) {
     const value = values[name];
     const to = name === 'failurePercent' ? 100 : Number.MAX_SAFE_INTEGER;
     if (typeof value !== 'number' || !(value >= from && value <= to)) {
@@ -42,22 +42,22 @@ export function resolveBreaker(field: string, options: unknown): BreakerSettings
 }
 
 /** The result of a lookup. `unknown` means that the caller gave up first, which reveals nothing about PD. */
-export type AskedResult = 'answered' | 'failed' | 'unknown';
+export type LookupResult = 'answered' | 'failed' | 'unknown';
 
 /** A state of the breaker: `closed` admits lookups, `open` pauses them, and `trying` (half-open) admits probes. */
 interface Phase {
   readonly kind: 'closed' | 'open' | 'trying';
   readonly until: number;
-  answered: number;
+  succeeded: number;
   failed: number;
   /** Lookups in flight. */
-  asked: number;
+  inFlight: number;
 }
 
 /** Permission to send one lookup. */
 export interface Admission {
   /** Call it exactly once, whatever the result. */
-  readonly ended: (result: AskedResult) => void;
+  readonly ended: (result: LookupResult) => void;
 }
 
 /** A circuit breaker for lookups. It is pure: callers pass the time in milliseconds. */
@@ -75,12 +75,12 @@ export class Breaker {
     this.#phase = this.#next(now);
     const current = this.#phase;
     if (current.kind === 'open') return undefined;
-    if (current.kind === 'trying' && current.asked + current.answered >= this.#settings.probes) return undefined;
-    current.asked += 1;
+    if (current.kind === 'trying' && current.inFlight + current.succeeded >= this.#settings.probes) return undefined;
+    current.inFlight += 1;
     return {
       ended: (result) => {
-        current.asked -= 1;
-        if (result === 'answered') current.answered += 1;
+        current.inFlight -= 1;
+        if (result === 'answered') current.succeeded += 1;
         if (result === 'failed') current.failed += 1;
       },
     };
@@ -93,11 +93,11 @@ export class Breaker {
 
   #next(now: number): Phase {
     const { windowMs, pauseMs, leastCalls, failurePercent, probes } = this.#settings;
-    const { kind, until, answered, failed } = this.#phase;
+    const { kind, until, succeeded, failed } = this.#phase;
     switch (kind) {
       case 'closed': {
         if (now < until) return this.#phase;
-        const calls = answered + failed;
+        const calls = succeeded + failed;
         const isOverloaded = calls >= leastCalls && failed * 100 >= calls * failurePercent;
         return isOverloaded ? phase('open', now + pauseMs) : phase('closed', now + windowMs);
       }
@@ -105,11 +105,11 @@ export class Breaker {
         return now < until ? this.#phase : phase('trying', Infinity);
       case 'trying':
         if (failed > 0) return phase('open', now + pauseMs);
-        return answered >= probes ? phase('closed', now + windowMs) : this.#phase;
+        return succeeded >= probes ? phase('closed', now + windowMs) : this.#phase;
     }
   }
 }
 
 function phase(kind: Phase['kind'], until: number): Phase {
-  return { kind, until, answered: 0, failed: 0, asked: 0 };
+  return { kind, until, succeeded: 0, failed: 0, inFlight: 0 };
 }

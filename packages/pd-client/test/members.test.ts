@@ -66,11 +66,14 @@ describe('connecting', () => {
     client.close();
   });
 
-  test.each(['::1:2379', '::1', 'http://fe80::1:2379'])('the error for %j shows the correct form', async (endpoints) => {
-    await expect(createPdClient({ endpoints })).rejects.toThrow(
-      `must have its IPv6 host in brackets, as [::1]:2379, got`,
-    );
-  });
+  test.each(['::1:2379', '::1', 'http://fe80::1:2379'])(
+    'the error for %j shows the correct form',
+    async (endpoints) => {
+      await expect(createPdClient({ endpoints })).rejects.toThrow(
+        `must have its IPv6 host in brackets, as [::1]:2379, got`,
+      );
+    },
+  );
 
   test.each([
     [{ endpoints: [] }, 'pd.endpoints'],

@@ -124,16 +124,16 @@ describe('several streams', () => {
   test('through followers: each forwards its share, and a failed one is skipped', async () => {
     const { pd, connect, run } = await createWorld();
     const client = await connect({ tsoStreams: 3, tsoFollowers: true, maxTsoBatchSize: 1 });
-    const ask = async (): Promise<bigint[]> =>
+    const request = async (): Promise<bigint[]> =>
       run(Promise.all(Array.from({ length: 30 }, () => client.getTimestamp())));
     const members = (): number[] => [
       ...new Set(pd.calls.flatMap(({ member, method }) => (method === 'Tso' ? [member] : []))),
     ];
-    expect(new Set(await ask()).size).toBe(30);
+    expect(new Set(await request()).size).toBe(30);
     expect(new Set(members())).toEqual(new Set([0, 1, 2]));
     await pd.stop(1);
     pd.calls.length = 0;
-    expect(new Set(await ask()).size).toBe(30);
+    expect(new Set(await request()).size).toBe(30);
     expect(members()).not.toContain(1);
     client.close();
   });
@@ -376,9 +376,9 @@ describe('under random faults', () => {
         await clock.advance(random.below(400));
         pd.tsoSilent = false;
         if (pd.leader === undefined) pd.leader = random.below(3);
-        const answers = await run(Promise.all(calls));
-        for (const timestamps of answers) expect(increasing(timestamps)).toBe(true);
-        const flat = answers.flat();
+        const responses = await run(Promise.all(calls));
+        for (const timestamps of responses) expect(increasing(timestamps)).toBe(true);
+        const flat = responses.flat();
         expect(flat.every((ts) => ts > highestAtRest)).toBe(true);
         highestAtRest = flat.reduce((a, b) => (a > b ? a : b));
         all.push(...flat);

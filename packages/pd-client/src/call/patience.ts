@@ -1,7 +1,7 @@
 /** An attempt's timeout is never shortened below this to leave time for a retry. */
-const shortestCutMs = 1000;
+const minShortenedMs = 1000;
 
 /** An attempt's timeout, with `restMs` left until the deadline. A dead connection must not use up the whole call. */
-export function patience(restMs: number, usualMs: number): number {
-  return Math.min(usualMs, Math.max(restMs / 2, shortestCutMs));
+export function attemptTimeout(restMs: number, usualMs: number): number {
+  return Math.min(usualMs, Math.max(restMs / 2, minShortenedMs));
 }

@@ -18,8 +18,8 @@ import type { PdCallOptions } from '../pd-client.js';
 import { Breaker } from '../region-breaker.js';
 import type { Admission } from '../region-breaker.js';
 import { checkOptions } from './check-arguments.js';
-import { patience } from './patience.js';
-import { judgeHeader, judgeStatus } from '../member/verdict.js';
+import { attemptTimeout } from './patience.js';
+import { classifyHeader, classifyStatus } from '../member/verdict.js';
 import type { Verdict } from '../member/verdict.js';
 
 export interface CallerDeps {
@@ -35,7 +35,7 @@ export interface RunningLimits extends CallLimits {
 }
 
 /** Maximum backoff, so that calls resume soon after PD recovers. */
-const longestPauseMs = 500;
+const maxPauseMs = 500;
 
 /** A PD response, which always has a header field. */
 export interface WithHeader {
@@ -166,7 +166,7 @@ export class PdCaller {
       if (directory.lastFailure instanceof ClusterMismatchError && directory.leader === undefined)
         throw directory.lastFailure;
       const found = directory.leader !== undefined && directory.leader !== leader;
-      if (!found || pauseDue) await backoffer.backoffWithMax(backoffKinds.pdRpc, longestPauseMs, reason);
+      if (!found || pauseDue) await backoffer.backoffWithMax(backoffKinds.pdRpc, maxPauseMs, reason);
       pauseDue = found && !pauseDue;
     }
   }
@@ -201,14 +201,14 @@ export class PdCaller {
     limits.signal.throwIfAborted();
     const admission = rules?.regions === true ? await this.#admission(nameOf(method), limits) : undefined;
     const now = clock.monotonic();
-    const deadline = Math.min(limits.deadline, now + patience(limits.deadline - now, settings.attemptTimeoutMs));
+    const deadline = Math.min(limits.deadline, now + attemptTimeout(limits.deadline - now, settings.attemptTimeoutMs));
     let channel: Channel | undefined;
     const outcome = await new Promise<Outcome<Res>>((resolve) => {
       const options = { deadline, signal: limits.signal, metadata };
       const done = (status: Status | undefined, bytes: Uint8Array | undefined): void =>
         resolve(outcomeOf(method, status, bytes, endpoint, directory.clusterId));
       channel = directory.channel(endpoint);
-      if (method.kind === 'bidi') askOnce(channel, method.path, request, options, done);
+      if (method.kind === 'bidi') requestOnce(channel, method.path, request, options, done);
       else channel.unary(method.path, request, options, done);
     }).catch((error: unknown) => {
       // Opening a channel to a new member can fail, for example if certificates cannot be read.
@@ -219,11 +219,11 @@ export class PdCaller {
     limits.signal.throwIfAborted();
     const status = 'response' in outcome ? undefined : outcome.status;
     // A call that hit its own deadline does not show that the member is down.
-    const impatient = status?.code === StatusCode.DEADLINE_EXCEEDED && deadline === limits.deadline;
+    const hitOwnDeadline = status?.code === StatusCode.DEADLINE_EXCEEDED && deadline === limits.deadline;
     if ('response' in outcome || status === undefined || !isUnreachable(status)) directory.noteSuccess(endpoint);
-    else if (!impatient) directory.noteFailure(endpoint, outcome.verdict.reason, channel);
+    else if (!hitOwnDeadline) directory.noteFailure(endpoint, outcome.verdict.reason, channel);
     const hasFailed = status !== undefined && (isUnreachable(status) || status.code === StatusCode.RESOURCE_EXHAUSTED);
-    admission?.ended(impatient ? 'unknown' : hasFailed ? 'failed' : 'answered');
+    admission?.ended(hitOwnDeadline ? 'unknown' : hasFailed ? 'failed' : 'answered');
     return outcome;
   }
 
@@ -238,7 +238,7 @@ export class PdCaller {
       if (admission !== undefined) return admission;
       const restMs = limits.deadline - now;
       if (restMs <= 0) throw this.#deadlineError(what, heldBack());
-      const pauseMs = Math.min(longestPauseMs, (breaker.heldBackUntil ?? Infinity) - now, restMs);
+      const pauseMs = Math.min(maxPauseMs, (breaker.heldBackUntil ?? Infinity) - now, restMs);
       await clock.sleep(Math.max(pauseMs, 1), limits.signal);
     }
   }
@@ -255,21 +255,21 @@ function heldBack(): PdError {
 }
 
 /** Sends one request on a new stream, and reports its first response. */
-function askOnce(
+function requestOnce(
   channel: Channel,
   path: string,
   request: Uint8Array,
   options: RpcOptions,
-  done: (status: Status | undefined, answer: Uint8Array | undefined) => void,
+  done: (status: Status | undefined, message: Uint8Array | undefined) => void,
 ): void {
-  let isAnswered = false;
+  let hasResponse = false;
   const stream = channel.stream(path, options, {
-    onMessage(answer) {
-      isAnswered = true;
-      done(undefined, answer);
+    onMessage(message) {
+      hasResponse = true;
+      done(undefined, message);
     },
     onEnd(status) {
-      if (isAnswered) return;
+      if (hasResponse) return;
       const isOk = status.code === StatusCode.OK;
       done(isOk ? { code: StatusCode.UNAVAILABLE, message: 'the stream ended without a response' } : status, undefined);
     },
@@ -294,7 +294,7 @@ function outcomeOf<Req, Res extends WithHeader>(
   endpoint: string,
   clusterId: bigint,
 ): Outcome<Res> {
-  if (status !== undefined) return { verdict: judgeStatus(status, endpoint, clusterId), status };
+  if (status !== undefined) return { verdict: classifyStatus(status, endpoint, clusterId), status };
   let response: Res;
   try {
     response = method.response.decode(bytes ?? new Uint8Array(0));
@@ -305,16 +305,16 @@ function outcomeOf<Req, Res extends WithHeader>(
       status,
     };
   }
-  const answeredBy = response.header?.clusterId ?? 0n;
-  if (answeredBy !== 0n && answeredBy !== clusterId) {
+  const responseClusterId = response.header?.clusterId ?? 0n;
+  if (responseClusterId !== 0n && responseClusterId !== clusterId) {
     return {
       verdict: {
         kind: 'refuse',
-        reason: new ClusterMismatchError({ expected: clusterId, actual: answeredBy, endpoint }),
+        reason: new ClusterMismatchError({ expected: clusterId, actual: responseClusterId, endpoint }),
       },
       status,
     };
   }
-  const verdict = judgeHeader(response.header, endpoint);
+  const verdict = classifyHeader(response.header, endpoint);
   return verdict === undefined ? { response } : { verdict, status };
 }

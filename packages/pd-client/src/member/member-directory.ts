@@ -5,7 +5,7 @@ import type { pdpb } from '@tikv-client/kvproto';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
 import { addressOf, Endpoints, MappedTransport, StatusCode } from '@tikv-client/transport';
 import type { Channel, Metadata, MinimalTransport } from '@tikv-client/transport';
-import { judgeHeader } from './verdict.js';
+import { classifyHeader } from './verdict.js';
 import type { PdClientSettings } from '../options.js';
 import type { PdHealth, PdMember } from '../pd-client.js';
 
@@ -19,7 +19,7 @@ export interface DirectoryDeps {
   readonly settings: PdClientSettings;
 }
 
-interface MembersAnswer {
+interface MemberList {
   readonly from: string;
   readonly clusterId: bigint;
   readonly members: readonly PdMember[];
@@ -36,7 +36,7 @@ export interface Detour {
 /** How long a follower is skipped after a failure. */
 const restMs = 10_000;
 /** How often an unreachable leader is probed while calls are forwarded. */
-const lookMs = 1000;
+const probeIntervalMs = 1000;
 
 /**
  * Tracks PD's members and their leader. Concurrent callers share a round of GetMembers, and rounds have a minimum
@@ -57,14 +57,14 @@ export class MemberDirectory {
   #roundEnd = -Infinity;
   #timer: Timer | undefined;
   #lastFailure: PdError | ClusterMismatchError | undefined;
-  #heard = false;
+  #hasResponded = false;
   #refreshes = 0;
   #leaderChanges = 0;
   /** Consecutive attempts that could not reach the leader. */
   #leaderFailures = 0;
   /** The error of the last of those attempts. */
   #leaderFailure: PdError | ClusterMismatchError | undefined;
-  #lookedAt = -Infinity;
+  #probedAt = -Infinity;
   #turn = 0;
   readonly #resting = new Map<string, number>();
 
@@ -100,8 +100,8 @@ export class MemberDirectory {
   }
 
   /** Whether any member has responded, even with an error. */
-  get heard(): boolean {
-    return this.#heard;
+  get hasResponded(): boolean {
+    return this.#hasResponded;
   }
 
   get refreshes(): number {
@@ -179,10 +179,10 @@ export class MemberDirectory {
     const via = this.#endpoints.inOrder().find((address) => !this.#endpoints.isLeader(address));
     if (via === undefined) return undefined;
     const now = this.#deps.clock.monotonic();
-    if (now - this.#lookedAt >= lookMs) {
-      this.#lookedAt = now;
+    if (now - this.#probedAt >= probeIntervalMs) {
+      this.#probedAt = now;
       // A response from the leader stops the forwarding.
-      void this.#ask(leader);
+      void this.#queryMembers(leader);
     }
     return this.#through(via, leader);
   }
@@ -212,18 +212,18 @@ export class MemberDirectory {
   async discover(deadline: number): Promise<boolean> {
     const { clock, settings } = this.#deps;
     const timeoutMs = Math.min(settings.memberTimeoutMs, (deadline - clock.monotonic()) / 2);
-    const answers = await Promise.all(settings.endpoints.map((address) => this.#ask(address, timeoutMs)));
+    const responses = await Promise.all(settings.endpoints.map((address) => this.#queryMembers(address, timeoutMs)));
     if (this.#isClosed()) return false;
-    const found = answers.filter((answer) => answer !== undefined);
+    const found = responses.filter((list) => list !== undefined);
     const first = found[0];
     if (first === undefined) return false;
-    const other = found.find((answer) => answer.clusterId !== first.clusterId);
+    const other = found.find((list) => list.clusterId !== first.clusterId);
     if (other !== undefined) {
       const endpoint = `${other.from} (the other id is ${first.from}'s)`;
       throw new ClusterMismatchError({ expected: first.clusterId, actual: other.clusterId, endpoint });
     }
     this.#clusterId = first.clusterId;
-    this.#learn(found.find((answer) => answer.leader.length > 0) ?? first);
+    this.#learn(found.find((list) => list.leader.length > 0) ?? first);
     this.#armPeriodic();
     return true;
   }
@@ -253,16 +253,16 @@ export class MemberDirectory {
     if (pause > 0) await clock.sleep(pause, this.#closing.signal).catch(() => {});
     if (this.#isClosed()) return;
     this.#refreshes++;
-    const answer = await this.#endpoints.firstAnswer(
-      (address) => (this.#isClosed() ? Promise.resolve(undefined) : this.#ask(address)),
+    const list = await this.#endpoints.firstAnswer(
+      (address) => (this.#isClosed() ? Promise.resolve(undefined) : this.#queryMembers(address)),
       ({ leader }) => leader.length > 0,
     );
     if (this.#isClosed()) return;
-    if (answer === undefined) {
+    if (list === undefined) {
       this.#health = 'unreachable';
       return;
     }
-    this.#learn(answer);
+    this.#learn(list);
   }
 
   #isClosed(): boolean {
@@ -270,7 +270,7 @@ export class MemberDirectory {
   }
 
   /** Queries one member. Without a usable response, it resolves to `undefined` and sets `lastFailure`. */
-  #ask(address: string, timeoutMs = this.#deps.settings.memberTimeoutMs): Promise<MembersAnswer | undefined> {
+  #queryMembers(address: string, timeoutMs = this.#deps.settings.memberTimeoutMs): Promise<MemberList | undefined> {
     const { clock, logger } = this.#deps;
     const { path, request, response } = pdMethods.GetMembers;
     const deadline = clock.monotonic() + timeoutMs;
@@ -289,14 +289,14 @@ export class MemberDirectory {
           this.noteFailure(address, reason, channel);
           return fail(reason);
         }
-        this.#heard = true;
+        this.#hasResponded = true;
         this.noteSuccess(address);
         try {
-          const answer = membersOf(response.decode(bytes), address);
-          if (answer instanceof PdError) fail(answer);
-          else if (this.#clusterId !== 0n && answer.clusterId !== this.#clusterId) {
-            fail(new ClusterMismatchError({ expected: this.#clusterId, actual: answer.clusterId, endpoint: address }));
-          } else resolve(answer);
+          const list = membersOf(response.decode(bytes), address);
+          if (list instanceof PdError) fail(list);
+          else if (this.#clusterId !== 0n && list.clusterId !== this.#clusterId) {
+            fail(new ClusterMismatchError({ expected: this.#clusterId, actual: list.clusterId, endpoint: address }));
+          } else resolve(list);
         } catch (cause) {
           fail(
             new PdError(
@@ -309,16 +309,16 @@ export class MemberDirectory {
     });
   }
 
-  #learn(answer: MembersAnswer): void {
+  #learn(list: MemberList): void {
     const before = this.leader;
-    this.#members = answer.members;
-    this.#endpoints.learnLeader(answer.leader);
-    this.#health = answer.leader.length > 0 ? 'ready' : 'leaderless';
-    if (answer.leader.length === 0) {
+    this.#members = list.members;
+    this.#endpoints.learnLeader(list.leader);
+    this.#health = list.leader.length > 0 ? 'ready' : 'leaderless';
+    if (list.leader.length === 0) {
       const message = 'the members have no leader';
-      this.#lastFailure = new PdError({ kind: 'noLeader', message, endpoint: answer.from });
+      this.#lastFailure = new PdError({ kind: 'noLeader', message, endpoint: list.from });
     }
-    this.#endpoints.learnMembers(answer.members.flatMap(addressesOf));
+    this.#endpoints.learnMembers(list.members.flatMap(addressesOf));
     const leader = this.leader;
     if (leader === undefined || leader === before) return;
     this.#leaderChanges++;
@@ -337,10 +337,10 @@ export class MemberDirectory {
   }
 }
 
-function membersOf(response: pdpb.GetMembersResponse, from: string): MembersAnswer | PdError {
+function membersOf(response: pdpb.GetMembersResponse, from: string): MemberList | PdError {
   const clusterId = response.header?.clusterId ?? 0n;
-  const refused = judgeHeader(response.header, from);
-  if (refused !== undefined) return new PdError({ kind: 'unknown', message: refused.reason.message, endpoint: from });
+  const verdict = classifyHeader(response.header, from);
+  if (verdict !== undefined) return new PdError({ kind: 'unknown', message: verdict.reason.message, endpoint: from });
   if (clusterId === 0n)
     return new PdError({ kind: 'notBootstrapped', message: 'there is no cluster id yet', endpoint: from });
   const leader = response.leader;

@@ -1,8 +1,8 @@
 import { StatusCode } from '@tikv-client/transport';
 import { expect, test } from 'vitest';
-import { judgeStatus } from './verdict.js';
+import { classifyStatus } from './verdict.js';
 
-const judge = (message: string) => judgeStatus({ code: StatusCode.UNKNOWN, message }, 'pd:2379', 1n);
+const judge = (message: string) => classifyStatus({ code: StatusCode.UNKNOWN, message }, 'pd:2379', 1n);
 
 test.each([
   ['resource group not found', 'entryNotFound'],
@@ -39,7 +39,8 @@ test.each([
 });
 
 test('a response that exceeds the receive limit is not retried, and a rate limit is', () => {
-  const exhausted = (message: string) => judgeStatus({ code: StatusCode.RESOURCE_EXHAUSTED, message }, 'pd:2379', 1n);
+  const exhausted = (message: string) =>
+    classifyStatus({ code: StatusCode.RESOURCE_EXHAUSTED, message }, 'pd:2379', 1n);
   expect(exhausted('Received message larger than max (9 vs 8)')).toMatchObject({
     kind: 'refuse',
     reason: { message: expect.stringContaining('maxReceiveBytes') },

@@ -30,7 +30,7 @@ const permanentErrors: readonly (readonly [RegExp, PdErrorKind])[] = [
 ];
 
 /** Classifies a gRPC status other than OK. */
-export function judgeStatus(status: Status, endpoint: string, clusterId: bigint): Verdict {
+export function classifyStatus(status: Status, endpoint: string, clusterId: bigint): Verdict {
   const { code, message } = status;
   const text = describeStatus(status);
   if (message.includes('mismatch cluster id')) {
@@ -38,7 +38,7 @@ export function judgeStatus(status: Status, endpoint: string, clusterId: bigint)
   }
   const kind = permanentErrors.find(([pattern]) => pattern.test(message))?.[1];
   if (kind !== undefined) return { kind: 'refuse', reason: new PdError({ kind, message, endpoint }, { trace: false }) };
-  const elsewhere = judgeText(message);
+  const elsewhere = classifyText(message);
   if (elsewhere !== undefined) {
     return { kind: 'elsewhere', reason: new PdError({ kind: elsewhere, message: text, endpoint }, { trace: false }) };
   }
@@ -67,10 +67,10 @@ export function judgeStatus(status: Status, endpoint: string, clusterId: bigint)
 }
 
 /** Classifies the error in a response header. Returns `undefined` if there is none. */
-export function judgeHeader(header: pdpb.ResponseHeader | undefined, endpoint: string): Verdict | undefined {
+export function classifyHeader(header: pdpb.ResponseHeader | undefined, endpoint: string): Verdict | undefined {
   const error = header?.error;
   if (error === undefined || error.type === pdpb.ErrorType.OK) return undefined;
-  const elsewhere = judgeText(error.message);
+  const elsewhere = classifyText(error.message);
   const kind = elsewhere ?? kinds[error.type] ?? 'unknown';
   const reason = new PdError({ kind, message: error.message || kind, endpoint }, { trace: false });
   if (elsewhere !== undefined) return { kind: 'elsewhere', reason };
@@ -91,7 +91,7 @@ const kinds: Readonly<Record<number, PdErrorKind>> = {
   [pdpb.ErrorType.REGIONS_NOT_CONTAIN_ALL_KEY_RANGE]: 'regionsNotContainAllKeyRange',
 };
 
-function judgeText(message: string): 'noLeader' | 'notLeader' | undefined {
+function classifyText(message: string): 'noLeader' | 'notLeader' | undefined {
   const lower = message.toLowerCase();
   if (!elsewhereTexts.some((text) => lower.includes(text))) return undefined;
   return lower.includes('no leader') ? 'noLeader' : 'notLeader';

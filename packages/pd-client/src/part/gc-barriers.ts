@@ -9,7 +9,7 @@ import { scopeOf } from '../keyspace.js';
 import type { GcBarrier, GcBarrierScope, GcBarriers, PdCallOptions } from '../pd-client.js';
 
 /** The TTL that means no expiry. */
-export const forEver = 2n ** 63n - 1n;
+export const forever = 2n ** 63n - 1n;
 
 const barrierNames: Readonly<Record<keyof GcBarrier, true>> = { id: true, timestamp: true, ttlSeconds: true };
 const scopeNames: Readonly<Record<keyof GcBarrierScope, true>> = { keyspaceId: true, everywhere: true };
@@ -26,11 +26,11 @@ export class GcBarrierCalls implements GcBarriers {
     // A misspelt `ttlSeconds` would keep all versions forever.
     checkNames('barrier', barrier, barrierNames);
     checkNames('scope', scope, scopeNames);
-    const { id: barrierId, timestamp: barrierTs, ttlSeconds = forEver } = barrier;
+    const { id: barrierId, timestamp: barrierTs, ttlSeconds = forever } = barrier;
     checkId(barrierId);
     checkTimestamp('barrier.timestamp', barrierTs, 0n);
-    if (typeof ttlSeconds !== 'bigint' || ttlSeconds < 1n || ttlSeconds > forEver) {
-      throw InvalidArgumentError.of('barrier.ttlSeconds', `a bigint from 1 to ${forEver}, or omitted`, ttlSeconds);
+    if (typeof ttlSeconds !== 'bigint' || ttlSeconds < 1n || ttlSeconds > forever) {
+      throw InvalidArgumentError.of('barrier.ttlSeconds', `a bigint from 1 to ${forever}, or omitted`, ttlSeconds);
     }
     const fields = { barrierId, barrierTs, ttlSeconds };
     const { newBarrierInfo } = await (scope.everywhere === true
@@ -71,6 +71,6 @@ function checkId(id: unknown): void {
 }
 
 function barrierOf({ barrierId, barrierTs, ttlSeconds }: pdpb.GCBarrierInfo): GcBarrier {
-  const ttl = ttlSeconds >= forEver ? undefined : ttlSeconds;
+  const ttl = ttlSeconds >= forever ? undefined : ttlSeconds;
   return jsonReady({ id: barrierId, timestamp: barrierTs, ttlSeconds: ttl });
 }

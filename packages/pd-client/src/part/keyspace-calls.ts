@@ -42,9 +42,9 @@ export class KeyspaceCalls implements Keyspaces {
   }
 }
 
-async function ifKnown(answer: Promise<{ readonly keyspace: Parameters<typeof keyspaceOf>[0] }>) {
+async function ifKnown(response: Promise<{ readonly keyspace: Parameters<typeof keyspaceOf>[0] }>) {
   try {
-    return keyspaceOf((await answer).keyspace);
+    return keyspaceOf((await response).keyspace);
   } catch (error) {
     if (error instanceof PdError && isUnknown(error)) return undefined;
     throw error;

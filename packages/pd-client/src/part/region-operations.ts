@@ -41,8 +41,8 @@ export class RegionOperationCalls implements RegionOperations {
 
   async split(keys: readonly Uint8Array[], options?: PdCallOptions): Promise<SplitResult> {
     const splitKeys = checkedKeys(keys, (this as { readonly [splitKeyGuard]?: SplitKeyGuard })[splitKeyGuard]);
-    const answer = await this.#caller.call(pdMethods.SplitRegions, { splitKeys }, options);
-    return jsonReady({ regionIds: [...answer.regionsId], finishedPercent: Number(answer.finishedPercentage) });
+    const response = await this.#caller.call(pdMethods.SplitRegions, { splitKeys }, options);
+    return jsonReady({ regionIds: [...response.regionsId], finishedPercent: Number(response.finishedPercentage) });
   }
 
   async scatter(regionIds: readonly bigint[], group = '', options?: PdCallOptions): Promise<bigint[]> {
@@ -61,8 +61,8 @@ export class RegionOperationCalls implements RegionOperations {
   /** Resolves to the regions that PD did not accept. */
   async #scatterBatch(regionsId: bigint[], group: string, limits: RunningLimits): Promise<bigint[]> {
     try {
-      const answer = await this.#caller.callWithin(pdMethods.ScatterRegion, { regionsId, group }, limits);
-      if (answer.failedRegionsId.length > 0 || answer.finishedPercentage >= 100n) return answer.failedRegionsId;
+      const response = await this.#caller.callWithin(pdMethods.ScatterRegion, { regionsId, group }, limits);
+      if (response.failedRegionsId.length > 0 || response.finishedPercentage >= 100n) return response.failedRegionsId;
     } catch (error) {
       // PD knows none of the regions.
       if (error instanceof PdError && error.kind === 'regionNotFound') return regionsId;

@@ -16,7 +16,7 @@ import type {
 } from '../pd-client.js';
 
 const nullKeyspaceId = 0xffff_ffff;
-const mostUnits = 2_147_483_647;
+const maxUnits = 2_147_483_647;
 const highestPriority = 16;
 /** The key of PD's resource control configuration. */
 const configPath = 'resource_group/controller';
@@ -144,9 +144,9 @@ export class ResourceGroupCalls implements ResourceGroups {
     fields: PdFields<Req>,
     limits: RunningLimits,
   ): Promise<Res> {
-    const answer = await this.#caller.callWithin(method as Method<Req, Res & WithHeader>, fields, limits);
-    if (answer.error !== undefined) throw new PdError({ kind: 'unknown', message: answer.error.message });
-    return answer;
+    const response = await this.#caller.callWithin(method as Method<Req, Res & WithHeader>, fields, limits);
+    if (response.error !== undefined) throw new PdError({ kind: 'unknown', message: response.error.message });
+    return response;
   }
 }
 
@@ -175,7 +175,7 @@ function named(name: unknown): string {
 function settingsOf(group: ResourceGroup): resource_manager.ResourceGroup {
   checkNames('group', group, groupNames);
   const { name, unitsPerSecond, burstable = 'no', priority = highestPriority / 2, backgroundJobs } = group;
-  whole('group.unitsPerSecond', unitsPerSecond, mostUnits);
+  whole('group.unitsPerSecond', unitsPerSecond, maxUnits);
   whole('group.priority', priority, highestPriority);
   if (!Object.hasOwn(bursts, burstable)) {
     throw InvalidArgumentError.of('group.burstable', `one of ${Object.keys(bursts).join(', ')}`, burstable);
@@ -190,9 +190,9 @@ function settingsOf(group: ResourceGroup): resource_manager.ResourceGroup {
   });
 }
 
-function whole(name: string, value: unknown, most: number): void {
-  if (typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= most) return;
-  throw InvalidArgumentError.of(name, `an integer from 1 to ${most}`, value);
+function whole(name: string, value: unknown, max: number): void {
+  if (typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= max) return;
+  throw InvalidArgumentError.of(name, `an integer from 1 to ${max}`, value);
 }
 
 function groupOf({ name, priority, rUSettings, backgroundSettings }: resource_manager.ResourceGroup): ResourceGroup {

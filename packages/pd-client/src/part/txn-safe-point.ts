@@ -4,7 +4,7 @@ import { jsonReady } from '@tikv-client/runtime';
 import type { PdCaller, RunningLimits } from '../call/pd-caller.js';
 import { scopeOf } from '../keyspace.js';
 import type { AdvanceTxnSafePointResult } from '../pd-client.js';
-import { forEver } from './gc-barriers.js';
+import { forever } from './gc-barriers.js';
 
 /** The service id of garbage collection itself. Its safe point must not expire. */
 export const collectorServiceId = 'gc_worker';
@@ -21,8 +21,8 @@ export async function advanceTxnSafePoint(
 ): Promise<AdvanceTxnSafePointResult> {
   try {
     const fields = { keyspaceScope: scopeOf(keyspaceId), target };
-    const answer = await caller.callWithin(pdMethods.AdvanceTxnSafePoint, fields, limits);
-    const { oldTxnSafePoint, newTxnSafePoint, blockerDescription } = answer;
+    const response = await caller.callWithin(pdMethods.AdvanceTxnSafePoint, fields, limits);
+    const { oldTxnSafePoint, newTxnSafePoint, blockerDescription } = response;
     return jsonReady({ oldTxnSafePoint, newTxnSafePoint, blockerDescription });
   } catch (error) {
     if (!(error instanceof PdError && error.kind === 'unimplemented') || keyspaceId !== undefined) throw error;
@@ -32,7 +32,7 @@ export async function advanceTxnSafePoint(
     return jsonReady({ oldTxnSafePoint, newTxnSafePoint: oldTxnSafePoint, blockerDescription: '' });
   }
   const moveCollector = (safePoint: bigint) => {
-    const fields = { serviceId: new TextEncoder().encode(collectorServiceId), TTL: forEver, safePoint };
+    const fields = { serviceId: new TextEncoder().encode(collectorServiceId), TTL: forever, safePoint };
     return caller.callWithin(pdMethods.UpdateServiceGCSafePoint, fields, limits);
   };
   const { minSafePoint, serviceId } = await moveCollector(target);

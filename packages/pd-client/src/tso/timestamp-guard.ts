@@ -4,7 +4,7 @@ const logicalBits = 18n;
 const logicalEnd = 1n << logicalBits;
 
 /** PD's response to `Tso{count}`: the last of `count` timestamps. */
-export interface TsoAnswer {
+export interface TsoResult {
   readonly physical: bigint;
   readonly logical: bigint;
   /** Number of low bits of `logical` that identify the allocator. It is 0 in current PD. */
@@ -36,8 +36,8 @@ export class TimestampGuard {
    * unchanged.
    * @param floor The highest timestamp from any stream when the request was sent. The response must also exceed that.
    */
-  accept(answer: TsoAnswer, floor = 0n): TimestampRange {
-    const { physical, logical, suffixBits, count } = answer;
+  accept(result: TsoResult, floor = 0n): TimestampRange {
+    const { physical, logical, suffixBits, count } = result;
     const step = 1n << BigInt(suffixBits);
     const firstLogical = logical - BigInt(count - 1) * step;
     // A logical part beyond 18 bits would overlap another millisecond, whose timestamps PD issues to other clients.
@@ -46,8 +46,8 @@ export class TimestampGuard {
       throw new PdError({ kind: 'malformedResponse', message });
     }
     const first = (physical << logicalBits) + firstLogical;
-    const least = floor > this.#last ? floor : this.#last;
-    if (first <= least) throw new TimestampFallbackError(least, first);
+    const lowerBound = floor > this.#last ? floor : this.#last;
+    if (first <= lowerBound) throw new TimestampFallbackError(lowerBound, first);
     this.#last = (physical << logicalBits) + logical;
     return { first, step, count };
   }

@@ -6,8 +6,8 @@ import { pdMethods, pdpb } from '@tikv-client/kvproto';
 import type { CallLimits, Clock, Logger, Random, Timer } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
 import type { ClientStream, Status } from '@tikv-client/transport';
-import { patience } from '../call/patience.js';
-import { judgeHeader, judgeStatus } from '../member/verdict.js';
+import { attemptTimeout } from '../call/patience.js';
+import { classifyHeader, classifyStatus } from '../member/verdict.js';
 import type { Verdict } from '../member/verdict.js';
 import type { MemberDirectory } from '../member/member-directory.js';
 import type { PdClientSettings } from '../options.js';
@@ -43,7 +43,7 @@ interface Seeking {
   /** Cancels the current backoff. */
   pause: AbortController | undefined;
   /** Whether a new call has arrived, which justifies an immediate attempt. */
-  isWorthIt: boolean;
+  hasNewCall: boolean;
 }
 
 /** The state of having a stream to the leader. */
@@ -136,7 +136,7 @@ export class TsoClient {
    * Requests `count` increasing timestamps. Throws or rejects with `DeadlineExceededError`, `TimestampFallbackError`,
    * `PdError` or the signal's reason.
    */
-  ask(
+  request(
     count: number,
     limits: CallLimits,
     resolve: (timestamps: bigint[]) => void,
@@ -145,7 +145,7 @@ export class TsoClient {
     if (this.#connection.kind === 'closed') throw new ClosedError('client');
     this.#calls.add(count, limits, resolve, reject);
     if (this.#connection.kind === 'seeking') {
-      this.#connection.isWorthIt = true;
+      this.#connection.hasNewCall = true;
       this.#connection.pause?.abort();
     }
     this.#schedule();
@@ -204,7 +204,7 @@ export class TsoClient {
   /** Finds the leader, opens a stream to it, and pauses between attempts that fail. */
   async #seek(): Promise<void> {
     const { directory } = this.#deps;
-    const seeking: Seeking = { kind: 'seeking', pause: undefined, isWorthIt: false };
+    const seeking: Seeking = { kind: 'seeking', pause: undefined, hasNewCall: false };
     this.#moveTo(seeking, 'anew');
     const isOver = (): boolean => this.#connection !== seeking;
     try {
@@ -215,7 +215,7 @@ export class TsoClient {
         const { leader } = directory;
         // A leader that failed once may have restarted, so retry immediately. After a second failure, back off unless
         // the leader has changed or a new call has arrived. Member refreshes are rate-limited either way.
-        if (leader === undefined || (this.#failures > 1 && leader === failed && !seeking.isWorthIt)) {
+        if (leader === undefined || (this.#failures > 1 && leader === failed && !seeking.hasNewCall)) {
           await this.#pause(seeking, leader === undefined ? directory.lastFailure : undefined);
           if (isOver()) return;
           failed = undefined;
@@ -289,7 +289,7 @@ export class TsoClient {
 
   #onMessage(open: Open, message: Uint8Array): void {
     const { endpoint, batches, floors } = open;
-    const refuse = (text: string, cause?: unknown): void => {
+    const rejectBatch = (text: string, cause?: unknown): void => {
       const reason = new PdError(
         { kind: 'malformedResponse', message: text, endpoint },
         cause === undefined ? {} : { cause },
@@ -300,14 +300,16 @@ export class TsoClient {
     try {
       response = pdpb.TsoResponse.decode(message);
     } catch (cause) {
-      return refuse('malformed response to Tso', cause);
+      return rejectBatch('malformed response to Tso', cause);
     }
-    const verdict = judgeHeader(response.header, endpoint);
+    const verdict = classifyHeader(response.header, endpoint);
     if (verdict !== undefined) return this.#afterFailure(verdict, endpoint);
     const [batch] = batches;
     const { timestamp } = response;
     if (batch === undefined || timestamp === undefined || response.count !== batch.count) {
-      return refuse(`unexpected response to Tso: requested ${batch?.count ?? 0} timestamps, got ${response.count}`);
+      return rejectBatch(
+        `unexpected response to Tso: requested ${batch?.count ?? 0} timestamps, got ${response.count}`,
+      );
     }
     batches.shift();
     const floor = floors.shift();
@@ -326,7 +328,7 @@ export class TsoClient {
       this.#calls.deliver(batch, first, step);
     } catch (error) {
       logger.error('PD issued invalid timestamps', { endpoint, error });
-      this.#calls.refuse(batch, error);
+      this.#calls.rejectBatch(batch, error);
       // One possible cause is a deposed leader.
       if (error instanceof TimestampFallbackError) void directory.refresh();
     }
@@ -335,7 +337,7 @@ export class TsoClient {
   #onFailure({ endpoint, at }: Open, status: Status): void {
     const ended =
       status.code === StatusCode.OK ? { code: StatusCode.UNAVAILABLE, message: 'the stream ended' } : status;
-    const verdict = judgeStatus(ended, endpoint, this.#deps.directory.clusterId);
+    const verdict = classifyStatus(ended, endpoint, this.#deps.directory.clusterId);
     if (ended.code === StatusCode.UNAVAILABLE || ended.code === StatusCode.DEADLINE_EXCEEDED) {
       this.#deps.directory.noteFailure(at, verdict.reason);
     }
@@ -360,14 +362,14 @@ export class TsoClient {
     const [oldest] = open.batches;
     open.stall = undefined;
     if (oldest === undefined) return;
-    const deadline = oldest.slices.reduce((least, { request }) => Math.min(least, request.deadline), Infinity);
-    const patienceMs = patience(deadline - oldest.sentAt, settings.attemptTimeoutMs);
-    const left = oldest.sentAt + patienceMs - clock.monotonic();
+    const deadline = oldest.slices.reduce((earliest, { request }) => Math.min(earliest, request.deadline), Infinity);
+    const timeoutMs = attemptTimeout(deadline - oldest.sentAt, settings.attemptTimeoutMs);
+    const left = oldest.sentAt + timeoutMs - clock.monotonic();
     if (left > 0) {
       open.stall = clock.setTimer(left, () => this.#watchForStall(open));
       return;
     }
-    const message = this.#deps.directory.transport.explain(open.at, `no timestamps for ${Math.round(patienceMs)} ms`);
+    const message = this.#deps.directory.transport.explain(open.at, `no timestamps for ${Math.round(timeoutMs)} ms`);
     this.#onFailure(open, { code: StatusCode.DEADLINE_EXCEEDED, message });
   }
 

@@ -17,13 +17,13 @@ export class TsoStreams {
 
   /** Gets `count` timestamps. See `TsoClient.request`. */
   get(count: number, limits: CallLimits): Promise<bigint[]> {
-    return new Promise((resolve, reject) => this.#leastBusy().ask(count, limits, resolve, reject));
+    return new Promise((resolve, reject) => this.#leastBusy().request(count, limits, resolve, reject));
   }
 
   /** Gets one timestamp. This is the hot path, as every transaction needs one or two. */
   getOne(limits: CallLimits): Promise<bigint> {
     return new Promise((resolve, reject) => {
-      this.#leastBusy().ask(1, limits, ([timestamp]) => resolve(timestamp as bigint), reject);
+      this.#leastBusy().request(1, limits, ([timestamp]) => resolve(timestamp as bigint), reject);
     });
   }
 

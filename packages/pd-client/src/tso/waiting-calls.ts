@@ -122,7 +122,7 @@ export class WaitingCalls {
   }
 
   /** Rejects the calls of a batch whose response is unusable. */
-  refuse(batch: TsoBatch<WaitingCall>, error: unknown): void {
+  rejectBatch(batch: TsoBatch<WaitingCall>, error: unknown): void {
     for (const { request } of batch.slices) this.#reject(request, error);
   }
 
