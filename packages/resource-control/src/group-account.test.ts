@@ -37,35 +37,35 @@ describe('TokenBucket', () => {
 describe('GroupAccount', () => {
   test('requests enough for all waiters, not only the largest', () => {
     const account = new GroupAccount(settings, 0);
-    account.ask(0);
-    account.answered(granted(0), 0);
+    account.startRequest(0);
+    account.onGrant(granted(0), 0);
     account.charge(units(100), 0);
     account.waitingUnits = 7000;
     expect(account.isDue(0)).toBe(true);
-    expect(account.ask(0).units).toBeGreaterThanOrEqual(7000);
+    expect(account.startRequest(0).units).toBeGreaterThanOrEqual(7000);
   });
 
   test('requests tokens initially, when they run low, and rarely while little is used', () => {
     const account = new GroupAccount(settings, 0);
     expect(account.isDue(0)).toBe(true);
     account.charge(units(50), 0);
-    expect(account.ask(1000)).toEqual({ units: 50 * 5 * 1.1 - 50, used: units(50) });
+    expect(account.startRequest(1000)).toEqual({ units: 50 * 5 * 1.1 - 50, used: units(50) });
     expect(account.isDue(1000)).toBe(false);
-    account.answered(granted(200), 1000);
+    account.onGrant(granted(200), 1000);
     expect(account.isDue(1000)).toBe(false);
     account.charge(units(90), 2000);
     expect(account.isDue(1000 + periodMs)).toBe(false);
     expect(account.isDue(1000 + 4 * periodMs)).toBe(true);
     account.charge(units(140), 2000);
     expect(account.isDue(2000)).toBe(true);
-    expect(account.ask(2000).used).toEqual(units(230));
+    expect(account.startRequest(2000).used).toEqual(units(230));
   });
 
   test('a grant spread over time throttles requests, and is renewed before it ends', () => {
     const account = new GroupAccount(settings, 0);
     account.charge(units(100), 0);
-    account.ask(0);
-    account.answered(granted(500, periodMs), 0);
+    account.startRequest(0);
+    account.onGrant(granted(500, periodMs), 0);
     expect(account.isThrottled).toBe(true);
     expect(account.waitMs(50, 0)).toBe(500);
     expect([3000, 4000].map((now) => account.isDue(now))).toEqual([false, true]);
@@ -73,31 +73,31 @@ describe('GroupAccount', () => {
 
   test('the rest of a grant carries over into the next one', () => {
     const account = new GroupAccount({ ...settings, unitsPerSecond: 0 }, 0);
-    account.ask(0);
-    account.answered(granted(500, periodMs), 0);
+    account.startRequest(0);
+    account.onGrant(granted(500, periodMs), 0);
     account.charge(units(400), 4000);
-    account.ask(4000);
-    account.answered(granted(400, periodMs), 4000);
+    account.startRequest(4000);
+    account.onGrant(granted(400, periodMs), 4000);
     expect(account.waitMs(500, 4000)).toBeCloseTo(periodMs);
   });
 
   test('a burst during a small grant requests more immediately, unless PD granted less than requested', () => {
     const account = new GroupAccount(settings, 0);
     account.charge(units(100), 0);
-    account.answered(granted(account.ask(0).units, periodMs), 0);
+    account.onGrant(granted(account.startRequest(0).units, periodMs), 0);
     expect(account.isDue(0)).toBe(false);
     account.waitingUnits = 2000;
     expect(account.isDue(0)).toBe(true);
-    account.ask(0);
-    account.answered(granted(500, periodMs), 0);
+    account.startRequest(0);
+    account.onGrant(granted(500, periodMs), 0);
     expect(account.isDue(0)).toBe(false);
   });
 
   test('a refund of reported units is offset against later use, and never reported as negative use', () => {
     const account = new GroupAccount(settings, 0);
     const report = (): number => {
-      const { used } = account.ask(0);
-      account.answered(granted(0), 0);
+      const { used } = account.startRequest(0);
+      account.onGrant(granted(0), 0);
       return used.rRU;
     };
     account.charge(units(10), 0);
@@ -110,26 +110,26 @@ describe('GroupAccount', () => {
 
   test('a request far above the average is covered by its own size', () => {
     const account = new GroupAccount(settings, 0);
-    account.ask(0);
-    account.answered(granted(0), 0);
+    account.startRequest(0);
+    account.onGrant(granted(0), 0);
     account.waitingUnits = 5000;
     expect(account.isDue(10)).toBe(true);
-    expect(account.ask(10).units).toBe(4900);
-    account.answered(granted(4900), 20);
+    expect(account.startRequest(10).units).toBe(4900);
+    account.onGrant(granted(4900), 20);
     expect(account.waitMs(5000, 20)).toBe(0);
   });
 
   test('without PD the rate of the group applies, and unreported consumption is reported later', () => {
     const account = new GroupAccount(settings, 0);
     account.charge(units(100), 0);
-    account.ask(0);
-    account.unanswered(0);
+    account.startRequest(0);
+    account.onRequestFailed(0);
     expect(account.waitMs(10, 0)).toBe(100);
     account.charge(units(10), 100);
     expect(account.isDue(periodMs)).toBe(true);
-    expect(account.ask(periodMs).used).toEqual(units(110));
-    account.answered(granted(1), periodMs);
-    expect(account.ask(periodMs).used).toEqual(units(0));
+    expect(account.startRequest(periodMs).used).toEqual(units(110));
+    account.onGrant(granted(1), periodMs);
+    expect(account.startRequest(periodMs).used).toEqual(units(0));
   });
 
   test('an unlimited or deleted group throttles nothing, but its consumption is counted', () => {
@@ -137,8 +137,8 @@ describe('GroupAccount', () => {
     expect(account.waitMs(1e9, 0)).toBe(0);
     account.charge(units(1e9), 0);
     account.refund(units(9e8), 0);
-    account.ask(0);
-    account.answered(undefined, 0);
+    account.startRequest(0);
+    account.onGrant(undefined, 0);
     expect(account.waitMs(1e9, 0)).toBe(0);
     account.charge(units(1e9), 0);
     expect(account.used.rRU).toBe(1.1e9);
@@ -147,11 +147,11 @@ describe('GroupAccount', () => {
 
 test('Penalties: a store gets the consumption at other stores since its last request', () => {
   const penalties = new Penalties();
-  expect(penalties.tell(1n)).toBeUndefined();
+  expect(penalties.takePenalty(1n)).toBeUndefined();
   penalties.count(1n, units(5));
-  expect(penalties.tell(1n)).toBeUndefined();
-  expect(penalties.tell(2n)).toBeUndefined();
+  expect(penalties.takePenalty(1n)).toBeUndefined();
+  expect(penalties.takePenalty(2n)).toBeUndefined();
   penalties.count(2n, units(7));
-  expect(penalties.tell(1n)).toEqual(units(7));
-  expect(penalties.tell(1n)).toBeUndefined();
+  expect(penalties.takePenalty(1n)).toEqual(units(7));
+  expect(penalties.takePenalty(1n)).toBeUndefined();
 });

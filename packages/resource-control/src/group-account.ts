@@ -23,7 +23,7 @@ export const periodMs = 5000;
 /** Interval between reports of a client with little consumption. */
 const quietPeriodMs = 4 * periodMs;
 /** Unreported consumption of this many units is reported after `periodMs` instead. */
-const worthTelling = 100;
+const reportThresholdUnits = 100;
 /** A grant that is spread over time is renewed this long before it ends. */
 const trickleReserveMs = 1250;
 /** More tokens are requested when only this fraction of the last grant is left. */
@@ -46,9 +46,9 @@ export class GroupAccount {
   waitingUnits = 0;
   readonly #bucket: TokenBucket;
   readonly #used = nothingUsed();
-  readonly #told = nothingUsed();
+  readonly #reported = nothingUsed();
   /** The consumption reported by the token request in flight. */
-  #telling: Consumption | undefined;
+  #reporting: Consumption | undefined;
   /** Until the first grant, it follows the group's settings. */
   #isLimited: boolean;
   #isGranted = false;
@@ -57,8 +57,8 @@ export class GroupAccount {
   #low: number;
   /** When the grant that is spread over time ends. */
   #endsAt = Infinity;
-  #askedAt = -Infinity;
-  #askedFor = 0;
+  #requestedAt = -Infinity;
+  #requestedUnits = 0;
   /** PD granted all that was requested last, so it may have more. */
   #wasGrantedInFull = false;
   /** The rate at which PD's last grant trickles in. */
@@ -109,32 +109,32 @@ export class GroupAccount {
 
   /** Whether it is time to report the consumption and request more tokens. */
   isDue(now: number): boolean {
-    if (this.#telling !== undefined) return false;
+    if (this.#reporting !== undefined) return false;
     if (!this.#isGranted || this.needsMore(now) || this.#isShort(now)) return true;
-    const sinceMs = now - this.#askedAt;
+    const sinceMs = now - this.#requestedAt;
     if (sinceMs >= quietPeriodMs) return true;
-    return sinceMs >= periodMs && unitsOf(this.#used) - unitsOf(this.#told) >= worthTelling;
+    return sinceMs >= periodMs && unitsOf(this.#used) - unitsOf(this.#reported) >= reportThresholdUnits;
   }
 
   /** Starts a token request, and returns its contents. `onGrant` or `onRequestFailed` must follow. */
-  ask(now: number): { readonly units: number; readonly used: Consumption } {
+  startRequest(now: number): { readonly units: number; readonly used: Consumption } {
     this.#count(now);
-    const used = increase(this.#told, this.#used);
-    this.#telling = used;
-    this.#askedAt = now;
+    const used = increase(this.#reported, this.#used);
+    this.#reporting = used;
+    this.#requestedAt = now;
     const needed = (this.#perSecond * periodMs * ahead) / 1000 + this.waitingUnits - this.#bucket.available(now);
-    this.#askedFor = Math.max(0, needed);
-    return { units: this.#askedFor, used };
+    this.#requestedUnits = Math.max(0, needed);
+    return { units: this.#requestedUnits, used };
   }
 
   /** Applies PD's response. Without a grant, the group no longer exists and the limit is lifted. */
-  answered(grant: Grant | undefined, now: number): void {
-    if (this.#telling !== undefined) addTo(this.#told, this.#telling);
-    this.#telling = undefined;
+  onGrant(grant: Grant | undefined, now: number): void {
+    if (this.#reporting !== undefined) addTo(this.#reported, this.#reporting);
+    this.#reporting = undefined;
     this.#isGranted = true;
     this.#isLimited = grant?.isLimited ?? false;
     const { units: granted, overMs } = grant ?? { units: 0, overMs: 0 };
-    this.#wasGrantedInFull = granted >= this.#askedFor - roundingUnits;
+    this.#wasGrantedInFull = granted >= this.#requestedUnits - roundingUnits;
     // PD has charged the group for the rest of the previous grant too.
     const units = granted + this.#outstanding(now);
     this.#trickles = overMs > 0;
@@ -146,8 +146,8 @@ export class GroupAccount {
   }
 
   /** Handles a failed token request. Until PD responds again, this client uses the group's full rate. */
-  unanswered(now: number): void {
-    this.#telling = undefined;
+  onRequestFailed(now: number): void {
+    this.#reporting = undefined;
     this.#useOwnRate(now);
   }
 
@@ -155,8 +155,8 @@ export class GroupAccount {
    * Uses the group's full rate until the pending token request gets a response. Returns `false` if none is pending, or
    * if tokens are still arriving.
    */
-  goOnWithout(now: number): boolean {
-    if (this.#telling === undefined || this.#trickles) return false;
+  useFallbackRate(now: number): boolean {
+    if (this.#reporting === undefined || this.#trickles) return false;
     this.#useOwnRate(now);
     return true;
   }

@@ -132,7 +132,7 @@ export class GroupLimiter {
     const fresh = queue.waiters('new');
     const started = queue.waiters('started');
     // While PD has not responded, assume the group's full rate instead of rejecting requests.
-    if ([...started, ...fresh].some(({ since }) => since <= dueUntil)) account.goOnWithout(now);
+    if ([...started, ...fresh].some(({ since }) => since <= dueUntil)) account.useFallbackRate(now);
     // If PD granted the last request in full, it may have more. Postpone the check until its next response.
     if (account.needsMore(now)) return;
     this.#checkedUntil = dueUntil;

@@ -11,17 +11,17 @@ export class Penalties {
   readonly #known = new Map<bigint, Consumption>();
 
   /** Returns the penalty to send to a store, and marks it as reported. Returns `undefined` if there is none. */
-  tell(storeId: bigint): Consumption | undefined {
+  takePenalty(storeId: bigint): Consumption | undefined {
     const before = this.#known.get(storeId);
     const now = nothingUsed();
     addTo(now, this.#everywhere);
     this.#known.set(storeId, now);
     // The first request to a store carries no penalty.
     if (before === undefined) return undefined;
-    const news = nothingUsed();
-    addTo(news, now);
-    addTo(news, before, -1);
-    return Object.values(news).some((value) => Number(value) !== 0) ? news : undefined;
+    const penalty = nothingUsed();
+    addTo(penalty, now);
+    addTo(penalty, before, -1);
+    return Object.values(penalty).some((value) => Number(value) !== 0) ? penalty : undefined;
   }
 
   /** Records consumption at a store, which need not be reported to that store. */

@@ -2,7 +2,7 @@ import { commands, kvrpcpb } from '@tikv-client/kvproto';
 import type { AnyCommand, Command } from '@tikv-client/kvproto';
 import type { RpcCall } from '@tikv-client/region-request';
 import { describe, expect, test } from 'vitest';
-import { costAfter, costBefore, unitsOf, usualCosts } from './request-cost.js';
+import { costAfter, costBefore, unitsOf, defaultCosts } from './request-cost.js';
 
 function call<Req>(command: Command<Req, never>, request: unknown, replicas = 1): RpcCall {
   const target = { storeId: 1n, address: 's:1', regionId: 2n, replicas };
@@ -13,19 +13,19 @@ const bytes = (text: string): Uint8Array => Buffer.from(text);
 
 describe('client-go: internal/resourcecontrol/resource_control_test.go', () => {
   test('TestMakeRequestInfo: reads have a base cost, and writes pay for their bytes on every replica', () => {
-    const read = costBefore(call(commands.KvBatchGet as never, {}), usualCosts);
+    const read = costBefore(call(commands.KvBatchGet as never, {}), defaultCosts);
     expect(read).toMatchObject({ kvReadRpcCount: 1, kvWriteRpcCount: 0, writeBytes: 0, wRU: 0 });
     expect(read.rRU).toBeCloseTo(0.125 + 0.35);
     const prewrite = kvrpcpb.PrewriteRequest.fromPartial({
       mutations: [{ key: bytes('foo'), value: bytes('bar') }],
       primaryLock: bytes('baz'),
     });
-    const written = costBefore(call(commands.KvPrewrite as never, prewrite), usualCosts);
+    const written = costBefore(call(commands.KvPrewrite as never, prewrite), defaultCosts);
     expect(written).toMatchObject({ kvReadRpcCount: 0, kvWriteRpcCount: 1, writeBytes: 9, rRU: 0 });
     expect(written.wRU).toBeCloseTo(1.7 + 9 / 1024);
-    expect(costBefore(call(commands.KvPrewrite as never, prewrite, 3), usualCosts).wRU).toBeCloseTo(3 * written.wRU);
+    expect(costBefore(call(commands.KvPrewrite as never, prewrite, 3), defaultCosts).wRU).toBeCloseTo(3 * written.wRU);
     const commit = kvrpcpb.CommitRequest.fromPartial({ keys: [bytes('qux')] });
-    expect(costBefore(call(commands.KvCommit as never, commit), usualCosts).writeBytes).toBe(3);
+    expect(costBefore(call(commands.KvCommit as never, commit), defaultCosts).writeBytes).toBe(3);
   });
 
   test('TestResponseInfoReadBytes: uses the bytes that the store reports, or else the size of the response', () => {
@@ -33,12 +33,12 @@ describe('client-go: internal/resourcecontrol/resource_control_test.go', () => {
       scanDetailV2: { totalVersionsSize: 100n, processedVersionsSize: 80n },
       timeDetailV2: { processWallTimeNs: 3_000_000n },
     });
-    const read = costAfter(call(commands.KvGet as never, {}), { execDetailsV2 }, usualCosts);
+    const read = costAfter(call(commands.KvGet as never, {}), { execDetailsV2 }, defaultCosts);
     expect(read).toMatchObject({ readBytes: 80, totalCpuTimeMs: 3 });
     expect(unitsOf(read)).toBeCloseTo(80 / 65_536 + 1);
     const pairs = [{ key: bytes('a'), value: bytes('12345678') }];
-    expect(costAfter(call(commands.KvScan as never, {}), { pairs }, usualCosts).readBytes).toBe(9);
-    expect(unitsOf(costAfter(call(commands.KvPrewrite as never, {}), { execDetailsV2 }, usualCosts))).toBe(0);
+    expect(costAfter(call(commands.KvScan as never, {}), { pairs }, defaultCosts).readBytes).toBe(9);
+    expect(unitsOf(costAfter(call(commands.KvPrewrite as never, {}), { execDetailsV2 }, defaultCosts))).toBe(0);
   });
 });
 
@@ -62,7 +62,7 @@ describe('every payload is metered', () => {
     .filter(({ names }) => names.length > 0);
   test.each(writes)('$command.name pays for the bytes of $names', ({ command, message, names }) => {
     const hasValue = names.some((name) => !name.startsWith('key'));
-    const { writeBytes, wRU } = costBefore(call(command as never, message, 3), usualCosts);
+    const { writeBytes, wRU } = costBefore(call(command as never, message, 3), defaultCosts);
     expect(writeBytes).toBe(key.length + (hasValue ? value.length : 0));
     expect(wRU).toBeCloseTo(3 * (1.7 + writeBytes / 1024));
   });
@@ -73,13 +73,13 @@ describe('every payload is metered', () => {
     .map((command) => ({ command, ...filled(command.response.decode(new Uint8Array(0)), responseFields) }))
     .filter(({ names }) => names.length > 0);
   test.each(reads)('$command.name pays for the bytes of the returned $names', ({ command, message }) => {
-    const { readBytes, rRU } = costAfter(call(command as never, {}), message, usualCosts);
+    const { readBytes, rRU } = costAfter(call(command as never, {}), message, defaultCosts);
     expect(readBytes).toBeGreaterThanOrEqual(value.length);
     expect(rRU).toBeCloseTo(readBytes / 65_536);
   });
 
   test('a checksum pays for the bytes that it covers', () => {
     const response = kvrpcpb.RawChecksumResponse.fromPartial({ totalBytes: 1n << 20n });
-    expect(costAfter(call(commands.RawChecksum as never, {}), response, usualCosts).rRU).toBe(16);
+    expect(costAfter(call(commands.RawChecksum as never, {}), response, defaultCosts).rRU).toBe(16);
   });
 });

@@ -19,7 +19,7 @@ export interface UnitCosts {
 }
 
 /** PD's default prices. */
-export const usualCosts: UnitCosts = Object.freeze({
+export const defaultCosts: UnitCosts = Object.freeze({
   read: 1 / 8,
   readBatch: 1 / 2,
   readByte: 1 / (64 * 1024),
@@ -55,12 +55,12 @@ export function costBefore({ command, request, target }: RpcCall, costs: UnitCos
 }
 
 /** The part of a request's cost that depends on its response. */
-export function costAfter({ command }: RpcCall, answer: unknown, costs: UnitCosts): Consumption {
+export function costAfter({ command }: RpcCall, response: unknown, costs: UnitCosts): Consumption {
   const used = nothingUsed();
   // As in PD's client, the work of a write is covered by its base price.
-  const details = command.access === 'read' ? (answer as Partial<kvrpcpb.GetResponse>).execDetailsV2 : undefined;
+  const details = command.access === 'read' ? (response as Partial<kvrpcpb.GetResponse>).execDetailsV2 : undefined;
   const reported = Number(details?.scanDetailV2?.processedVersionsSize ?? 0n);
-  used.readBytes = reported > 0 ? reported : (meterOf(command).read?.(answer) ?? 0);
+  used.readBytes = reported > 0 ? reported : (meterOf(command).read?.(response) ?? 0);
   used.totalCpuTimeMs = workedMs(details);
   used.rRU = costs.readByte * used.readBytes + costs.workMs * used.totalCpuTimeMs;
   return used;

@@ -8,7 +8,7 @@ import type { Grant, GroupSettings } from './group-account.js';
 import { GroupLimiter } from './group-limiter.js';
 import { Payment } from './payment.js';
 import { Penalties } from './penalties.js';
-import { costAfter, costBefore, usualCosts } from './request-cost.js';
+import { costAfter, costBefore, defaultCosts } from './request-cost.js';
 import type { Consumption, UnitCosts } from './request-cost.js';
 
 /** The deadline and cancellation signal of a call. */
@@ -80,7 +80,7 @@ export class ResourceControl implements RpcInterceptor, Admission {
   readonly #groups = new Map<string, Group>();
   readonly #loading = new Map<string, Promise<Group>>();
   readonly #closing = new AbortController();
-  #costs = usualCosts;
+  #costs = defaultCosts;
   #costsLoaded: Promise<void> | undefined;
   #costsLoadedAt = 0;
   #timer: Timer | undefined;
@@ -103,11 +103,11 @@ export class ResourceControl implements RpcInterceptor, Admission {
     const paidGroup = (): Group | undefined =>
       payment.paid === undefined ? undefined : this.#groups.get(groupNameOf(context));
     let group = paidGroup();
-    let answer: unknown;
+    let response: unknown;
     try {
       const priority = group?.account.settings.priority ?? 0;
-      answer = await next(
-        group === undefined ? call : withControl(call, context, priority, group.penalties.tell(storeId)),
+      response = await next(
+        group === undefined ? call : withControl(call, context, priority, group.penalties.takePenalty(storeId)),
       );
     } catch (error) {
       if (wasNotSent(error)) payment.cancel();
@@ -115,12 +115,12 @@ export class ResourceControl implements RpcInterceptor, Admission {
     }
     // A finishing request is sent before its group is loaded.
     group ??= paidGroup();
-    if (group === undefined || payment.paid === undefined) return answer;
-    const after = costAfter(call, answer, this.#costs);
+    if (group === undefined || payment.paid === undefined) return response;
+    const after = costAfter(call, response, this.#costs);
     group.penalties.count(storeId, payment.paid);
     group.penalties.count(storeId, after);
     group.account.charge(after, this.#now());
-    return answer;
+    return response;
   }
 
   /** This client's usage, by group. */
@@ -185,7 +185,7 @@ export class ResourceControl implements RpcInterceptor, Admission {
     }
     const now = this.#now();
     const account = new GroupAccount(settings, now);
-    const limiter = new GroupLimiter(account, this.#deps.clock, () => void this.#ask());
+    const limiter = new GroupLimiter(account, this.#deps.clock, () => void this.#requestTokens());
     const group = { account, limiter, penalties: new Penalties(), usedAt: now, refreshedAt: now };
     this.#groups.set(name, group);
     this.#tick();
@@ -195,23 +195,23 @@ export class ResourceControl implements RpcInterceptor, Admission {
   async #loadCosts(): Promise<void> {
     this.#costsLoadedAt = this.#now();
     try {
-      this.#costs = { ...usualCosts, ...(await this.#deps.groups.unitCosts(this.#limits())) };
+      this.#costs = { ...defaultCosts, ...(await this.#deps.groups.unitCosts(this.#limits())) };
     } catch (error) {
       this.#deps.logger.warn('unit costs could not be read from PD: the last known costs apply', { error });
     }
   }
 
   /** Sends one token request for all groups that are due. */
-  async #ask(): Promise<void> {
+  async #requestTokens(): Promise<void> {
     if (this.#closing.signal.aborted) return;
     const due = [...this.#groups.values()].filter(({ account }) => account.isDue(this.#now()));
     if (due.length === 0) return;
-    const requests = due.map(({ account }) => ({ group: account.settings.name, ...account.ask(this.#now()) }));
+    const requests = due.map(({ account }) => ({ group: account.settings.name, ...account.startRequest(this.#now()) }));
     try {
       const client = { clientId: this.#clientId, periodMs };
       const grants = await this.#deps.groups.acquireTokens(requests, client, this.#limits());
       for (const { account } of due) {
-        account.answered(
+        account.onGrant(
           grants.find(({ group }) => group === account.settings.name),
           this.#now(),
         );
@@ -221,11 +221,11 @@ export class ResourceControl implements RpcInterceptor, Admission {
         'PD is not granting request units: until it does, this client uses the full rate of each group',
         { error },
       );
-      for (const { account } of due) account.unanswered(this.#now());
+      for (const { account } of due) account.onRequestFailed(this.#now());
     }
     for (const { limiter } of due) limiter.serve();
     // More requests may have queued up while PD was responding.
-    if (due.some(({ account }) => account.needsMore(this.#now()))) void this.#ask();
+    if (due.some(({ account }) => account.needsMore(this.#now()))) void this.#requestTokens();
   }
 
   /** Runs while there are groups. */
@@ -239,7 +239,7 @@ export class ResourceControl implements RpcInterceptor, Admission {
         else if (now - group.refreshedAt >= refreshMs) void this.#refresh(group);
       }
       if (now - this.#costsLoadedAt >= refreshMs) void this.#loadCosts();
-      void this.#ask();
+      void this.#requestTokens();
       if (this.#groups.size > 0) this.#tick();
     });
     this.#timer.unref();
