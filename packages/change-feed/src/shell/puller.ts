@@ -107,7 +107,14 @@ export class Puller {
     });
     this.#streams.set(store.id, stream);
     this.#registrations += 1;
-    stream.add({ registration, region, requestId: BigInt(this.#registrations), heardAt: 0, movedAt: 0, checkedAt: 0 });
+    stream.add({
+      registration,
+      region,
+      requestId: BigInt(this.#registrations),
+      receivedAt: 0,
+      movedAt: 0,
+      checkedAt: 0,
+    });
     return true;
   }
 
@@ -138,14 +145,14 @@ export class Puller {
     const { registration, region } = subscription;
     const { matcher } = registration;
     const wasScanning = !matcher.isInitialized;
-    if (wasScanning) stream.scanHeardAt = now;
+    if (wasScanning) stream.scanProgressAt = now;
     this.#state.accept(registration, rows);
     if (this.#state.isFull) {
       this.#onProgress();
     } else if (matcher.isIncomplete) {
       this.#restart(stream, 'unmatchedCommit', new Error(`region ${region.id} sent a commit without its value`));
     } else if (wasScanning && matcher.isInitialized) {
-      subscription.heardAt = subscription.movedAt = subscription.checkedAt = now;
+      subscription.receivedAt = subscription.movedAt = subscription.checkedAt = now;
       stream.onScanEnded(subscription);
       this.#verifier.add(registration);
     }
@@ -155,7 +162,7 @@ export class Puller {
     for (const regionId of regions) {
       const subscription = stream.subscriptions.get(regionId);
       if (subscription === undefined) continue;
-      subscription.heardAt = now;
+      subscription.receivedAt = now;
       if (ts > subscription.registration.reportedTs) subscription.movedAt = now;
       this.#state.resolve(subscription.registration, ts);
     }

@@ -11,7 +11,7 @@ export interface Subscription {
   readonly region: Region;
   readonly requestId: bigint;
   /** When the scan ended or the last resolved timestamp arrived. */
-  heardAt: number;
+  receivedAt: number;
   /** When the resolved timestamp last advanced. */
   movedAt: number;
   /** When the region's locks were last looked at. */
@@ -38,7 +38,7 @@ export class StoreStream {
   /** By region id. Resolved timestamps name no request id, so a region has at most one subscription. */
   readonly subscriptions = new Map<bigint, Subscription>();
   /** When a scan last made progress, or the first of the running scans was requested. */
-  scanHeardAt = 0;
+  scanProgressAt = 0;
   readonly #deps: FeedDeps;
   readonly #channel: MinimalChannel;
   readonly #call: ClientStream;
@@ -111,7 +111,7 @@ export class StoreStream {
   #sendQueued(): void {
     for (const subscription of this.#queued) {
       if (this.#scanning.size >= maxScans) return;
-      if (this.#scanning.size === 0) this.scanHeardAt = this.#deps.clock.monotonic();
+      if (this.#scanning.size === 0) this.scanProgressAt = this.#deps.clock.monotonic();
       this.#queued.delete(subscription);
       this.#scanning.add(subscription);
       this.#call.send(cdcMethods.EventFeed.request.encode(this.#requestOf(subscription)));

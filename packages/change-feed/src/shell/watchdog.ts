@@ -22,7 +22,7 @@ export class Watchdog {
   readonly #signal: AbortSignal;
   readonly #watched: Watched;
   /** When PD was last queried about a stream's silent scan. */
-  readonly #askedAt = new WeakMap<StoreStream, number>();
+  readonly #queriedAt = new WeakMap<StoreStream, number>();
   readonly #sweeper: LockSweeper | undefined;
   #timer: Timer;
   #tickedAt: number;
@@ -60,9 +60,9 @@ export class Watchdog {
   /** A store that hangs can still respond to pings. Unlike one with a long queue of scans, it loses its leaders. */
   async #checkLeader(stream: StoreStream, now: number): Promise<void> {
     const scan = stream.oldestScan;
-    const since = Math.max(stream.scanHeardAt, this.#awakeSince, this.#askedAt.get(stream) ?? -Infinity);
+    const since = Math.max(stream.scanProgressAt, this.#awakeSince, this.#queriedAt.get(stream) ?? -Infinity);
     if (scan === undefined || now - since < maxSilenceMs) return;
-    this.#askedAt.set(stream, now);
+    this.#queriedAt.set(stream, now);
     const { cache, logger } = this.#deps;
     const limits = { deadline: now + lookupTimeoutMs, signal: this.#signal };
     try {
@@ -79,10 +79,10 @@ export class Watchdog {
 
   #silenceOf(stream: StoreStream, live: readonly Subscription[], now: number): string | undefined {
     const since = (at: number): number => now - Math.max(at, this.#awakeSince);
-    if (stream.isScanning && since(stream.scanHeardAt) >= maxScanSilenceMs) {
+    if (stream.isScanning && since(stream.scanProgressAt) >= maxScanSilenceMs) {
       return `no scan has made progress for ${maxScanSilenceMs} ms`;
     }
-    const silent = live.find(({ heardAt }) => since(heardAt) >= maxSilenceMs);
+    const silent = live.find(({ receivedAt }) => since(receivedAt) >= maxSilenceMs);
     return silent && `region ${silent.region.id} has sent no resolved timestamp for ${maxSilenceMs} ms`;
   }
 }
