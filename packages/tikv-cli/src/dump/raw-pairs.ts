@@ -27,12 +27,12 @@ export async function* scanRaw(context: Context, { start, end }: Range): AsyncGe
       block.map(async (pair) => ({ pair, ttl: await client.raw.getKeyTtl(pair.key, call), at: clock.monotonic() })),
     );
     // The time is read last and counted back to each reply. A delay can then make an expiry late, but never early.
-    const askedAt = clock.monotonic();
+    const requestedAt = clock.monotonic();
     const now = await nowSeconds(client, context);
     for (const { pair, ttl, at } of replies) {
       // The key has expired or was deleted since the scan.
       if (ttl === undefined) continue;
-      const expiry = now - BigInt(Math.floor((askedAt - at) / 1000)) + ttl;
+      const expiry = now - BigInt(Math.floor((requestedAt - at) / 1000)) + ttl;
       yield ttl === 0n ? pair : { ...pair, expiresAtSeconds: expiry < maxSeconds ? expiry : maxSeconds };
     }
   }
