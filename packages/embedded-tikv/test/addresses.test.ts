@@ -59,15 +59,15 @@ describe('addresses of stores and members that restart', () => {
   test('a store whose port another program has taken restarts on a new one, and PD reports it', async () => {
     const [before] = cluster.stores;
     await cluster.stopStore(1n);
-    const stranger = createServer((socket) => socket.destroy());
-    await new Promise<void>((resolve) => stranger.listen(portOf(before?.address), '127.0.0.1', resolve));
+    const otherProgram = createServer((socket) => socket.destroy());
+    await new Promise<void>((resolve) => otherProgram.listen(portOf(before?.address), '127.0.0.1', resolve));
     await cluster.startStore(1n);
     const [after] = cluster.stores;
     expect(after?.address).not.toBe(before?.address);
     expect(after?.statusAddress).toBe(before?.statusAddress);
-    const answer = await fetch(`http://${cluster.pdEndpoints[0]}/pd/api/v1/store/1`);
-    expect(await answer.json()).toMatchObject({ store: { address: after?.address } });
-    await new Promise((resolve) => stranger.close(resolve));
+    const response = await fetch(`http://${cluster.pdEndpoints[0]}/pd/api/v1/store/1`);
+    expect(await response.json()).toMatchObject({ store: { address: after?.address } });
+    await new Promise((resolve) => otherProgram.close(resolve));
   });
 });
 
@@ -75,14 +75,14 @@ test('a cluster on a wildcard host advertises an address that clients can dial',
   const open = await createEmbeddedCluster({ host: '0.0.0.0', pds: 2, stores: 1 });
   try {
     const [store] = open.stores;
-    const told = [...open.pdEndpoints, store?.address ?? '', store?.statusAddress ?? ''];
-    expect(told.filter((address) => address.startsWith('0.0.0.0'))).toEqual([]);
-    expect(await Promise.all(told.map((address) => dial(portOf(address), address.replace(/:\d+$/, ''))))).toEqual(
-      told.map(() => 'connected'),
+    const advertised = [...open.pdEndpoints, store?.address ?? '', store?.statusAddress ?? ''];
+    expect(advertised.filter((address) => address.startsWith('0.0.0.0'))).toEqual([]);
+    expect(await Promise.all(advertised.map((address) => dial(portOf(address), address.replace(/:\d+$/, ''))))).toEqual(
+      advertised.map(() => 'connected'),
     );
-    expect(await dial(portOf(told[0]))).toBe('connected');
-    const members = await (await fetch(`http://${told[1]}/pd/api/v1/members`)).text();
-    expect(members).toContain(told[0]);
+    expect(await dial(portOf(advertised[0]))).toBe('connected');
+    const members = await (await fetch(`http://${advertised[1]}/pd/api/v1/members`)).text();
+    expect(members).toContain(advertised[0]);
     expect(members).not.toContain('0.0.0.0');
     await open.restartStore(1n);
     expect(open.stores).toEqual([store]);

@@ -25,7 +25,7 @@ describe('debugpb.Debug', () => {
     };
     for (const cf of ['write', 'default']) await txn.sim.call(Compact, 1n, { db: DB.KV, cf });
     const ofA = await propertiesAt('a');
-    const border = Buffer.from(encodeBytes(utf8('b'))).toString('hex');
+    const boundary = Buffer.from(encodeBytes(utf8('b'))).toString('hex');
     expect(Object.fromEntries(ofA)).toMatchObject({
       'mvcc.min_ts': '11',
       'mvcc.max_ts': '21',
@@ -36,10 +36,10 @@ describe('debugpb.Debug', () => {
       'mvcc.max_row_versions': '2',
       'defaultcf.num_entries': '1',
       'region.start_key': '',
-      'region.end_key': border,
+      'region.end_key': boundary,
     });
     const ofB = await propertiesAt('c');
-    expect([ofB.get('mvcc.num_deletes'), ofB.get('region.start_key')]).toEqual(['1', border]);
+    expect([ofB.get('mvcc.num_deletes'), ofB.get('region.start_key')]).toEqual(['1', boundary]);
     await expect(txn.sim.call(GetRegionProperties, 1n, { regionId: 99n })).rejects.toThrow('5 region 99');
   });
 

@@ -90,8 +90,8 @@ describe('all stores are almost full', () => {
 test('already full stores reject all writes, whatever the request allows, and still serve reads', async () => {
   await sim.put('k', 'v');
   fill('alreadyFull', leader, ...followers);
-  for (const refused of [await writes.rawPut(), await writes.prewrite(AllowedOnAlmostFull)]) {
-    expect(refused?.diskFull).toMatchObject({
+  for (const regionError of [await writes.rawPut(), await writes.prewrite(AllowedOnAlmostFull)]) {
+    expect(regionError?.diskFull).toMatchObject({
       storeId: [leader],
       reason: expect.stringContaining('AlreadyFull') as string,
     });
@@ -135,7 +135,7 @@ test('PD is notified immediately', async () => {
     const bytes = request.encode(request.fromPartial({ header, storeId: leader }));
     const reply = await sim.run(
       new Promise<Uint8Array | undefined>((resolve) => {
-        channel.unary(path, bytes, { deadline: sim.clock.monotonic() + 1000 }, (_, answer) => resolve(answer));
+        channel.unary(path, bytes, { deadline: sim.clock.monotonic() + 1000 }, (_, reply) => resolve(reply));
       }),
     );
     channel.close();

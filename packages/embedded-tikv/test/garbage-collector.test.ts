@@ -15,7 +15,7 @@ const at = (ms = 0): bigint => BigInt(txn.sim.clock.now() + ms) << 18n;
 
 async function commit(key: string, startVersion: bigint): Promise<void> {
   await prewrite(key, startVersion);
-  const committed = await txn.ask(commands.KvCommit, key, {
+  const committed = await txn.call(commands.KvCommit, key, {
     keys: [utf8(key)],
     startVersion,
     commitVersion: startVersion + 1n,
@@ -25,16 +25,16 @@ async function commit(key: string, startVersion: bigint): Promise<void> {
 
 async function prewrite(key: string, startVersion: bigint): Promise<void> {
   const mutations = [{ op: kvrpcpb.Op.Put, key: utf8(key), value: utf8('v') }];
-  const asked = { mutations, primaryLock: utf8(key), startVersion, lockTtl: 3000n };
-  expect((await txn.ask(commands.KvPrewrite, key, asked)).errors).toEqual([]);
+  const request = { mutations, primaryLock: utf8(key), startVersion, lockTtl: 3000n };
+  expect((await txn.call(commands.KvPrewrite, key, request)).errors).toEqual([]);
 }
 
 /** Locks `count` keys starting at `a0`, in one transaction. */
 async function prewriteMany(count: number, startVersion: bigint): Promise<void> {
   const keys = Array.from({ length: count }, (_, i) => utf8(`a${i}`));
   const mutations = keys.map((key) => ({ op: kvrpcpb.Op.Put, key, value: utf8('v') }));
-  const asked = { mutations, primaryLock: utf8('a0'), startVersion, lockTtl: 3000n };
-  expect((await txn.ask(commands.KvPrewrite, 'a0', asked)).errors).toEqual([]);
+  const request = { mutations, primaryLock: utf8('a0'), startVersion, lockTtl: 3000n };
+  expect((await txn.call(commands.KvPrewrite, 'a0', request)).errors).toEqual([]);
 }
 
 const versions = (key: string): number => txn.sim.cluster.mvcc(key).writes.length;
@@ -60,7 +60,7 @@ describe('old versions', () => {
     expect(versions('k')).toBe(3);
     const [found] = txn.sim.cluster.locks();
     const startVersion = found?.lock.startTs ?? 0n;
-    await txn.ask(commands.KvCommit, 'locked', { keys: [utf8('locked')], startVersion, commitVersion: at() });
+    await txn.call(commands.KvCommit, 'locked', { keys: [utf8('locked')], startVersion, commitVersion: at() });
     await txn.sim.clock.advance(5 * minute);
     expect(versions('k')).toBe(1);
   });
@@ -74,7 +74,7 @@ describe('old versions', () => {
     await txn.sim.clock.advance(minute);
     expect(versions('k')).toBe(3);
     const [old] = txn.sim.cluster.locks().slice(-1);
-    await txn.ask(commands.KvCommit, 'z', {
+    await txn.call(commands.KvCommit, 'z', {
       keys: [utf8('z')],
       startVersion: old?.lock.startTs ?? 0n,
       commitVersion: at(),

@@ -20,13 +20,13 @@ async function start() {
   const openBatch = () => {
     const address = sim.cluster.stores.find(({ id }) => id === store)?.address ?? '';
     const channel = sim.network.open(address);
-    const said: unknown[] = [];
+    const received: unknown[] = [];
     const stream = channel.stream(
       '/tikvpb.Tikv/BatchCommands',
       { deadline: Infinity },
       {
-        onMessage: (frame) => void said.push(...tikvpb.BatchCommandsResponse.decode(frame).requestIds),
-        onEnd: ({ code }) => said.push(code),
+        onMessage: (frame) => void received.push(...tikvpb.BatchCommandsResponse.decode(frame).requestIds),
+        onEnd: ({ code }) => received.push(code),
       },
     );
     const put = (id: bigint, value: string): void => {
@@ -34,7 +34,7 @@ async function start() {
       const frame = { requests: [{ cmd: { $case: 'RawPut' as const, RawPut: request } }], requestIds: [id] };
       stream.send(tikvpb.BatchCommandsRequest.encode(tikvpb.BatchCommandsRequest.fromPartial(frame)).finish());
     };
-    return { channel, said, put };
+    return { channel, received, put };
   };
   return { sim, store, get, openBatch };
 }
@@ -50,7 +50,7 @@ describe('a partition', () => {
     const late = get(60_000);
     const lost = get(1000);
     await sim.clock.advance(5000);
-    expect(batch.said).toEqual([1n]);
+    expect(batch.received).toEqual([1n]);
     expect(await lost).toBe(String(StatusCode.DEADLINE_EXCEEDED));
     sim.cluster.healStore(store);
     const healed = sim.clock.monotonic();
@@ -58,7 +58,7 @@ describe('a partition', () => {
     expect(await sim.run(late)).toMatch(/^before$|^value \d$/);
     await sim.clock.advance(100);
     expect(sim.clock.monotonic() - healed).toBeLessThan(200);
-    expect(batch.said).toEqual([1n, 2n, 3n, 4n, 5n, 6n, 7n, 8n, 9n, 10n]);
+    expect(batch.received).toEqual([1n, 2n, 3n, 4n, 5n, 6n, 7n, 8n, 9n, 10n]);
     expect(await sim.get('k')).toBe('last');
     batch.channel.close();
     await sim.close();
@@ -92,7 +92,7 @@ describe('a partition', () => {
     sim.cluster.healStore(store);
     expect(await sim.run(Promise.all([old, young]))).toEqual([String(StatusCode.UNAVAILABLE), 'before']);
     await sim.clock.advance(100);
-    expect(batch.said).toEqual([1n, StatusCode.UNAVAILABLE]);
+    expect(batch.received).toEqual([1n, StatusCode.UNAVAILABLE]);
     expect(await sim.get('k')).toBe('before');
     batch.channel.close();
     await sim.close();

@@ -15,10 +15,10 @@ afterAll(async () => {
   await plain.close();
 });
 beforeEach(async () => {
-  await ask(commands.RawDeleteRange, { startKey: utf8(''), endKey: new Uint8Array() });
+  await call(commands.RawDeleteRange, { startKey: utf8(''), endKey: new Uint8Array() });
 });
 
-function ask<Req, Res>(
+function call<Req, Res>(
   command: Command<Req, Res>,
   request: DeepPartial<Req>,
   on = sim,
@@ -29,7 +29,7 @@ function ask<Req, Res>(
 }
 
 async function fill(...pairs: string[]): Promise<void> {
-  await ask(commands.RawBatchPut, {
+  await call(commands.RawBatchPut, {
     pairs: pairs.map((pair) => ({ key: utf8(pair[0] ?? ''), value: utf8(pair.slice(1)) })),
   });
 }
@@ -40,13 +40,13 @@ const rows = (kvs: readonly kvrpcpb.KvPair[]): string =>
 describe('raw commands (§6.4)', () => {
   test('RawGet: not_found for a missing key, an empty value is found', async () => {
     await fill('a');
-    expect(await ask(commands.RawGet, { key: utf8('a') })).toMatchObject({ notFound: false, error: '' });
-    expect(await ask(commands.RawGet, { key: utf8('b') })).toMatchObject({ notFound: true, error: '' });
+    expect(await call(commands.RawGet, { key: utf8('a') })).toMatchObject({ notFound: false, error: '' });
+    expect(await call(commands.RawGet, { key: utf8('b') })).toMatchObject({ notFound: true, error: '' });
   });
 
   test('RawBatchGet: returns existing keys only, in request order', async () => {
     await fill('a1', 'b', 'c3');
-    const reply = await ask(commands.RawBatchGet, { keys: ['c', 'x', 'b', 'a'].map(utf8) });
+    const reply = await call(commands.RawBatchGet, { keys: ['c', 'x', 'b', 'a'].map(utf8) });
     expect(rows(reply.pairs)).toBe('c3 b a1');
   });
 
@@ -67,7 +67,7 @@ describe('raw commands (§6.4)', () => {
   for (const [title, request, expected] of scans) {
     test(`RawScan: ${title}`, async () => {
       await fill('a1', 'b2', 'c3', 'd4');
-      expect(rows((await ask(commands.RawScan, request)).kvs)).toBe(expected);
+      expect(rows((await call(commands.RawScan, request)).kvs)).toBe(expected);
     });
   }
 
@@ -92,9 +92,9 @@ describe('raw commands (§6.4)', () => {
 
   test('RawScan: expired keys are skipped and not counted', async () => {
     await fill('a1', 'c3');
-    await ask(commands.RawPut, { key: utf8('b'), value: utf8('2'), ttl: 1n });
+    await call(commands.RawPut, { key: utf8('b'), value: utf8('2'), ttl: 1n });
     await sim.clock.advance(1000);
-    expect(rows((await ask(commands.RawScan, { startKey: utf8('a'), limit: 2 })).kvs)).toBe('a1 c3');
+    expect(rows((await call(commands.RawScan, { startKey: utf8('a'), limit: 2 })).kvs)).toBe('a1 c3');
   });
 
   const batchScans: readonly [title: string, ranges: [string, string][], reverse: boolean, expected: string][] = [
@@ -142,7 +142,7 @@ describe('raw commands (§6.4)', () => {
   for (const [title, ranges, reverse, expected] of batchScans) {
     test(`RawBatchScan: ${title}`, async () => {
       await fill('a1', 'b2', 'c3', 'd4', 'e5');
-      const reply = await ask(commands.RawBatchScan, {
+      const reply = await call(commands.RawBatchScan, {
         ranges: ranges.map(([start, end]) => ({ startKey: utf8(start), endKey: utf8(end) })),
         eachLimit: 2,
         reverse,
@@ -158,24 +158,24 @@ describe('raw commands (§6.4)', () => {
       { key: utf8('a'), value: utf8('1') },
       { key: utf8('b'), value: utf8('2') },
     ];
-    const ttl = async (key: string): Promise<bigint> => (await ask(commands.RawGetKeyTTL, { key: utf8(key) })).ttl;
-    await ask(commands.RawBatchPut, { pairs, ttls: [50n] });
+    const ttl = async (key: string): Promise<bigint> => (await call(commands.RawGetKeyTTL, { key: utf8(key) })).ttl;
+    await call(commands.RawBatchPut, { pairs, ttls: [50n] });
     expect([await ttl('a'), await ttl('b')]).toEqual([50n, 50n]);
-    await ask(commands.RawBatchPut, { pairs, ttls: [10n, 0n] });
+    await call(commands.RawBatchPut, { pairs, ttls: [10n, 0n] });
     expect([await ttl('a'), await ttl('b')]).toEqual([10n, 0n]);
-    const refused = await ask(commands.RawBatchPut, { pairs: [...pairs, { key: utf8('c') }], ttls: [1n, 2n] });
-    expect(refused.error).toBe('The length of ttls does not equal to the length of pairs');
+    const rejected = await call(commands.RawBatchPut, { pairs: [...pairs, { key: utf8('c') }], ttls: [1n, 2n] });
+    expect(rejected.error).toBe('The length of ttls does not equal to the length of pairs');
   });
 
   test("RawDelete, RawBatchDelete and RawDeleteRange are idempotent; a range's end is exclusive", async () => {
     await fill('a1', 'b2', 'c3', 'd4', 'e5');
     for (let i = 0; i < 2; i += 1) {
-      expect((await ask(commands.RawDelete, { key: utf8('a') })).error).toBe('');
-      expect((await ask(commands.RawBatchDelete, { keys: [utf8('b'), utf8('x')] })).error).toBe('');
-      expect((await ask(commands.RawDeleteRange, { startKey: utf8('c'), endKey: utf8('e') })).error).toBe('');
+      expect((await call(commands.RawDelete, { key: utf8('a') })).error).toBe('');
+      expect((await call(commands.RawBatchDelete, { keys: [utf8('b'), utf8('x')] })).error).toBe('');
+      expect((await call(commands.RawDeleteRange, { startKey: utf8('c'), endKey: utf8('e') })).error).toBe('');
     }
-    expect(rows((await ask(commands.RawScan, { limit: 9 })).kvs)).toBe('e5');
-    const inverted = await ask(commands.RawDeleteRange, { startKey: utf8('e'), endKey: utf8('c') });
+    expect(rows((await call(commands.RawScan, { limit: 9 })).kvs)).toBe('e5');
+    const inverted = await call(commands.RawDeleteRange, { startKey: utf8('e'), endKey: utf8('c') });
     expect(inverted.regionError?.message).toContain('invalid delete range command');
   });
 
@@ -225,9 +225,9 @@ describe('raw commands (§6.4)', () => {
   for (const [title, request, reply, left] of swaps) {
     test(`RawCompareAndSwap: ${title}`, async () => {
       await fill('ko');
-      const answer = await ask(commands.RawCompareAndSwap, request);
-      expect(answer).toMatchObject({ ...reply, error: '' });
-      if (!answer.previousNotExist) expect(textOf(answer.previousValue)).toBe('o');
+      const response = await call(commands.RawCompareAndSwap, request);
+      expect(response).toMatchObject({ ...reply, error: '' });
+      if (!response.previousNotExist) expect(textOf(response.previousValue)).toBe('o');
       const key = textOf(request.key as Uint8Array);
       expect(await sim.get(key)).toBe(left);
     });
@@ -256,45 +256,45 @@ describe('raw commands (§6.4)', () => {
     expect(crc64(utf8('123456789'))).toBe(0x995dc9bbdf1939fan);
     expect(crc64(utf8('1234'), utf8('56789'))).toBe(0x995dc9bbdf1939fan);
     await fill('a1', 'b22', 'c3');
-    await ask(commands.RawPut, { key: utf8('d'), value: utf8('4'), ttl: 1n });
+    await call(commands.RawPut, { key: utf8('d'), value: utf8('4'), ttl: 1n });
     await sim.clock.advance(1000);
-    const reply = await ask(commands.RawChecksum, { ranges: [{ startKey: utf8('b'), endKey: utf8('') }] });
+    const reply = await call(commands.RawChecksum, { ranges: [{ startKey: utf8('b'), endKey: utf8('') }] });
     expect(reply).toMatchObject({
       checksum: crc64(utf8('b22')) ^ crc64(utf8('c3')),
       totalKvs: 2n,
       totalBytes: 5n,
       error: '',
     });
-    const bad = await ask(commands.RawChecksum, { algorithm: 7 as kvrpcpb.ChecksumAlgorithm, ranges: [] });
+    const bad = await call(commands.RawChecksum, { algorithm: 7 as kvrpcpb.ChecksumAlgorithm, ranges: [] });
     expect(bad.error).toMatch(/^unknown checksum algorithm/);
   });
 
   test('expiry: a key expires at now + ttl; a put without ttl removes the old one', async () => {
-    await ask(commands.RawPut, { key: utf8('k'), value: utf8('v'), ttl: 10n });
-    expect((await ask(commands.RawGetKeyTTL, { key: utf8('k') })).ttl).toBe(10n);
+    await call(commands.RawPut, { key: utf8('k'), value: utf8('v'), ttl: 10n });
+    expect((await call(commands.RawGetKeyTTL, { key: utf8('k') })).ttl).toBe(10n);
     await sim.clock.advance(9000);
     expect(await sim.get('k')).toBe('v');
     await sim.clock.advance(1000);
     expect(await sim.get('k')).toBeUndefined();
-    expect((await ask(commands.RawGetKeyTTL, { key: utf8('k') })).notFound).toBe(true);
-    await ask(commands.RawPut, { key: utf8('k'), value: utf8('v'), ttl: 10n });
-    await ask(commands.RawPut, { key: utf8('k'), value: utf8('w') });
-    expect((await ask(commands.RawGetKeyTTL, { key: utf8('k') })).ttl).toBe(0n);
-    await ask(commands.RawPut, { key: utf8('s'), value: utf8('v'), ttl: (1n << 64n) - 1n });
+    expect((await call(commands.RawGetKeyTTL, { key: utf8('k') })).notFound).toBe(true);
+    await call(commands.RawPut, { key: utf8('k'), value: utf8('v'), ttl: 10n });
+    await call(commands.RawPut, { key: utf8('k'), value: utf8('w') });
+    expect((await call(commands.RawGetKeyTTL, { key: utf8('k') })).ttl).toBe(0n);
+    await call(commands.RawPut, { key: utf8('s'), value: utf8('v'), ttl: (1n << 64n) - 1n });
     expect(await sim.get('s')).toBe('v');
   });
 
   test('key size: 8 KiB for plain writes, no limit for CAS and for_cas writes', async () => {
     const long = new Uint8Array(8193).fill(0x61);
     const text = 'max key size exceeded, size: 8193, limit: 8192';
-    expect((await ask(commands.RawPut, { key: long })).error).toBe(text);
-    expect((await ask(commands.RawDelete, { key: long })).error).toBe(text);
-    expect((await ask(commands.RawBatchPut, { pairs: [{ key: utf8('a') }, { key: long }] })).error).toBe(text);
-    expect((await ask(commands.RawDeleteRange, { startKey: utf8('a'), endKey: long })).error).toBe(text);
-    expect((await ask(commands.RawPut, { key: long.subarray(1) })).error).toBe('');
-    expect((await ask(commands.RawPut, { key: long, forCas: true })).error).toBe('');
-    expect((await ask(commands.RawCompareAndSwap, { key: long, previousNotExist: true })).error).toBe('');
-    expect((await ask(commands.RawGet, { key: long })).error).toBe('');
+    expect((await call(commands.RawPut, { key: long })).error).toBe(text);
+    expect((await call(commands.RawDelete, { key: long })).error).toBe(text);
+    expect((await call(commands.RawBatchPut, { pairs: [{ key: utf8('a') }, { key: long }] })).error).toBe(text);
+    expect((await call(commands.RawDeleteRange, { startKey: utf8('a'), endKey: long })).error).toBe(text);
+    expect((await call(commands.RawPut, { key: long.subarray(1) })).error).toBe('');
+    expect((await call(commands.RawPut, { key: long, forCas: true })).error).toBe('');
+    expect((await call(commands.RawCompareAndSwap, { key: long, previousNotExist: true })).error).toBe('');
+    expect((await call(commands.RawGet, { key: long })).error).toBe('');
   });
 
   test('UnsafeDestroyRange and KvDeleteRange really delete; their bounds are encoded', async () => {
@@ -302,17 +302,17 @@ describe('raw commands (§6.4)', () => {
       for (const key of keys) await plain.put(key, key);
     };
     const left = async (): Promise<string> => {
-      const { kvs } = await ask(commands.RawScan, { limit: 9, keyOnly: true }, plain);
+      const { kvs } = await call(commands.RawScan, { limit: 9, keyOnly: true }, plain);
       return kvs.map(({ key }) => textOf(key)).join(' ');
     };
-    await ask(commands.RawDeleteRange, { startKey: utf8(''), endKey: new Uint8Array() }, plain);
+    await call(commands.RawDeleteRange, { startKey: utf8(''), endKey: new Uint8Array() }, plain);
     await fillPlain('a', 'b', 'c');
     const leader = plain.region('').leaderStoreId ?? 0n;
     await plain.call(commands.UnsafeDestroyRange, leader, { startKey: utf8('a'), endKey: utf8('c') });
     // Raw `a` comes before encoded `a`, raw `c` before encoded `c`.
     expect(await left()).toBe('a');
     await fillPlain('b', 'c');
-    await ask(commands.KvDeleteRange, { startKey: utf8('b'), endKey: utf8('d') }, plain);
+    await call(commands.KvDeleteRange, { startKey: utf8('b'), endKey: utf8('d') }, plain);
     expect(await left()).toBe('a b');
     const open = await plain.call(commands.UnsafeDestroyRange, leader, { startKey: utf8('a') });
     expect(open.error).toMatch('needs a start and an end');
@@ -320,7 +320,7 @@ describe('raw commands (§6.4)', () => {
   });
 
   test('KvDeleteRange is transactional, so a store with TTL rejects it', async () => {
-    const reply = await ask(commands.KvDeleteRange, { startKey: utf8('a'), endKey: utf8('b') });
+    const reply = await call(commands.KvDeleteRange, { startKey: utf8('a'), endKey: utf8('b') });
     expect(reply.error).toBe(
       'Api version in request does not match with TiKV storage, cmd: delete_range, storage: V1ttl, request: V1',
     );
@@ -329,41 +329,41 @@ describe('raw commands (§6.4)', () => {
 
 describe('API versions (§6.5)', () => {
   test('column families are separate; an unknown one is named in the error', async () => {
-    await ask(commands.RawPut, { key: utf8('k'), value: utf8('d') });
-    await ask(commands.RawPut, { key: utf8('k'), value: utf8('l'), cf: 'lock' });
-    expect(textOf((await ask(commands.RawGet, { key: utf8('k'), cf: 'default' })).value)).toBe('d');
-    expect(textOf((await ask(commands.RawGet, { key: utf8('k'), cf: 'lock' })).value)).toBe('l');
-    expect((await ask(commands.RawGet, { key: utf8('k'), cf: 'write' })).notFound).toBe(true);
-    expect((await ask(commands.RawGet, { key: utf8('k'), cf: 'x' })).error).toBe('invalid cf name: x');
-    expect((await ask(commands.RawPut, { key: utf8('k'), cf: 'x' })).error).toBe('invalid cf name: x');
-    expect((await ask(commands.RawScan, { cf: 'x', limit: 1 })).kvs[0]?.error?.abort).toBe('Error(InvalidCf("x"))');
-    await ask(commands.RawDelete, { key: utf8('k'), cf: 'lock' });
+    await call(commands.RawPut, { key: utf8('k'), value: utf8('d') });
+    await call(commands.RawPut, { key: utf8('k'), value: utf8('l'), cf: 'lock' });
+    expect(textOf((await call(commands.RawGet, { key: utf8('k'), cf: 'default' })).value)).toBe('d');
+    expect(textOf((await call(commands.RawGet, { key: utf8('k'), cf: 'lock' })).value)).toBe('l');
+    expect((await call(commands.RawGet, { key: utf8('k'), cf: 'write' })).notFound).toBe(true);
+    expect((await call(commands.RawGet, { key: utf8('k'), cf: 'x' })).error).toBe('invalid cf name: x');
+    expect((await call(commands.RawPut, { key: utf8('k'), cf: 'x' })).error).toBe('invalid cf name: x');
+    expect((await call(commands.RawScan, { cf: 'x', limit: 1 })).kvs[0]?.error?.abort).toBe('Error(InvalidCf("x"))');
+    await call(commands.RawDelete, { key: utf8('k'), cf: 'lock' });
   });
 
   test('V1 without TTL: setting or reading a ttl is rejected, and values are stored unchanged', async () => {
     const text = 'ttl is not enabled, but get put request with ttl';
-    expect((await ask(commands.RawPut, { key: utf8('k'), ttl: 1n }, plain)).error).toBe(text);
-    expect((await ask(commands.RawBatchPut, { pairs: [{ key: utf8('k') }], ttls: [1n] }, plain)).error).toBe(text);
+    expect((await call(commands.RawPut, { key: utf8('k'), ttl: 1n }, plain)).error).toBe(text);
+    expect((await call(commands.RawBatchPut, { pairs: [{ key: utf8('k') }], ttls: [1n] }, plain)).error).toBe(text);
     expect(
-      (await ask(commands.RawCompareAndSwap, { key: utf8('k'), previousNotExist: true, ttl: 1n }, plain)).error,
+      (await call(commands.RawCompareAndSwap, { key: utf8('k'), previousNotExist: true, ttl: 1n }, plain)).error,
     ).toBe(text);
-    expect((await ask(commands.RawGetKeyTTL, { key: utf8('k') }, plain)).error).not.toBe('');
+    expect((await call(commands.RawGetKeyTTL, { key: utf8('k') }, plain)).error).not.toBe('');
     await plain.put('k', '\0\0\0\0\0\0\0\u0001');
     expect(await plain.get('k')).toBe('\0\0\0\0\0\0\0\u0001');
   });
 
   test('a request of another API version is rejected with an error that names both versions', async () => {
     const v2 = { apiVersion: kvrpcpb.APIVersion.V2 };
-    const get = await ask(commands.RawGet, { key: utf8('k') }, sim, v2);
+    const get = await call(commands.RawGet, { key: utf8('k') }, sim, v2);
     expect(get.error).toBe(
       'Api version in request does not match with TiKV storage, cmd: raw_get, storage: V1ttl, request: V2',
     );
-    const scan = await ask(commands.RawScan, { limit: 1 }, sim, v2);
+    const scan = await call(commands.RawScan, { limit: 1 }, sim, v2);
     expect(scan.kvs[0]?.error?.abort).toContain('ApiVersionNotMatched');
     const modern = await SimCluster.start({ apiVersion: 2 });
-    const old = await ask(commands.RawGet, { key: utf8('k') }, modern);
+    const old = await call(commands.RawGet, { key: utf8('k') }, modern);
     expect(old.error).toContain('cmd: raw_get, storage: V2, request: V1');
-    const wrongKey = await ask(commands.RawPut, { key: utf8('k') }, modern, v2);
+    const wrongKey = await call(commands.RawPut, { key: utf8('k') }, modern, v2);
     expect(wrongKey.error).toBe('Key mode mismatched with the request mode, cmd: raw_put, storage: V2, key: 6B');
     const context = modern.context('r\0\0\0k', undefined, v2);
     const served = await modern.call(commands.RawPut, context.peer?.storeId ?? 0n, { context, key: utf8('r\0\0\0k') });

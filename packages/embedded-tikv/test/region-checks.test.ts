@@ -157,21 +157,21 @@ describe('region checks (§7.1)', () => {
     const slow = await SimCluster.start();
     const store = slow.region('k').leaderStoreId ?? 0n;
     slow.cluster.slowStore(store, 200);
-    const ask = async (part: Part): Promise<errorpb.Error | undefined> =>
+    const call = async (part: Part): Promise<errorpb.Error | undefined> =>
       (await slow.call(commands.RawGet, store, { context: slow.context('k', undefined, part), key: utf8('k') }))
         .regionError;
-    expect(await ask({ maxExecutionDurationMs: 100n })).toMatchObject({
+    expect(await call({ maxExecutionDurationMs: 100n })).toMatchObject({
       message: 'Deadline is exceeded',
       serverIsBusy: { reason: 'deadline is exceeded' },
     });
-    expect(await ask({ busyThresholdMs: 50 })).toMatchObject({
+    expect(await call({ busyThresholdMs: 50 })).toMatchObject({
       serverIsBusy: { reason: 'estimated wait time exceeds threshold', estimatedWaitMs: 200 },
     });
-    expect(await ask({})).toBeUndefined();
+    expect(await call({})).toBeUndefined();
     slow.cluster.setStoreBusy(store, true);
-    expect(await ask({})).toMatchObject({ serverIsBusy: { reason: 'scheduler is busy' } });
+    expect(await call({})).toMatchObject({ serverIsBusy: { reason: 'scheduler is busy' } });
     slow.cluster.setStoreBusy(store, false);
-    expect(await ask({})).toBeUndefined();
+    expect(await call({})).toBeUndefined();
     await slow.close();
   });
 
@@ -282,40 +282,40 @@ test('a range is deleted only if the region holds all of it (§6.1, §6.4)', asy
 describe('SplitRegion', () => {
   test('returns all parts in key order, sets left and right for two parts, and accepts raw or encoded keys', async () => {
     const fresh = await SimCluster.start();
-    const ask = (keys: string[], isRawKv: boolean): Promise<kvrpcpb.SplitRegionResponse> => {
+    const call = (keys: string[], isRawKv: boolean): Promise<kvrpcpb.SplitRegionResponse> => {
       const context = fresh.context('zz');
       const splitKeys = keys.map(utf8);
       return fresh.call(commands.SplitRegion, context.peer?.storeId ?? 0n, { context, splitKeys, isRawKv });
     };
-    const three = await ask(['m', 'c'], true);
+    const three = await call(['m', 'c'], true);
     expect(three.regions.map((region) => textOf(region.startKey))).toEqual(['', 'c', 'm']);
     expect(three.left).toBeUndefined();
-    const two = await ask(['t'], true);
+    const two = await call(['t'], true);
     expect([textOf(two.left?.startKey), textOf(two.right?.startKey)]).toEqual(['m', 't']);
-    const encoded = await ask(['x'], false);
+    const encoded = await call(['x'], false);
     expect(Buffer.from(encoded.right?.startKey ?? []).toString('hex')).toBe('7800000000000000f8');
-    const outside = await ask(['a'], true);
+    const outside = await call(['a'], true);
     expect(outside.regionError?.keyNotInRegion).toBeDefined();
     await fresh.close();
   });
 
   test('existing boundaries and duplicate keys are skipped; split_key takes precedence over split_keys', async () => {
     const fresh = await SimCluster.start();
-    const ask = (request: DeepPartial<kvrpcpb.SplitRegionRequest>, part: Part = {}) => {
+    const call = (request: DeepPartial<kvrpcpb.SplitRegionRequest>, part: Part = {}) => {
       const context = fresh.context('zz', undefined, part);
       return fresh.call(commands.SplitRegion, context.peer?.storeId ?? 0n, { context, isRawKv: true, ...request });
     };
-    const first = await ask({ splitKeys: ['c', 'm', 'c', 'm'].map(utf8) });
+    const first = await call({ splitKeys: ['c', 'm', 'c', 'm'].map(utf8) });
     expect(first.regions.map((region) => textOf(region.startKey))).toEqual(['', 'c', 'm']);
     expect(new Set(first.regions.map((region) => region.regionEpoch?.version))).toEqual(new Set([3n]));
-    expect((await ask({ splitKeys: [utf8('m')] })).regionError?.message).toBe('no valid key found for split.');
-    const again = await ask({ splitKeys: ['m', 't'].map(utf8) });
+    expect((await call({ splitKeys: [utf8('m')] })).regionError?.message).toBe('no valid key found for split.');
+    const again = await call({ splitKeys: ['m', 't'].map(utf8) });
     expect([textOf(again.left?.startKey), textOf(again.right?.startKey)]).toEqual(['m', 't']);
     // The older field wins when both are set.
-    const both = await ask({ splitKey: utf8('x'), splitKeys: [utf8('y')] });
+    const both = await call({ splitKey: utf8('x'), splitKeys: [utf8('y')] });
     expect(textOf(both.right?.startKey)).toBe('x');
-    expect((await ask({})).regionError?.message).toBe('no split key is specified.');
-    expect((await ask({ splitKeys: [utf8('')] })).regionError?.message).toBe('split key should not be empty');
+    expect((await call({})).regionError?.message).toBe('no split key is specified.');
+    expect((await call({ splitKeys: [utf8('')] })).regionError?.message).toBe('split key should not be empty');
     await fresh.close();
   });
 
@@ -323,13 +323,13 @@ describe('SplitRegion', () => {
     const fresh = await SimCluster.start();
     const leader = fresh.region('k').leaderStoreId ?? 0n;
     const follower = fresh.cluster.stores.find(({ id }) => id !== leader)?.id ?? 0n;
-    const ask = (storeId: bigint, part: Part) =>
+    const call = (storeId: bigint, part: Part) =>
       fresh.call(commands.SplitRegion, storeId, { context: fresh.context('k', storeId, part), splitKeys: [utf8('m')] });
     const wrongPeer: Part = { peer: { id: 4242n, storeId: 77n, role: 0, isWitness: false } };
-    expect((await ask(follower, { ...wrongPeer, regionEpoch: wrongVersion })).regionError?.notLeader).toBeDefined();
-    expect((await ask(leader, { ...wrongPeer, regionEpoch: wrongVersion })).regionError?.epochNotMatch).toBeDefined();
-    expect((await ask(leader, { regionId: 999n })).regionError?.regionNotFound).toEqual({ regionId: 999n });
-    expect((await ask(leader, wrongPeer)).regions).toHaveLength(2);
+    expect((await call(follower, { ...wrongPeer, regionEpoch: wrongVersion })).regionError?.notLeader).toBeDefined();
+    expect((await call(leader, { ...wrongPeer, regionEpoch: wrongVersion })).regionError?.epochNotMatch).toBeDefined();
+    expect((await call(leader, { regionId: 999n })).regionError?.regionNotFound).toEqual({ regionId: 999n });
+    expect((await call(leader, wrongPeer)).regions).toHaveLength(2);
     await fresh.close();
   });
 });

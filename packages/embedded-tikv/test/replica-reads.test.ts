@@ -12,7 +12,7 @@ async function start(options: EmbeddedClusterOptions = {}, seededBugs: PeerSeede
   sim = await SimCluster.start(options, seededBugs);
 }
 
-function ask(key: string, storeId: bigint, part: Partial<kvrpcpb.Context> = { replicaRead: true }) {
+function call(key: string, storeId: bigint, part: Partial<kvrpcpb.Context> = { replicaRead: true }) {
   const context = sim.context(key, storeId, part);
   return sim.send(commands.RawGet, storeId, { context, key: utf8(key) });
 }
@@ -26,10 +26,10 @@ describe('raw replica reads', () => {
     await sim.put('a', 'old');
     await sim.put('a', 'new');
     for (const id of [...followersOf('a'), leaderOf('a')]) {
-      expect(textOf((await sim.run(ask('a', id))).value)).toBe('new');
+      expect(textOf((await sim.run(call('a', id))).value)).toBe('new');
     }
     for (const id of followersOf('a')) {
-      expect((await sim.run(ask('a', id, {}))).regionError?.notLeader?.leader?.storeId).toBe(leaderOf('a'));
+      expect((await sim.run(call('a', id, {}))).regionError?.notLeader?.leader?.storeId).toBe(leaderOf('a'));
     }
   });
 
@@ -38,7 +38,7 @@ describe('raw replica reads', () => {
     await sim.put('a', 'new');
     const [one = 0n] = followersOf('a');
     const from = sim.clock.monotonic();
-    expect(textOf((await sim.run(ask('a', one))).value)).toBe('new');
+    expect(textOf((await sim.run(call('a', one))).value)).toBe('new');
     expect(sim.clock.monotonic() - from).toBeLessThan(10);
   });
 
@@ -63,7 +63,7 @@ describe('raw replica reads', () => {
     const leader = leaderOf('a');
     const [one = 0n, other = 0n] = followersOf('a');
     for (const id of [leader, other]) await sim.run(sim.cluster.stopStore(id));
-    const { regionError } = await sim.run(ask('a', one));
+    const { regionError } = await sim.run(call('a', one));
     expect(regionError?.notLeader).toMatchObject({ regionId: sim.region('a').id });
     expect(regionError?.notLeader?.leader).toBeUndefined();
   });
@@ -77,7 +77,7 @@ describe('raw replica reads', () => {
     sim.cluster.partitionStore(old);
     await sim.clock.advance(1000);
     await sim.put('a', '2');
-    expect(textOf((await sim.run(ask('a', one))).value)).toBe('2');
+    expect(textOf((await sim.run(call('a', one))).value)).toBe('2');
     sim.cluster.healStore(old);
     const reply = await sim.call(commands.RawGet, old, { context, key: utf8('a') });
     expect(reply.regionError === undefined ? textOf(reply.value) : '2').toBe('2');
@@ -168,5 +168,5 @@ describe('a replica read after an acknowledged write', () => {
 test('a call to a store that is down fails', async () => {
   await start();
   await sim.run(sim.cluster.stopStore(1n));
-  await expect(sim.run(ask('a', 1n))).rejects.toThrow(CallFailed);
+  await expect(sim.run(call('a', 1n))).rejects.toThrow(CallFailed);
 });

@@ -10,9 +10,9 @@ describe('a replicated cluster', () => {
     const old = sim.region('a').leaderStoreId ?? 0n;
     await sim.run(sim.cluster.stopStore(old));
     await sim.clock.advance(1000);
-    const heir = sim.region('a').leaderStoreId;
-    expect(heir).toBeDefined();
-    expect(heir).not.toBe(old);
+    const successor = sim.region('a').leaderStoreId;
+    expect(successor).toBeDefined();
+    expect(successor).not.toBe(old);
     expect(await sim.get('a')).toBe('1');
     await sim.put('b', '2');
     await sim.run(sim.cluster.startStore(old));

@@ -25,12 +25,12 @@ const text = (value: unknown): string =>
 
 test('the caller owns the results of inspections, and the keys that it passes to calls', async () => {
   const { cluster } = txn.sim;
-  const border = utf8('m');
-  await txn.sim.run(cluster.splitRegion(border));
+  const boundary = utf8('m');
+  await txn.sim.run(cluster.splitRegion(boundary));
   const regionId = cluster.regions()[0]?.id ?? 0n;
   const inside = utf8('c');
   await txn.sim.run(cluster.splitRegion({ regionId, keys: [inside] }));
-  scribble([border, inside]);
+  scribble([boundary, inside]);
 
   await txn.put({ k: 'short', long: 'x'.repeat(300) }, txn.ts(), txn.ts(1));
   await txn.prewrite({ k: 'next' }, txn.ts(2), { secondaries: [utf8('other')], useAsyncCommit: true });
@@ -48,7 +48,7 @@ test('the caller owns the results of inspections, and the keys that it passes to
   for (const found of inspect()) expect(scribble(found)).toBeGreaterThan(0);
   expect(text(inspect())).toBe(before);
   expect(await txn.read('long', txn.ts(5))).toBe('x'.repeat(300));
-  const { error } = await txn.ask(commands.KvGet, 'k', { key: utf8('k'), version: txn.ts(5) });
+  const { error } = await txn.call(commands.KvGet, 'k', { key: utf8('k'), version: txn.ts(5) });
   expect(Buffer.from(error?.locked?.primaryLock ?? []).toString()).toBe('k');
   expect(error?.locked?.lockType).toBe(kvrpcpb.Op.Put);
 });

@@ -143,17 +143,18 @@ describe('BatchCommands', () => {
     const sim = await SimCluster.start();
     const storeId = sim.context('k').peer?.storeId ?? 0n;
     const batch = openBatch(sim, storeId);
-    const ask = async (id: number, waitMs = 10): Promise<unknown[]> => {
+    const call = async (id: number, waitMs = 10): Promise<unknown[]> => {
       batch.send([{ cmd: { $case: 'GetHealthFeedback', GetHealthFeedback: {} } }], id);
       await sim.clock.advance(waitMs);
-      const [answer] = batch.frames.at(-1)?.responses ?? [];
-      const own = answer?.cmd?.$case === 'GetHealthFeedback' ? answer.cmd.GetHealthFeedback.healthFeedback : undefined;
+      const [response] = batch.frames.at(-1)?.responses ?? [];
+      const own =
+        response?.cmd?.$case === 'GetHealthFeedback' ? response.cmd.GetHealthFeedback.healthFeedback : undefined;
       return [own, batch.frames.at(-1)?.healthFeedback];
     };
     let last = 0n;
     for (let id = 1; id <= 3; id += 1) {
       // Clients also read it from the frame itself.
-      const [own, inFrame] = await ask(id);
+      const [own, inFrame] = await call(id);
       expect(inFrame).toEqual(own);
       expect(own).toMatchObject({ storeId, slowScore: 1 });
       const { feedbackSeqNo } = own as { feedbackSeqNo: bigint };
@@ -161,7 +162,7 @@ describe('BatchCommands', () => {
       last = feedbackSeqNo;
     }
     sim.cluster.slowStore(storeId, 490);
-    const [slow] = await ask(4, 1000);
+    const [slow] = await call(4, 1000);
     expect(slow).toMatchObject({ storeId, slowScore: 50 });
     batch.close();
     await sim.close();
@@ -255,14 +256,14 @@ describe('faults', () => {
     const sim = await SimCluster.start();
     sim.cluster.addFault({ method: '/pdpb.PD/GetMembers', on: 'request', action: 'error', times: 1 });
     const channel = sim.network.open(sim.cluster.pdEndpoints[0] ?? '');
-    const ask = (): Promise<number> =>
+    const call = (): Promise<number> =>
       sim.run(
         new Promise((resolve) => {
           const options = { deadline: sim.clock.monotonic() + 1000 };
           channel.unary('/pdpb.PD/GetMembers', new Uint8Array(), options, (failure) => resolve(failure?.code ?? 0));
         }),
       );
-    expect([await ask(), await ask()]).toEqual([StatusCode.UNAVAILABLE, 0]);
+    expect([await call(), await call()]).toEqual([StatusCode.UNAVAILABLE, 0]);
     channel.close();
     await sim.close();
   });
@@ -274,14 +275,14 @@ describe('large responses to unary calls', () => {
     await sim.put('k', 'v'.repeat(300 * 1024));
     await sim.put('small', 'v');
     const request = { context: sim.context('k'), key: utf8('k') };
-    let answered = 0;
+    let responded = 0;
     const calls = Array.from({ length: 100 }, async () => {
       const { value } = await sim.send(commands.RawGet, 1n, request);
-      answered += 1;
+      responded += 1;
       return value.length;
     });
     expect(await sim.get('small')).toBe('v');
-    expect(answered).toBeLessThan(50);
+    expect(responded).toBeLessThan(50);
     expect(new Set(await sim.run(Promise.all(calls)))).toEqual(new Set([300 * 1024]));
     await sim.close();
   });
@@ -349,23 +350,23 @@ describe('status port', () => {
   test('serves /config, /status, /ready, /engine_type, /metrics, /region/{id} and 404', async () => {
     const sim = await SimCluster.start({ enableTtl: true });
     const [store] = sim.cluster.stores;
-    const ask = async (url: string): Promise<readonly [number | undefined, string]> => {
-      const answer = await sim.run(sim.network.http(store?.statusAddress ?? '', { url }));
-      const body = answer?.body ?? '';
-      return [answer?.status, typeof body === 'string' ? body : Buffer.from(body as Uint8Array).toString()];
+    const call = async (url: string): Promise<readonly [number | undefined, string]> => {
+      const response = await sim.run(sim.network.http(store?.statusAddress ?? '', { url }));
+      const body = response?.body ?? '';
+      return [response?.status, typeof body === 'string' ? body : Buffer.from(body as Uint8Array).toString()];
     };
-    const [status, config] = await ask('/config');
+    const [status, config] = await call('/config');
     expect(status).toBe(200);
     expect(JSON.parse(config)).toMatchObject({ storage: { 'api-version': 1, 'enable-ttl': true } });
-    expect(await ask('/config?full=true')).toEqual([200, config]);
-    expect((await ask('/config?full=maybe'))[0]).toBe(400);
-    expect(await ask('/status')).toEqual([200, '']);
-    expect(await ask('/ready')).toEqual([200, '']);
-    expect((await ask('/ready?verbose'))[1]).toContain('"connected_to_pd": true');
-    expect(await ask('/engine_type')).toEqual([200, 'raft-kv']);
-    expect((await ask('/metrics'))[1]).toContain('tikv_raftstore_region_count{type="region"} 1');
-    expect(await ask('/region/77')).toEqual([404, 'region(77) not found']);
-    expect(await ask('/nothing')).toEqual([404, 'path not found']);
+    expect(await call('/config?full=true')).toEqual([200, config]);
+    expect((await call('/config?full=maybe'))[0]).toBe(400);
+    expect(await call('/status')).toEqual([200, '']);
+    expect(await call('/ready')).toEqual([200, '']);
+    expect((await call('/ready?verbose'))[1]).toContain('"connected_to_pd": true');
+    expect(await call('/engine_type')).toEqual([200, 'raft-kv']);
+    expect((await call('/metrics'))[1]).toContain('tikv_raftstore_region_count{type="region"} 1');
+    expect(await call('/region/77')).toEqual([404, 'region(77) not found']);
+    expect(await call('/nothing')).toEqual([404, 'path not found']);
     await sim.close();
   });
 });
@@ -373,22 +374,22 @@ describe('status port', () => {
 describe('status port: regions and settings', () => {
   async function start() {
     const sim = await SimCluster.start({ regions: 2 });
-    const ask = async (url: string, post?: string, storeId = 1n): Promise<readonly [number | undefined, string]> => {
+    const call = async (url: string, post?: string, storeId = 1n): Promise<readonly [number | undefined, string]> => {
       const address = sim.cluster.stores.find(({ id }) => id === storeId)?.statusAddress ?? '';
       const request = post === undefined ? { url } : { url, method: 'POST', body: utf8(post) };
-      const answer = await sim.run(sim.network.http(address, request));
-      return [answer?.status, textOf(Buffer.from((answer?.body ?? '') as string))];
+      const response = await sim.run(sim.network.http(address, request));
+      return [response?.status, textOf(Buffer.from((response?.body ?? '') as string))];
     };
-    return { sim, ask };
+    return { sim, call };
   }
 
   test('a region on its leader and on a follower: ids are numbers, keys are byte arrays, and all peers are listed', async () => {
-    const { sim, ask } = await start();
+    const { sim, call } = await start();
     const region = sim.region('~');
     const leader = region.leaderStoreId ?? 0n;
     await sim.put('~', 'v');
     for (const storeId of region.storeIds) {
-      const [, body] = await ask(`/region/${region.id}`, undefined, storeId);
+      const [, body] = await call(`/region/${region.id}`, undefined, storeId);
       const state = JSON.parse(body) as {
         raft_status: { voters: Record<string, { matched: number }>; last_index: number };
       };
@@ -425,13 +426,13 @@ describe('status port: regions and settings', () => {
   });
 
   test('the settings that have an effect can be changed', async () => {
-    const { sim, ask } = await start();
+    const { sim, call } = await start();
     const change = {
       'pessimistic-txn.wait-for-lock-timeout': '1h30m',
       'pessimistic_txn.wake_up_delay_duration': '5ms',
     };
-    expect(await ask('/config?persist=false', JSON.stringify(change))).toEqual([200, '']);
-    expect(JSON.parse((await ask('/config'))[1])).toMatchObject({
+    expect(await call('/config?persist=false', JSON.stringify(change))).toEqual([200, '']);
+    expect(JSON.parse((await call('/config'))[1])).toMatchObject({
       'pessimistic-txn': { 'wait-for-lock-timeout': '1h30m', 'wake-up-delay-duration': '5ms' },
     });
     await sim.close();
@@ -451,11 +452,11 @@ describe('status port: regions and settings', () => {
       'failed to update, error: "failed to parse: 1"',
     ],
   ])('%s is rejected, and changes nothing', async (body, text) => {
-    const { sim, ask } = await start();
-    const before = await ask('/config');
-    expect(await ask('/config', body)).toEqual([500, text]);
-    expect((await ask('/config?persist=perhaps', body))[0]).toBe(400);
-    expect(await ask('/config')).toEqual(before);
+    const { sim, call } = await start();
+    const before = await call('/config');
+    expect(await call('/config', body)).toEqual([500, text]);
+    expect((await call('/config?persist=perhaps', body))[0]).toBe(400);
+    expect(await call('/config')).toEqual(before);
     await sim.close();
   });
 });

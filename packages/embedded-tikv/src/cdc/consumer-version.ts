@@ -12,8 +12,8 @@ const semanticVersion = /^(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)(-[\w.-]+)?(?:
 export function parseConsumerVersion(text: string): ConsumerVersion {
   const match = semanticVersion.exec(text);
   if (match === null) return { text: '0.0.0', batchesResolvedTs: false, checksClusterId: false };
-  const isAtLeast = (...least: readonly number[]): boolean => {
-    const difference = least.map((part, i) => Number(match[i + 1]) - part).find((one) => one !== 0);
+  const isAtLeast = (...minimum: readonly number[]): boolean => {
+    const difference = minimum.map((part, i) => Number(match[i + 1]) - part).find((one) => one !== 0);
     // A pre-release comes before its release.
     return difference === undefined ? match[4] === undefined : difference > 0;
   };

@@ -37,7 +37,7 @@ export class Outbox {
   #state: 'idle' | 'scheduled' | 'blocked' | 'closed' = 'idle';
   #onEmpty: (() => void)[] = [];
 
-  /** @param send Returns false to ask for a pause until `drained` is called. */
+  /** @param send Returns false to request a pause until `drained` is called. */
   constructor(send: (message: Uint8Array) => boolean, quota: MemoryQuota, clock: Clock) {
     this.#send = send;
     this.#quota = quota;

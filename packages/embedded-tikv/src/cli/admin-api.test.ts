@@ -48,12 +48,12 @@ function recorder() {
     debugSnapshot: () => ({ up: true }),
   };
   const api = createAdminApi(() => target);
-  const ask = async (method: string, name: string, body = '') => {
+  const send = async (method: string, name: string, body = '') => {
     const request = { method, url: `/embedded/v1/${name}`, headers: {}, body: Buffer.from(body) };
-    const answer = await api({ ...request, signal: new AbortController().signal });
-    return [answer.status, JSON.parse(typeof answer.body === 'string' ? answer.body : '')];
+    const response = await api({ ...request, signal: new AbortController().signal });
+    return [response.status, JSON.parse(typeof response.body === 'string' ? response.body : '')];
   };
-  return { calls, ask };
+  return { calls, send };
 }
 
 describe('admin API', () => {
@@ -83,17 +83,17 @@ describe('admin API', () => {
     ['pd-freeze-heartbeats', '{"frozen":false}', ['freezePdHeartbeats', false], null],
     ['tso-step-back', '{"ms":1000}', ['stepBackTso', 1000], null],
   ])('%s %s', async (name, body, call, result) => {
-    const { ask, calls } = recorder();
-    expect(await ask('POST', name, body)).toEqual([200, { result }]);
+    const { send, calls } = recorder();
+    expect(await send('POST', name, body)).toEqual([200, { result }]);
     expect(calls).toEqual([call]);
   });
 
   test('faults are added and removed by id', async () => {
-    const { ask, calls } = recorder();
+    const { send, calls } = recorder();
     const body = '{"method":"RawPut","store_id":1,"on":"reply","action":"delay","delay_ms":20,"times":2}';
-    expect(await ask('POST', 'add-fault', body)).toEqual([200, { result: { fault_id: 1 } }]);
-    expect(await ask('POST', 'remove-fault', '{"fault_id":1}')).toEqual([200, { result: { removed: true } }]);
-    expect(await ask('POST', 'remove-fault', '{"fault_id":1}')).toEqual([200, { result: { removed: false } }]);
+    expect(await send('POST', 'add-fault', body)).toEqual([200, { result: { fault_id: 1 } }]);
+    expect(await send('POST', 'remove-fault', '{"fault_id":1}')).toEqual([200, { result: { removed: true } }]);
+    expect(await send('POST', 'remove-fault', '{"fault_id":1}')).toEqual([200, { result: { removed: false } }]);
     expect(calls).toEqual([
       ['addFault', { method: 'RawPut', storeId: 1n, on: 'reply', action: 'delay', delayMs: 20, times: 2 }],
       ['removeFault'],
@@ -154,19 +154,19 @@ describe('admin API', () => {
       [['addFault', expect.objectContaining({ method: 'RawGet', on: 'request', action: 'error' })], ['removeFault']],
     ],
   ])('a catalogue fault is injected and undone: %s', async (body, expected) => {
-    const { ask, calls } = recorder();
-    expect(await ask('POST', 'add-fault', body)).toEqual([200, { result: { fault_id: 1 } }]);
-    expect(await ask('POST', 'remove-fault', '{"fault_id":1}')).toEqual([200, { result: { removed: true } }]);
+    const { send, calls } = recorder();
+    expect(await send('POST', 'add-fault', body)).toEqual([200, { result: { fault_id: 1 } }]);
+    expect(await send('POST', 'remove-fault', '{"fault_id":1}')).toEqual([200, { result: { removed: true } }]);
     expect(calls).toEqual(expected);
   });
 
   test('regions and the snapshot can be read', async () => {
-    const { ask } = recorder();
-    expect(await ask('GET', 'regions')).toEqual([
+    const { send } = recorder();
+    expect(await send('GET', 'regions')).toEqual([
       200,
       { result: [{ id: '9223372036854775808', startKey: 'ab', leaderStoreId: 1, storeIds: [1, 3, 2] }] },
     ]);
-    expect(await ask('GET', 'snapshot')).toEqual([200, { result: { up: true } }]);
+    expect(await send('GET', 'snapshot')).toEqual([200, { result: { up: true } }]);
   });
 
   test.each([
@@ -187,8 +187,8 @@ describe('admin API', () => {
     ['POST', 'add-fault', '{"method":"RawPut","on":"never","action":"drop"}', 400, 'on: must be one of request, reply'],
     ['POST', 'add-fault', '{"fault":"stop-store","store_id":1,"ms":5}', 400, 'ms: no such field'],
   ])('%s %s %s is rejected and changes nothing', async (method, name, body, status, error) => {
-    const { ask, calls } = recorder();
-    expect(await ask(method, name, body)).toEqual([status, { error }]);
+    const { send, calls } = recorder();
+    expect(await send(method, name, body)).toEqual([status, { error }]);
     expect(calls).toEqual([]);
   });
 

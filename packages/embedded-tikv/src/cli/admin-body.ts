@@ -89,9 +89,9 @@ export class AdminBody {
 
   /** Call after reading all fields. Throws if the body has a field that was not read. */
   done(): void {
-    const stranger = Object.keys(this.#fields).find((name) => !this.#read.has(name));
-    if (stranger !== undefined) {
-      throw new AdminBodyError(`${stranger}: no such field`);
+    const unknownName = Object.keys(this.#fields).find((name) => !this.#read.has(name));
+    if (unknownName !== undefined) {
+      throw new AdminBodyError(`${unknownName}: no such field`);
     }
   }
 

@@ -39,9 +39,9 @@ describe('command line', () => {
     ['--tikv-version 8.5.0', 'Expected one of 6.5, 7.1, 7.5, 8.1, 8.5, main'],
     ['extra', 'too many arguments'],
   ])('%s is rejected with a one-line error', (line, text) => {
-    const refusal = parse(line);
-    expect(refusal).toMatchObject({ exitCode: 1, text: expect.stringContaining(text) });
-    expect('text' in refusal ? refusal.text.trimEnd().split('\n') : []).toHaveLength(1);
+    const exit = parse(line);
+    expect(exit).toMatchObject({ exitCode: 1, text: expect.stringContaining(text) });
+    expect('text' in exit ? exit.text.trimEnd().split('\n') : []).toHaveLength(1);
   });
 
   test('--help and --version are not errors', () => {

@@ -11,7 +11,7 @@ export interface CliOptions {
 }
 
 /** A command line that starts no cluster. `text` is the output, and `exitCode` is 0 for `--help` and `--version`. */
-export interface CliRefusal {
+export interface CliExit {
   readonly exitCode: number;
   readonly text: string;
 }
@@ -65,7 +65,7 @@ function releaseName(text: string): TikvVersion {
 }
 
 /** Reads the arguments after the program's name. Defaults are the cluster's own. */
-export function parseCli(args: readonly string[], version: string): CliOptions | CliRefusal {
+export function parseCli(args: readonly string[], version: string): CliOptions | CliExit {
   let text = '';
   const collect = (part: string) => {
     text += part;

@@ -228,8 +228,8 @@ export function resolveClusterOptions(
   options: EmbeddedClusterOptions,
   defaultAddressing: 'port' | 'name',
 ): ResolvedClusterOptions {
-  const stranger = Object.keys(options).find((name) => !Object.hasOwn(optionNames, name));
-  if (stranger !== undefined) throw ConfigError.unknown(stranger, Object.keys(optionNames), depNames);
+  const unknownName = Object.keys(options).find((name) => !Object.hasOwn(optionNames, name));
+  if (unknownName !== undefined) throw ConfigError.unknown(unknownName, Object.keys(optionNames), depNames);
   const {
     pds,
     stores,
@@ -347,8 +347,8 @@ function serverTls(value: unknown): ServerTls | undefined {
   if (value === undefined) return undefined;
   if (typeof value !== 'object' || value === null) throw new ConfigError('tls', 'must be an object with cert and key');
   const { cert, key, clientCa, ...unknown } = value as Partial<ServerTls>;
-  const [stranger] = Object.keys(unknown);
-  if (stranger !== undefined) throw ConfigError.unknown(`tls.${stranger}`, ['cert', 'key', 'clientCa']);
+  const [unknownName] = Object.keys(unknown);
+  if (unknownName !== undefined) throw ConfigError.unknown(`tls.${unknownName}`, ['cert', 'key', 'clientCa']);
   for (const [name, pem] of Object.entries({ cert, key, clientCa })) {
     const optional = name === 'clientCa' && pem === undefined;
     if (!optional && typeof pem !== 'string' && !types.isUint8Array(pem)) {

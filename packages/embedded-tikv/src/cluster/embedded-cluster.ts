@@ -10,7 +10,7 @@ import { FaultTable } from '../faults/fault-table.js';
 import type { Fault, InjectedFault } from '../faults/fault-table.js';
 import { FaultyListener } from '../faults/faulty-listener.js';
 import { createPlacementDriver } from '../pd/placement-driver.js';
-import { defaultKeyspaceId, keyspaceBorders } from '../pd/state/keyspaces.js';
+import { defaultKeyspaceId, keyspaceBoundaries } from '../pd/state/keyspaces.js';
 import type { MvccKeyState, MvccLockState } from '../store/inspect/keys-view.js';
 import { ViolationLog } from '../store/violations.js';
 import type { ClusterViolation } from '../store/violations.js';
@@ -109,9 +109,9 @@ export class EmbeddedCluster implements ClusterOperator {
     const layout = initialLayout(
       resolved.stores,
       resolved.regions,
-      resolved.splitDefaultKeyspace ? keyspaceBorders(defaultKeyspaceId, resolved.release) : [],
+      resolved.splitDefaultKeyspace ? keyspaceBoundaries(defaultKeyspaceId, resolved.release) : [],
     );
-    const clusterId = resolved.clusterId ?? drawClusterId(random);
+    const clusterId = resolved.clusterId ?? randomClusterId(random);
     // Callbacks that use the cluster run only after it has been constructed.
     const self: { cluster?: EmbeddedCluster } = {};
     const members = new ClusterMembers();
@@ -428,10 +428,10 @@ export class EmbeddedCluster implements ClusterOperator {
 
   async #openStore(id: bigint): Promise<void> {
     const member = this.#members.get(id);
-    if (this.#isOver()) throw new ClosedError('embedded cluster');
+    if (this.#isClosed()) throw new ClosedError('embedded cluster');
     if (member.store.running) return;
     await member.front.open();
-    if (this.#isOver()) {
+    if (this.#isClosed()) {
       await member.front.close({ isComingBack: false });
       throw new ClosedError('embedded cluster');
     }
@@ -440,7 +440,7 @@ export class EmbeddedCluster implements ClusterOperator {
   }
 
   /** A method, so that TypeScript does not keep its narrowing of `#closed` across an `await`. */
-  #isOver(): boolean {
+  #isClosed(): boolean {
     return this.#closed;
   }
 
@@ -461,7 +461,7 @@ export class EmbeddedCluster implements ClusterOperator {
   }
 }
 
-function drawClusterId(random: Random): bigint {
+function randomClusterId(random: Random): bigint {
   const bytes = Buffer.from(random.bytes(8));
   // A cluster id is never zero. It stays below 2^63 for clients that read it as a signed integer.
   return (bytes.readBigUInt64BE(0) >> 1n) | 1n;

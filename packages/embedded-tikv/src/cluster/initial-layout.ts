@@ -12,13 +12,17 @@ export interface InitialLayout {
 }
 
 /**
- * Divides the key space into even ranges, and splits them further at `borders`. Replicas and leaders are assigned to
+ * Divides the key space into even ranges, and splits them further at `boundaries`. Replicas and leaders are assigned to
  * stores round-robin. Ids are allocated to stores first, then to regions and peers.
  */
-export function initialLayout(stores: number, evenRegions: number, borders: readonly Uint8Array[] = []): InitialLayout {
+export function initialLayout(
+  stores: number,
+  evenRegions: number,
+  boundaries: readonly Uint8Array[] = [],
+): InitialLayout {
   const storeIds = Array.from({ length: stores }, (_, i) => BigInt(i + 1));
   let nextId = BigInt(stores + 1);
-  const bounds = merged(evenBounds(evenRegions), borders);
+  const bounds = merged(evenBounds(evenRegions), boundaries);
   const regions = bounds.length;
   const replicas = Math.min(maxReplicas, stores);
   const regionEpoch = {

@@ -25,12 +25,15 @@ export class RegionAttempts {
     return this.#isClosed();
   }
 
-  /** Retries until `attempt` returns a result. Resolves to undefined once the cluster closes or `isOver` is true. */
-  async repeat<T>(attempt: () => Promise<T | undefined>, isOver: () => boolean = () => false): Promise<T | undefined> {
+  /** Retries until `attempt` returns a result. Resolves to undefined once the cluster closes or `shouldStop` is true. */
+  async repeat<T>(
+    attempt: () => Promise<T | undefined>,
+    shouldStop: () => boolean = () => false,
+  ): Promise<T | undefined> {
     while (!this.#isClosed()) {
       const result = await attempt();
       if (result !== undefined) return result;
-      if (isOver()) return undefined;
+      if (shouldStop()) return undefined;
       await this.clock.sleep(this.retryMs);
     }
     return undefined;
@@ -40,16 +43,16 @@ export class RegionAttempts {
    * Runs one region command and resolves to its region error, if any. A store that stops or lacks a quorum never
    * responds, so after `limitMs` this resolves to a timeout error.
    */
-  ask(start: (done: CommandDone) => void, limitMs: number): Promise<errorpb.Error | undefined> {
+  run(start: (done: CommandDone) => void, limitMs: number): Promise<errorpb.Error | undefined> {
     return new Promise((resolve) => {
-      const timer = this.clock.setTimer(Math.max(0, limitMs), () => resolve(unanswered));
+      const timer = this.clock.setTimer(Math.max(0, limitMs), () => resolve(timeoutError));
       timer.unref();
-      start((refused) => {
+      start((regionError) => {
         timer.cancel();
-        resolve(refused);
+        resolve(regionError);
       });
     });
   }
 }
 
-const unanswered = { message: 'timed out waiting for a quorum' } as errorpb.Error;
+const timeoutError = { message: 'timed out waiting for a quorum' } as errorpb.Error;

@@ -15,7 +15,7 @@ export class RegionMerges {
   readonly #members: ClusterMembers;
   readonly #attempts: RegionAttempts;
   /** As in PD, a region takes part in one merge at a time. Two merges that waited for each other would deadlock. */
-  readonly #underWay = new Set<bigint>();
+  readonly #inProgress = new Set<bigint>();
 
   constructor(members: ClusterMembers, attempts: RegionAttempts) {
     this.#members = members;
@@ -25,13 +25,13 @@ export class RegionMerges {
   /** Merges region `sourceId` into the adjacent region `targetId`. */
   async merge(sourceId: bigint, targetId: bigint): Promise<void> {
     const regions = [sourceId, targetId];
-    const taken = regions.find((id) => this.#underWay.has(id));
+    const taken = regions.find((id) => this.#inProgress.has(id));
     if (taken !== undefined) throw new Error(`cannot merge: region ${taken} is part of another merge`);
-    for (const id of regions) this.#underWay.add(id);
+    for (const id of regions) this.#inProgress.add(id);
     try {
       await this.#merge(sourceId, targetId);
     } finally {
-      for (const id of regions) this.#underWay.delete(id);
+      for (const id of regions) this.#inProgress.delete(id);
     }
   }
 
@@ -48,15 +48,15 @@ export class RegionMerges {
         const source = this.#members.leaderOf(sourceId);
         const target = this.#members.leaderOf(targetId);
         if (target === undefined && !this.#exists(targetId))
-          await this.#giveUp(sourceId, 'the adjacent region no longer exists');
+          await this.#abort(sourceId, 'the adjacent region no longer exists');
         if (source === undefined || target === undefined) return undefined;
-        const refused = await this.#ask((done) => source.freeze(done));
-        if (refused !== undefined) problem = refused.message;
+        const regionError = await this.#run((done) => source.freeze(done));
+        if (regionError !== undefined) problem = regionError.message;
         else if (source.isFrozen) {
           // Read the region only after the freeze, because it may have split before that.
           frozen = source.region;
-          const failed = await this.#ask((done) => target.merge(source, done));
-          if (failed !== undefined && isHopeless(failed)) await this.#giveUp(sourceId, failed.message);
+          const failed = await this.#run((done) => target.merge(source, done));
+          if (failed !== undefined && isPermanent(failed)) await this.#abort(sourceId, failed.message);
         }
         return undefined;
       },
@@ -66,7 +66,7 @@ export class RegionMerges {
       for (const { store } of this.#members.all()) store.retire(sourceId);
       return;
     }
-    await this.#giveUp(sourceId, this.#attempts.isClosed ? 'the cluster is closed' : problem);
+    await this.#abort(sourceId, this.#attempts.isClosed ? 'the cluster is closed' : problem);
   }
 
   #exists(id: bigint): boolean {
@@ -84,22 +84,22 @@ export class RegionMerges {
   }
 
   /** Unfreezes the source region and throws. */
-  async #giveUp(sourceId: bigint, problem: string): Promise<never> {
+  async #abort(sourceId: bigint, problem: string): Promise<never> {
     await this.#attempts.repeat(async () => {
       const peer = this.#members.leaderOf(sourceId);
       if (peer?.isFrozen === false || !this.#exists(sourceId)) return true;
-      if (peer !== undefined) await this.#ask((done) => peer.thaw(done));
+      if (peer !== undefined) await this.#run((done) => peer.thaw(done));
       return undefined;
     });
     throw new Error(`cannot merge: ${problem}`);
   }
 
-  #ask(start: (done: CommandDone) => void): Promise<errorpb.Error | undefined> {
-    return this.#attempts.ask(start, 10 * this.#attempts.retryMs);
+  #run(start: (done: CommandDone) => void): Promise<errorpb.Error | undefined> {
+    return this.#attempts.run(start, 10 * this.#attempts.retryMs);
   }
 }
 
 /** Whether retrying cannot help, because the error concerns the regions and not their leaders. */
-function isHopeless({ message }: errorpb.Error): boolean {
+function isPermanent({ message }: errorpb.Error): boolean {
   return message === 'the regions are not adjacent';
 }

@@ -63,7 +63,7 @@ export class RegionSplits {
   async #split(regionId: () => bigint | undefined, keys: readonly Uint8Array[], deadline: number): Promise<bigint[]> {
     const { clock } = this.#attempts;
     let problem = 'the region does not exist';
-    const born = await this.#attempts.repeat(
+    const created = await this.#attempts.repeat(
       async () => {
         const id = regionId();
         const leader = id === undefined ? undefined : this.#members.leaderOf(id);
@@ -73,20 +73,21 @@ export class RegionSplits {
         }
         const { startKey } = leader.region;
         const { store } = this.#members.get(leader.storeId);
-        const refused = await this.#attempts.ask(
+        const regionError = await this.#attempts.run(
           (done) => store.split(leader, keys, done),
           deadline - clock.monotonic(),
         );
-        if (refused === undefined) return this.#between(startKey, leader.region.startKey);
-        problem = refused.message;
-        const { notLeader, staleCommand, diskFull } = refused;
+        if (regionError === undefined) return this.#between(startKey, leader.region.startKey);
+        problem = regionError.message;
+        const { notLeader, staleCommand, diskFull } = regionError;
         if (notLeader === undefined && staleCommand === undefined && diskFull === undefined) throw cannotSplit(problem);
         return undefined;
       },
       () => clock.monotonic() >= deadline,
     );
-    if (born === undefined) throw this.#attempts.isClosed ? new ClosedError('embedded cluster') : cannotSplit(problem);
-    return born;
+    if (created === undefined)
+      throw this.#attempts.isClosed ? new ClosedError('embedded cluster') : cannotSplit(problem);
+    return created;
   }
 
   /** Ids of the regions whose start key is in `[from, to)`. */

@@ -5,7 +5,7 @@ import { hexKey } from '../region/region-range.js';
 import type { StorageMode } from '../store/storage-mode.js';
 import type { Store } from '../store/store.js';
 import { byPanic, byRegion, byStorage } from './refusal.js';
-import type { Refusal } from './refusal.js';
+import type { Rejection } from './refusal.js';
 
 /** API version names, indexed by `Context.api_version`. */
 const requestVersions = ['V1', 'V1ttl', 'V2'] as const;
@@ -38,13 +38,13 @@ function rangeOwnerOf(start: Uint8Array, end: Uint8Array): KeyOwner {
 }
 
 /** Checks that the store accepts raw requests of this API version. The error names both versions. */
-function checkRawApiVersion(mode: StorageMode, requestVersion: number, command: string): Refusal | undefined {
+function checkRawApiVersion(mode: StorageMode, requestVersion: number, command: string): Rejection | undefined {
   const accepted = mode === 'V2' ? 2 : 0;
   return requestVersion === accepted ? undefined : versionNotMatched(mode, requestVersion, command);
 }
 
 /** On an API v2 store a raw key starts with `r`. The empty key has no mode at all. */
-function checkRawKeyMode(mode: StorageMode, key: Uint8Array, command: string): Refusal | undefined {
+function checkRawKeyMode(mode: StorageMode, key: Uint8Array, command: string): Rejection | undefined {
   return mode !== 'V2' || ownerOf(key) === 'raw' ? undefined : invalidKeyMode(mode, key, command);
 }
 
@@ -57,7 +57,7 @@ function checkRawRangeMode(
   start: Uint8Array,
   end: Uint8Array,
   command: string,
-): Refusal | undefined {
+): Rejection | undefined {
   return mode !== 'V2' || rangeOwnerOf(start, end) === 'raw' ? undefined : invalidRangeMode(mode, start, end, command);
 }
 
@@ -67,10 +67,10 @@ export function checkRawKeys(
   context: kvrpcpb.Context | undefined,
   keys: readonly Uint8Array[],
   command: string,
-): Refusal | undefined {
+): Rejection | undefined {
   const version = checkRawApiVersion(mode, context?.apiVersion ?? 0, command);
   if (version !== undefined || mode !== 'V2') return version;
-  return firstRefusal(keys, (key) => checkRawKeyMode(mode, key, command));
+  return firstRejection(keys, (key) => checkRawKeyMode(mode, key, command));
 }
 
 /** Checks that the store accepts a raw command of this API version on these ranges. */
@@ -79,16 +79,16 @@ export function checkRawRanges(
   context: kvrpcpb.Context | undefined,
   ranges: readonly Pick<kvrpcpb.KeyRange, 'startKey' | 'endKey'>[],
   command: string,
-): Refusal | undefined {
+): Rejection | undefined {
   const version = checkRawApiVersion(mode, context?.apiVersion ?? 0, command);
   if (version !== undefined || mode !== 'V2') return version;
-  return firstRefusal(ranges, ({ startKey, endKey }) => checkRawRangeMode(mode, startKey, endKey, command));
+  return firstRejection(ranges, ({ startKey, endKey }) => checkRawRangeMode(mode, startKey, endKey, command));
 }
 
-function firstRefusal<T>(all: readonly T[], check: (one: T) => Refusal | undefined): Refusal | undefined {
+function firstRejection<T>(all: readonly T[], check: (one: T) => Rejection | undefined): Rejection | undefined {
   for (const one of all) {
-    const refused = check(one);
-    if (refused !== undefined) return refused;
+    const rejection = check(one);
+    if (rejection !== undefined) return rejection;
   }
   return undefined;
 }
@@ -113,15 +113,15 @@ export function checkTxnKeyMode(
   requestVersion: number,
   target: TxnTarget,
   command: string,
-): Refusal | undefined {
+): Rejection | undefined {
   if (mode === 'V1' && requestVersion === 0) return undefined;
   if (mode !== 'V2' || (requestVersion !== 0 && requestVersion !== 2)) {
     return versionNotMatched(mode, requestVersion, command);
   }
   const wanted = requestVersion === 2 ? 'txn' : 'tidb';
   if ('keys' in target) {
-    const stranger = target.keys.find((key) => ownerOf(key) !== wanted);
-    return stranger === undefined ? undefined : invalidKeyMode(mode, encodeBytes(stranger), command);
+    const mismatched = target.keys.find((key) => ownerOf(key) !== wanted);
+    return mismatched === undefined ? undefined : invalidKeyMode(mode, encodeBytes(mismatched), command);
   }
   // TiKV checks the encoded bounds. A one-byte end is then nine bytes long, and no longer equals the next mode's
   // prefix.
@@ -134,7 +134,7 @@ function encodedBound(key: Uint8Array): Uint8Array {
   return key.length === 0 ? key : encodeBytes(key);
 }
 
-function versionNotMatched(mode: StorageMode, requestVersion: number, command: string): Refusal {
+function versionNotMatched(mode: StorageMode, requestVersion: number, command: string): Rejection {
   const request = requestVersions[requestVersion] ?? String(requestVersion);
   return byStorage({
     display: `Api version in request does not match with TiKV storage, cmd: ${command}, storage: ${mode}, request: ${request}`,
@@ -142,14 +142,14 @@ function versionNotMatched(mode: StorageMode, requestVersion: number, command: s
   });
 }
 
-function invalidKeyMode(mode: StorageMode, key: Uint8Array, command: string): Refusal {
+function invalidKeyMode(mode: StorageMode, key: Uint8Array, command: string): Rejection {
   return byStorage({
     display: `Key mode mismatched with the request mode, cmd: ${command}, storage: ${mode}, key: ${hexKey(key)}`,
     debug: `Error(InvalidKeyMode { cmd: ${command}, storage_api_version: ${mode}, key: "${hexKey(key)}" })`,
   });
 }
 
-function invalidRangeMode(mode: StorageMode, start: Uint8Array, end: Uint8Array, command: string): Refusal {
+function invalidRangeMode(mode: StorageMode, start: Uint8Array, end: Uint8Array, command: string): Rejection {
   const range = `(${boundText(start)}, ${boundText(end)})`;
   return byStorage({
     display: `Key mode mismatched with the request mode, cmd: ${command}, storage: ${mode}, range: ${range}`,
@@ -162,7 +162,7 @@ function boundText(bound: Uint8Array): string {
 }
 
 /** The column family that a request names. API v2 rejects any explicit name. */
-export function rawFamily(mode: StorageMode, cf: string): string | Refusal {
+export function rawFamily(mode: StorageMode, cf: string): string | Rejection {
   if (mode === 'V2') {
     if (cf === '') return 'default';
     return byStorage({ display: `cf is deprecated in API V2, cf name: ${cf}`, debug: `Error(CfDeprecated("${cf}"))` });
@@ -175,7 +175,7 @@ export function rawFamily(mode: StorageMode, cf: string): string | Refusal {
 /** Longest raw key in bytes (`storage.max-key-size`). */
 export const maxKeyBytes = 8 * 1024;
 
-export function checkKeySizes(keys: readonly Uint8Array[]): Refusal | undefined {
+export function checkKeySizes(keys: readonly Uint8Array[]): Rejection | undefined {
   const key = keys.find(({ length }) => length > maxKeyBytes);
   if (key === undefined) return undefined;
   return byStorage({
@@ -197,7 +197,7 @@ export const ttlLengthsDiffer = byStorage({
 const maxPriority = 16n;
 
 /** Rejects a request that the store is too busy to serve in time (§7.3), or whose priority is out of range. */
-export function checkBusy(store: Store, context: kvrpcpb.Context | undefined): Refusal | undefined {
+export function checkBusy(store: Store, context: kvrpcpb.Context | undefined): Rejection | undefined {
   const { slowMs, isBusy } = store;
   if (isBusy) return byRegion(regionErrors.serverIsBusy('scheduler is busy'));
   const priority = context?.resourceControlContext?.overridePriority;

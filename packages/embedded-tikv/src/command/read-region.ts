@@ -2,7 +2,7 @@ import type { errorpb, kvrpcpb } from '@tikv-client/kvproto';
 import { regionErrors } from '../region/region-errors.js';
 import { RegionPeer } from '../region/region-peer.js';
 import { byKey, byRegion } from './refusal.js';
-import type { Refuse } from './refusal.js';
+import type { Reject } from './refusal.js';
 import type { ReadGuard } from '../store/replica-reads.js';
 import type { Store } from '../store/store.js';
 
@@ -13,7 +13,7 @@ export type CommandHandler<Req, Res> = (
   store: Store,
   request: Req,
   done: (response: Res) => void,
-  refuse: Refuse,
+  reject: Reject,
 ) => void;
 
 /** Extra inputs of a read that a follower may serve. Empty for raw reads. */
@@ -41,34 +41,34 @@ export function readRegion(
   store: Store,
   context: kvrpcpb.Context | undefined,
   run: (peer: RegionPeer) => void,
-  refuse: Refuse,
+  reject: Reject,
   query?: ReplicaQuery,
 ): void {
   const anyReplica = query !== undefined && isReplicaRequest(context);
   const found = store.locate(context, 'storeFirst', anyReplica);
   if (!(found instanceof RegionPeer)) {
-    refuse(byRegion(found));
+    reject(byRegion(found));
     return;
   }
-  const refuseByRegion = (error: errorpb.Error): void => refuse(byRegion(error));
+  const rejectByRegion = (error: errorpb.Error): void => reject(byRegion(error));
   const checked = (): void => {
     // The region may have split while the read was waiting.
     const epochError = found.checkEpoch(context?.regionEpoch);
     if (epochError === undefined) run(found);
-    else refuseByRegion(epochError);
+    else rejectByRegion(epochError);
   };
-  if (!anyReplica) found.read(checked, refuseByRegion);
-  else if (isStaleRead(context, query.version ?? 0n)) readStale(store, found, query, checked, refuse);
+  if (!anyReplica) found.read(checked, rejectByRegion);
+  else if (isStaleRead(context, query.version ?? 0n)) readStale(store, found, query, checked, reject);
   else if (context?.replicaRead !== true) {
-    if (found.refusesAsLeader) refuseByRegion(regionErrors.notLeader(found.region.id, found.leaderPeer));
-    else found.read(checked, refuseByRegion);
+    if (found.refusesAsLeader) rejectByRegion(regionErrors.notLeader(found.region.id, found.leaderPeer));
+    else found.read(checked, rejectByRegion);
   } else if (store.options.peers.seededBugs.replicaReadsUnasked === true) checked();
   else if (!found.replica.isLeader && store.disks.of(store.storeId) !== 'normal') {
     const reason = 'reject follower read request when self disk is full';
-    refuseByRegion(regionErrors.diskFull([store.storeId], reason));
+    rejectByRegion(regionErrors.diskFull([store.storeId], reason));
   } else {
-    const fail = (error: kvrpcpb.KeyError): void => refuse(byKey(error));
-    store.replicaReads.serve(found, { guard: query.guard, run: checked, refuse: refuseByRegion, fail });
+    const fail = (error: kvrpcpb.KeyError): void => reject(byKey(error));
+    store.replicaReads.serve(found, { guard: query.guard, run: checked, refuse: rejectByRegion, fail });
   }
 }
 
@@ -78,17 +78,17 @@ function readStale(
   peer: RegionPeer,
   { version = 0n, guard }: ReplicaQuery,
   run: () => void,
-  refuse: Refuse,
+  reject: Reject,
 ): void {
   const safeTs = peer.safeTs.value;
   if (safeTs >= version || store.options.peers.seededBugs.staleReadsUnchecked === true) {
     run();
   } else if (peer.refusesAsLeader || !store.options.release.servesStaleReadsAsLeader) {
     store.refusedStale(peer, version);
-    refuse(byRegion(regionErrors.dataIsNotReady(peer.region.id, peer.peer.id, safeTs)));
+    reject(byRegion(regionErrors.dataIsNotReady(peer.region.id, peer.peer.id, safeTs)));
   } else {
     const locked = guard?.(store.txn);
-    if (locked === undefined) peer.read(run, (error) => refuse(byRegion(error)));
-    else refuse(byKey(locked));
+    if (locked === undefined) peer.read(run, (error) => reject(byRegion(error)));
+    else reject(byKey(locked));
   }
 }

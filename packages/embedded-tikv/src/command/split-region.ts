@@ -13,24 +13,24 @@ export const splitRegionCommand: CommandHandler<kvrpcpb.SplitRegionRequest, kvrp
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const { context } = request;
-  const asked = request.splitKey.length > 0 ? [request.splitKey] : request.splitKeys;
+  const requested = request.splitKey.length > 0 ? [request.splitKey] : request.splitKeys;
   const { mode } = store.options;
-  const keys = asked.map((key) => (request.isRawKv ? rawEngineKey(mode, key) : encodeBytes(key)));
+  const keys = requested.map((key) => (request.isRawKv ? rawEngineKey(mode, key) : encodeBytes(key)));
   const regionId = context?.regionId ?? 0n;
   const busy = checkBusy(store, context);
-  if (busy !== undefined) return refuse(busy);
+  if (busy !== undefined) return reject(busy);
   // The peer in the request's context is not checked.
   const found = store.peer(regionId);
-  if (found === undefined) return refuse(byRegion(regionErrors.regionNotFound(regionId)));
-  if (found.refusesAsLeader) return refuse(byRegion(regionErrors.notLeader(regionId, found.leaderPeer)));
+  if (found === undefined) return reject(byRegion(regionErrors.regionNotFound(regionId)));
+  if (found.refusesAsLeader) return reject(byRegion(regionErrors.notLeader(regionId, found.leaderPeer)));
   const epochError = found.checkEpoch(context?.regionEpoch);
-  if (epochError !== undefined) return refuse(byRegion(epochError));
+  if (epochError !== undefined) return reject(byRegion(epochError));
   const { startKey } = found.region;
   store.split(found, keys, (regionError) => {
-    if (regionError !== undefined) return refuse(byRegion(regionError));
+    if (regionError !== undefined) return reject(byRegion(regionError));
     const left = store
       .leftNeighbours(found.region, keys.length)
       .filter((one) => compareKeys(one.startKey, startKey) >= 0);

@@ -3,8 +3,8 @@ import type { AnyCommand, Command, DeepPartial, kvrpcpb } from '@tikv-client/kvp
 import type { Store } from '../store/store.js';
 import type { Release } from '../version/release.js';
 import type { CommandHandler } from './read-region.js';
-import { inError, inErrorAndPair, inErrors, inKvs, inPairs, inRegionError, inText, otherRefusal } from './refusal.js';
-import type { Telling } from './refusal.js';
+import { inError, inErrorAndPair, inErrors, inKvs, inPairs, inRegionError, inText, otherRejection } from './refusal.js';
+import type { RejectionReporter } from './refusal.js';
 import { rawBatchGet, rawBatchScan, rawChecksum, rawGet, rawGetKeyTtl, rawScan } from './raw/raw-reads.js';
 import { rawBatchDelete, rawBatchPut, rawCompareAndSwap, rawDelete, rawDeleteRange, rawPut } from './raw/raw-writes.js';
 import { kvMvccGetByKey, kvMvccGetByStartTs, kvScanLock } from './txn/inspections.js';
@@ -55,14 +55,16 @@ export function isForOtherCluster({ options }: Store, request: object): boolean 
 function serve<Req extends object, Res extends object>(
   command: Command<Req, Res>,
   carryOut: CommandHandler<Req, Res>,
-  tell: Telling<Req, Res>,
+  report: RejectionReporter<Req, Res>,
   isIn: ServedCommand['isIn'] = () => true,
 ): ServedCommand {
   const handle = (store: Store, request: Req, done: (response: Res) => void): void =>
-    carryOut(store, request, done, (refusal) => {
-      const isPanic = refusal.by === 'storage' && refusal.isPanic === true;
-      const told = isPanic ? otherRefusal(store.violations.panic(command.name, refusal.error.display)) : refusal;
-      done({ ...command.response.fromPartial({} as DeepPartial<Res>), ...tell(told, request) });
+    carryOut(store, request, done, (rejection) => {
+      const isPanic = rejection.by === 'storage' && rejection.isPanic === true;
+      const reported = isPanic
+        ? otherRejection(store.violations.panic(command.name, rejection.error.display))
+        : rejection;
+      done({ ...command.response.fromPartial({} as DeepPartial<Res>), ...report(reported, request) });
     });
   // The argument types have proved that the command and the handler match, so it is safe to erase them together.
   const erased = { command, handle } as unknown as Pick<ServedCommand, 'command' | 'handle'>;
@@ -70,7 +72,7 @@ function serve<Req extends object, Res extends object>(
 }
 
 /** For commands whose response has no error field. */
-const never: Telling<unknown, object> = () => ({});
+const never: RejectionReporter<unknown, object> = () => ({});
 
 /** All commands that stores serve. KvGC is absent: a unary call gets UNIMPLEMENTED, and a batched one no response. */
 export const servedCommands: readonly ServedCommand[] = [

@@ -11,13 +11,13 @@ export interface CutOffGate {
 }
 
 /** Either end closes a connection after this much silence: the default keepalive interval plus the ping timeout. */
-const patienceMs = 20_000;
+const connectionTimeoutMs = 20_000;
 /** Maximum number of messages held per stream. Beyond it, the connection is reset when the partition heals. */
 const maxHeld = 100_000;
 
 export const resetStatus = {
   code: StatusCode.UNAVAILABLE,
-  message: `the connection was reset after ${patienceMs} ms of silence`,
+  message: `the connection was reset after ${connectionTimeoutMs} ms of silence`,
 } as const;
 
 /**
@@ -26,17 +26,17 @@ export const resetStatus = {
 export async function untilHealed(gate: CutOffGate, signal: AbortSignal): Promise<void> {
   const since = gate.clock.monotonic();
   await new Promise<void>((resolve, reject) => {
-    const give = (): void => {
+    const onAbort = (): void => {
       forget();
       reject(new StatusError(StatusCode.CANCELLED, 'the call has ended'));
     };
     const forget = gate.onHealed(() => {
-      signal.removeEventListener('abort', give);
-      if (gate.clock.monotonic() - since < patienceMs) resolve();
+      signal.removeEventListener('abort', onAbort);
+      if (gate.clock.monotonic() - since < connectionTimeoutMs) resolve();
       else reject(new StatusError(resetStatus.code, resetStatus.message));
     });
-    if (signal.aborted) give();
-    else signal.addEventListener('abort', give, { once: true });
+    if (signal.aborted) onAbort();
+    else signal.addEventListener('abort', onAbort, { once: true });
   });
 }
 
@@ -81,7 +81,7 @@ export class HeldMessages {
   }
 
   #goOn(): void {
-    if (this.#gate.clock.monotonic() - this.#since >= patienceMs) {
+    if (this.#gate.clock.monotonic() - this.#since >= connectionTimeoutMs) {
       this.#held.length = 0;
       this.#onReset();
     }

@@ -75,17 +75,17 @@ async function faultyUnary(
   if (slowMs > 0) await gate.clock.sleep(slowMs, call.signal);
   const before = gate.faults.take(call.path, gate.storeId, 'request');
   if (before !== undefined) {
-    await suffer(before, gate, call.signal);
+    await applyFault(before, gate, call.signal);
     if (before.action === 'duplicate') await Promise.resolve(handler(request, call)).catch(() => undefined);
   }
   const reply = await handler(request, call);
   const after = gate.faults.take(call.path, gate.storeId, 'reply');
-  if (after !== undefined) await suffer(after, gate, call.signal);
+  if (after !== undefined) await applyFault(after, gate, call.signal);
   if (gate.isCutOff()) await untilHealed(gate, call.signal);
   return reply;
 }
 
-async function suffer(fault: Fault, gate: FaultGate, signal: AbortSignal): Promise<void> {
+async function applyFault(fault: Fault, gate: FaultGate, signal: AbortSignal): Promise<void> {
   if (fault.action === 'error') {
     const { code, message } = faultStatus(fault);
     throw new StatusError(code, message);
@@ -96,9 +96,9 @@ async function suffer(fault: Fault, gate: FaultGate, signal: AbortSignal): Promi
 
 function never(signal: AbortSignal): Promise<never> {
   return new Promise((_resolve, reject) => {
-    const give = (): void => reject(new StatusError(StatusCode.CANCELLED, 'the call has ended'));
-    if (signal.aborted) give();
-    else signal.addEventListener('abort', give, { once: true });
+    const onAbort = (): void => reject(new StatusError(StatusCode.CANCELLED, 'the call has ended'));
+    if (signal.aborted) onAbort();
+    else signal.addEventListener('abort', onAbort, { once: true });
   });
 }
 

@@ -12,9 +12,9 @@ export class MemberServer {
   readonly #logger: Logger;
   #server: Server | undefined;
   /** A closed server that reserves the address until the member restarts. */
-  #keeping: Server | undefined;
+  #reserved: Server | undefined;
   /** Serializes the member's starts and stops. */
-  #turn: Promise<void> = Promise.resolve();
+  #queue: Promise<void> = Promise.resolve();
 
   constructor(context: MemberContext, listener: Listener, logger: Logger) {
     this.#context = context;
@@ -34,11 +34,11 @@ export class MemberServer {
         healthHandlers(new HealthStatuses()),
       );
       this.#server = await this.#listener.listen(handlers, { address: member.address });
-      await this.#keeping?.close();
-      this.#keeping = undefined;
+      await this.#reserved?.close();
+      this.#reserved = undefined;
       member.address = this.#server.address;
       member.running = true;
-      state.members.settle();
+      state.members.updateLeader();
       this.#logger.info('pd member listens', { name: member.name, address: member.address });
     });
   }
@@ -48,21 +48,21 @@ export class MemberServer {
     return this.#next(async () => {
       const server = this.#server;
       if (server === undefined) {
-        if (!isComingBack) await this.#keeping?.close();
+        if (!isComingBack) await this.#reserved?.close();
         return;
       }
       this.#server = undefined;
       this.#context.member.running = false;
-      this.#context.state.members.settle();
-      if (isComingBack) this.#keeping = server;
+      this.#context.state.members.updateLeader();
+      if (isComingBack) this.#reserved = server;
       await server.close({ keepAddress: isComingBack });
       this.#logger.info('pd member stopped', { name: this.#context.member.name });
     });
   }
 
   #next(step: () => Promise<void>): Promise<void> {
-    const done = this.#turn.then(step);
-    this.#turn = done.catch(() => {});
+    const done = this.#queue.then(step);
+    this.#queue = done.catch(() => {});
     return done;
   }
 }

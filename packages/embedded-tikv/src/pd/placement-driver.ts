@@ -20,7 +20,7 @@ export const createPlacementDriver: CreatePlacementDriver = async (options, deps
     await Promise.all(servers.map((server) => server.stop({ isComingBack: false })));
     throw error;
   }
-  state.members.settle();
+  state.members.updateLeader();
   return placementDriver(state, servers, deps);
 };
 

@@ -2,7 +2,7 @@ import { WriteBatch } from '@tikv-client/engine';
 import type { MemoryEngine } from '@tikv-client/engine';
 import type { errorpb, metapb } from '@tikv-client/kvproto';
 import { mergedRegion, versionOf } from './merge-region.js';
-import { refuseBatch } from './region-command.js';
+import { checkBatch } from './region-command.js';
 import type { RegionCommand, RegionState } from './region-command.js';
 import type { PeerSeededBugs } from './peer-options.js';
 import { regionErrors } from './region-errors.js';
@@ -33,7 +33,7 @@ export function applyCommand(
 ): Applied {
   switch (command.kind) {
     case 'write': {
-      const refused = refuseBatch(command.write.batch, region);
+      const refused = checkBatch(command.write.batch, region);
       if (refused !== undefined) return { refused };
       beforeWrite?.(command.write.batch);
       data.write(command.write);
@@ -42,9 +42,9 @@ export function applyCommand(
     case 'split': {
       const { left, right } = splitRegion(region, command.keys, command.newIds);
       if (seededBugs.splitDropsBorderKey === true) {
-        const borders = new WriteBatch();
-        for (const key of command.keys) borders.delete(key);
-        data.write(borders);
+        const boundaries = new WriteBatch();
+        for (const key of command.keys) boundaries.delete(key);
+        data.write(boundaries);
       }
       const born = left.map((one) => ({ region: one, data: restrictedTo(data.clone(), one) }));
       return { state: { region: right, data: restrictedTo(data, right) }, born };

@@ -7,14 +7,14 @@ export class LeaderContact {
   readonly #electionTimeoutMs: number;
   readonly #random: () => number;
   #lostAt: number | undefined;
-  #patienceMs: number;
+  #timeoutMs: number;
 
   /** @param random Uniform in [0, 1). Randomizes the timeout, so that replicas do not all campaign at once. */
   constructor(electionTimeoutMs: number, random: () => number, now: number) {
     this.#electionTimeoutMs = electionTimeoutMs;
     this.#random = random;
     this.#lostAt = now;
-    this.#patienceMs = this.#newPatience();
+    this.#timeoutMs = this.#randomTimeout();
   }
 
   /** Records that the leader is reachable or, on the leader, that a quorum is. */
@@ -30,7 +30,7 @@ export class LeaderContact {
   /** Restarts the timer with a new random timeout. */
   restart(now: number): void {
     this.#lostAt = now;
-    this.#patienceMs = this.#newPatience();
+    this.#timeoutMs = this.#randomTimeout();
   }
 
   /** Milliseconds since the leader was found missing, or 0 while it is reachable. */
@@ -40,10 +40,10 @@ export class LeaderContact {
 
   /** Whether the election timeout has passed. */
   isOverdue(now: number): boolean {
-    return this.silence(now) > this.#patienceMs;
+    return this.silence(now) > this.#timeoutMs;
   }
 
-  #newPatience(): number {
+  #randomTimeout(): number {
     return this.#electionTimeoutMs * (1 + this.#random());
   }
 }

@@ -15,7 +15,7 @@ export interface ProposalFacts {
 }
 
 /** The error with which a leader rejects a proposal of `bytes`, or undefined if it accepts it. */
-export function refuseProposal(
+export function checkProposal(
   { regionId, replica, isFrozen, isLeaving }: ProposalFacts,
   kind: RegionCommand['kind'],
   bytes: number,

@@ -42,7 +42,7 @@ export interface RegionState {
 export type CommandDone = (refused: errorpb.Error | undefined) => void;
 
 /** Returns an error if the batch has an inverted range, or a key or bound outside the region. */
-export function refuseBatch(batch: WriteBatch, region: metapb.Region): errorpb.Error | undefined {
+export function checkBatch(batch: WriteBatch, region: metapb.Region): errorpb.Error | undefined {
   for (const operation of batch.operations) {
     if (operation.kind !== 'deleteRange') continue;
     const { start, end } = operation;

@@ -17,7 +17,7 @@ import { PeerGroup, peerOn } from './peer-group.js';
 import type { PeerHost, PeerMessage } from './peer-host.js';
 import type { PeerOptions } from './peer-options.js';
 import { PendingProposals } from './pending-proposals.js';
-import { refuseProposal } from './refuse-proposal.js';
+import { checkProposal } from './refuse-proposal.js';
 import { entryBytes } from './entry-bytes.js';
 import type { CommandDone, RegionCommand, RegionState } from './region-command.js';
 import { regionErrors } from './region-errors.js';
@@ -31,7 +31,7 @@ import type { NewRegionIds } from './split-region.js';
 const { DiskFullOpt } = kvrpcpb;
 
 /** The initial log position of every replica of a region that is created by a split or at bootstrap. */
-const birth: LogPosition = { index: 5, term: 5 };
+const initialPosition: LogPosition = { index: 5, term: 5 };
 const maxNeighbours = 10;
 const everything: KeySpan = { startKey: new Uint8Array(), endKey: new Uint8Array() };
 
@@ -78,7 +78,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
       {
         id: host.storeId,
         peers: state.region.peers.map((peer) => peer.storeId),
-        base: initialized ? birth : { index: 0, term: 0 },
+        base: initialized ? initialPosition : { index: 0, term: 0 },
       },
       this,
       options.replica,
@@ -141,7 +141,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
   }
 
   /**
-   * Calls `run` once this replica is the confirmed leader and has applied all acknowledged writes. Calls `reject` if it
+   * Calls `run` once this replica is the confirmed leader and has applied all acknowledged writes. Calls `refuse` if it
    * loses leadership first. Calls neither while it lacks a quorum.
    */
   read(run: () => void, refuse: (error: errorpb.Error) => void): void {
@@ -178,13 +178,13 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     withheld?: () => void,
   ): void {
     const command: RegionCommand = { kind: 'write', version: this.#version, write: new MemoryBatch(batch) };
-    if (this.#hasRoom(diskFullOpt, done))
+    if (this.#checkDiskSpace(diskFullOpt, done))
       this.#propose(command, entryBytes(batch, this.region, this.peer), this.deposal.intercept(done, withheld), lost);
   }
 
   /** Splits at ascending keys inside the region (see `boundariesOfSplit`). The host supplies one set of ids per key. */
   split(keys: readonly Uint8Array[], newIds: readonly NewRegionIds[], done: CommandDone): void {
-    if (!this.#hasRoom(DiskFullOpt.AllowedOnAlmostFull, done)) return;
+    if (!this.#checkDiskSpace(DiskFullOpt.AllowedOnAlmostFull, done)) return;
     this.#propose({ kind: 'split', version: this.#version, keys, newIds }, 256, done);
   }
 
@@ -192,14 +192,14 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
   freeze(done: CommandDone): void {
     if (!this.replica.isLeader) return done(this.#notLeader());
     if (this.#frozen) return done(undefined);
-    if (!this.#hasRoom(DiskFullOpt.AllowedOnAlmostFull, done)) return;
+    if (!this.#checkDiskSpace(DiskFullOpt.AllowedOnAlmostFull, done)) return;
     this.#host.beforeTransfer(this);
     this.#freezing = true;
-    const over: CommandDone = (refused) => {
+    const finish: CommandDone = (refused) => {
       this.#freezing = false;
       done(refused);
     };
-    this.#propose({ kind: 'freeze', version: this.#version }, 64, over, () => over(regionErrors.staleCommand()));
+    this.#propose({ kind: 'freeze', version: this.#version }, 64, finish, () => finish(regionErrors.staleCommand()));
   }
 
   /** Unfreezes the region after an abandoned merge. */
@@ -298,7 +298,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
   initialize(state: RegionState): void {
     if (this.#initialized) return;
     this.#adopt(state);
-    this.replica.initialize(birth);
+    this.replica.initialize(initialPosition);
   }
 
   apply(entry: LogEntry<RegionCommand>): void {
@@ -352,7 +352,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
   }
 
   /** Rejects the command if disks are too full, and tries to transfer leadership to a store with free space. */
-  #hasRoom(diskFullOpt: kvrpcpb.DiskFullOpt | undefined, done: CommandDone): boolean {
+  #checkDiskSpace(diskFullOpt: kvrpcpb.DiskFullOpt | undefined, done: CommandDone): boolean {
     if (diskFullOpt === undefined || !this.replica.isLeader) return true;
     const full = this.#host.disks.refuse(this.replica, diskFullOpt);
     if (full === undefined) return true;
@@ -369,7 +369,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
       isFrozen: this.#frozen,
       isLeaving: this.#transfer !== undefined,
     };
-    const refused = replica.isLeader ? refuseProposal(facts, command.kind, bytes, this.#options) : this.#notLeader();
+    const refused = replica.isLeader ? checkProposal(facts, command.kind, bytes, this.#options) : this.#notLeader();
     if (refused !== undefined) {
       done(refused);
       return;

@@ -9,7 +9,7 @@ import { compareKeys, containsKey } from './region-range.js';
  * Converts an engine key to a split key. All versions of a transactional key must stay in one region, so a timestamp
  * that follows a memcomparable key is removed, as in TiKV.
  */
-export function borderOf(engineKey: Uint8Array): Uint8Array {
+export function boundaryOf(engineKey: Uint8Array): Uint8Array {
   const length = engineKey.length - timestampBytes;
   if (length <= 0 || length % encodedGroupBytes !== 0) return engineKey;
   try {
@@ -33,7 +33,7 @@ export interface NewRegionIds {
  * Validates split keys and returns them in ascending order, without duplicates or the region's start key. Returns an
  * error if they are invalid.
  */
-export function bordersOfSplit(
+export function boundariesOfSplit(
   region: metapb.Region,
   keys: readonly Uint8Array[],
 ): readonly Uint8Array[] | { readonly refused: errorpb.Error } {
@@ -42,11 +42,11 @@ export function bordersOfSplit(
     if (key.length === 0) return { refused: regionErrors.message('split key should not be empty') };
     if (!containsKey(region, key)) return { refused: regionErrors.keyNotInRegion(key, region) };
   }
-  const borders: Uint8Array[] = [];
+  const boundaries: Uint8Array[] = [];
   for (const key of [...keys].sort(compareKeys)) {
-    if (compareKeys(key, borders.at(-1) ?? region.startKey) > 0) borders.push(key);
+    if (compareKeys(key, boundaries.at(-1) ?? region.startKey) > 0) boundaries.push(key);
   }
-  return borders.length > 0 ? borders : { refused: regionErrors.message('no valid key found for split.') };
+  return boundaries.length > 0 ? boundaries : { refused: regionErrors.message('no valid key found for split.') };
 }
 
 /**

@@ -44,16 +44,16 @@ export class StoreDisks {
     const own = this.of(leader);
     const others = peers.filter((id) => id !== leader);
     const full = others.filter((id) => this.#full.has(id));
-    const majorityHasRoom = peers.length - full.length >= quorum;
+    const quorumHasSpace = peers.length - full.length >= quorum;
     const reason = `propose failed: tikv disk full, cmd diskFullOpt=${optName(allowed)}, leader diskUsage=${usageNames[own]}`;
     if (own === 'alreadyFull' || (own === 'almostFull' && allowed === DiskFullOpt.NotAllowedOnFull)) {
-      const roomier = majorityHasRoom ? others.filter((id) => !this.#full.has(id)) : [];
+      const roomier = quorumHasSpace ? others.filter((id) => !this.#full.has(id)) : [];
       return { storeIds: [leader], reason, roomier };
     }
-    if (majorityHasRoom) return undefined;
-    const hopeless = others.filter((id) => this.of(id) === 'alreadyFull');
+    if (quorumHasSpace) return undefined;
+    const alreadyFull = others.filter((id) => this.of(id) === 'alreadyFull');
     // As in TiKV, only `AllowedOnAlmostFull` passes here. The more permissive `AllowedOnAlreadyFull` is rejected.
-    const passes = allowed === DiskFullOpt.AllowedOnAlmostFull && peers.length - hopeless.length >= quorum;
+    const passes = allowed === DiskFullOpt.AllowedOnAlmostFull && peers.length - alreadyFull.length >= quorum;
     return passes ? undefined : { storeIds: full, reason, roomier: [] };
   }
 

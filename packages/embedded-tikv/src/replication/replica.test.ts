@@ -8,7 +8,7 @@ import type { ReplicaHost, ReplicaMessage } from './replica.js';
 type State = readonly string[];
 type Message = ReplicaMessage<string, State>;
 
-interface Flying {
+interface InFlight {
   readonly from: bigint;
   readonly to: bigint;
   readonly message: Message;
@@ -19,7 +19,7 @@ class Group {
   readonly replicas = new Map<bigint, Replica<string, State>>();
   readonly states = new Map<bigint, string[]>();
   readonly down = new Set<bigint>();
-  flying: Flying[] = [];
+  inFlight: InFlight[] = [];
 
   constructor(size: number, maxLogEntries = 6) {
     const ids = Array.from({ length: size }, (_, i) => BigInt(i + 1));
@@ -32,7 +32,7 @@ class Group {
         },
         snapshot: () => [...state],
         restore: (from) => void state.splice(0, state.length, ...from),
-        send: (to, message) => void this.flying.push({ from: id, to, message }),
+        send: (to, message) => void this.inFlight.push({ from: id, to, message }),
         roleChanged: () => undefined,
       };
       const limits = { maxLogEntries, maxLogBytes: 1_000_000, maxAppendEntries: 3 };
@@ -58,20 +58,20 @@ class Group {
   }
 
   deliver(index: number): void {
-    const [one] = this.flying.splice(index, 1);
+    const [one] = this.inFlight.splice(index, 1);
     if (one !== undefined && !this.down.has(one.to)) this.get(one.to).receive(one.from, one.message);
   }
 
   /** Delivers until no message is in flight, with heartbeats so that all replicas learn the commit index. */
-  settle(): void {
+  deliverAll(): void {
     for (let round = 0; round < 60; round += 1) {
-      for (let n = 0; this.flying.length > 0; n += 1) {
+      for (let n = 0; this.inFlight.length > 0; n += 1) {
         if (n > 10_000) throw new Error('messages never end');
         this.deliver(0);
       }
       for (const replica of this.up()) if (replica.isLeader) replica.beat();
-      this.flying = this.flying.filter((one) => !this.down.has(one.to));
-      if (this.flying.length === 0) return;
+      this.inFlight = this.inFlight.filter((one) => !this.down.has(one.to));
+      if (this.inFlight.length === 0) return;
     }
     throw new Error('the group does not settle');
   }
@@ -81,32 +81,32 @@ describe('replica', () => {
   test('the leader applies a write once a quorum has it, and followers when they learn the commit index', () => {
     const group = new Group(3);
     expect(group.campaign(1n)).toBe(true);
-    group.settle();
+    group.deliverAll();
     const leader = group.get(1n);
     leader.propose('a', 1);
     expect(group.states.get(1n)).toEqual([]);
     group.deliver(0);
-    group.flying = group.flying.filter((one) => one.to === 1n);
+    group.inFlight = group.inFlight.filter((one) => one.to === 1n);
     group.deliver(0);
     expect(group.states.get(1n)).toEqual(['a']);
     expect(group.states.get(2n)).toEqual([]);
-    group.settle();
+    group.deliverAll();
     expect([...group.states.values()]).toEqual([['a'], ['a'], ['a']]);
   });
 
   test("without a quorum nothing is applied, and a deposed leader's entry is overwritten", () => {
     const group = new Group(3);
     group.campaign(1n);
-    group.settle();
+    group.deliverAll();
     group.get(1n).propose('lost', 1);
-    group.flying = [];
+    group.inFlight = [];
     group.down.add(1n);
     expect(group.campaign(2n)).toBe(true);
-    group.settle();
+    group.deliverAll();
     group.get(2n).propose('kept', 1);
-    group.settle();
+    group.deliverAll();
     group.down.delete(1n);
-    group.settle();
+    group.deliverAll();
     expect(group.get(1n).isLeader).toBe(false);
     expect([...group.states.values()]).toEqual([['kept'], ['kept'], ['kept']]);
   });
@@ -114,36 +114,36 @@ describe('replica', () => {
   test('only a replica that has every acknowledged write can become leader', () => {
     const group = new Group(3);
     group.campaign(1n);
-    group.settle();
+    group.deliverAll();
     group.down.add(3n);
     group.get(1n).propose('answered', 1);
-    group.settle();
+    group.deliverAll();
     expect(group.states.get(1n)).toEqual(['answered']);
     group.down.delete(3n);
     group.down.add(1n);
-    group.flying = [];
+    group.inFlight = [];
     expect(group.campaign(3n)).toBe(false);
     expect(group.campaign(2n)).toBe(true);
-    group.settle();
+    group.deliverAll();
     expect(group.states.get(3n)).toEqual(['answered']);
   });
 
   test('a replica that is behind the retained log catches up by snapshot, then by log', () => {
     const group = new Group(3, 4);
     group.campaign(1n);
-    group.settle();
+    group.deliverAll();
     group.down.add(3n);
     for (let i = 0; i < 20; i += 1) {
       group.get(1n).propose(`v${i}`, 1);
-      group.settle();
+      group.deliverAll();
     }
     expect(group.get(1n).log.length).toBeLessThanOrEqual(4);
     group.down.delete(3n);
-    group.settle();
+    group.deliverAll();
     expect(group.states.get(3n)).toEqual(group.states.get(1n));
     expect(group.get(3n).log.base.index).toBeGreaterThan(5);
     group.get(1n).propose('after', 1);
-    group.settle();
+    group.deliverAll();
     expect(group.states.get(3n)?.at(-1)).toBe('after');
   });
 
@@ -175,7 +175,7 @@ describe('replica', () => {
     fc.assert(
       fc.property(fc.array(action, { minLength: 20, maxLength: 150 }), (actions) => {
         const group = new Group(3);
-        const answered: string[] = [];
+        const acknowledged: string[] = [];
         const leaderOfTerm = new Map<number, bigint>();
         let next = 0;
         for (const one of actions) {
@@ -184,14 +184,14 @@ describe('replica', () => {
             leader?.propose(`v${next++}`, 1);
           } else if (one.do === 'deliver') {
             // Keep the order per pair: take the first message of the randomly chosen pair.
-            const drawn = group.flying[one.at % Math.max(1, group.flying.length)];
-            const first = group.flying.findIndex((other) => other.from === drawn?.from && other.to === drawn?.to);
+            const picked = group.inFlight[one.at % Math.max(1, group.inFlight.length)];
+            const first = group.inFlight.findIndex((other) => other.from === picked?.from && other.to === picked?.to);
             if (first >= 0) group.deliver(first);
           } else if (one.do === 'lose') {
-            group.flying.splice(one.at, 1);
+            group.inFlight.splice(one.at, 1);
           } else if (one.do === 'repeat') {
-            const repeated = group.flying[one.at];
-            if (repeated !== undefined) group.flying.push(repeated);
+            const repeated = group.inFlight[one.at];
+            if (repeated !== undefined) group.inFlight.push(repeated);
           } else if (one.do === 'campaign') {
             const id = BigInt(one.id);
             if (!group.down.has(id)) group.campaign(id);
@@ -210,18 +210,18 @@ describe('replica', () => {
             }
             // Every replica eventually applies what any has applied, so states are prefixes of one another.
             const state = group.states.get(replica.id) ?? [];
-            const common = Math.min(state.length, answered.length);
-            expect(state.slice(0, common)).toEqual(answered.slice(0, common));
-            if (state.length > answered.length) answered.push(...state.slice(answered.length));
+            const common = Math.min(state.length, acknowledged.length);
+            expect(state.slice(0, common)).toEqual(acknowledged.slice(0, common));
+            if (state.length > acknowledged.length) acknowledged.push(...state.slice(acknowledged.length));
           }
         }
         group.down.clear();
-        group.settle();
+        group.deliverAll();
         const elected = [...group.replicas.keys()].find((id) => group.campaign(id));
         expect(elected).toBeDefined();
-        group.settle();
+        group.deliverAll();
         for (const state of group.states.values()) {
-          expect(state.slice(0, answered.length)).toEqual(answered);
+          expect(state.slice(0, acknowledged.length)).toEqual(acknowledged);
           expect(state).toEqual(group.states.get(1n));
         }
       }),

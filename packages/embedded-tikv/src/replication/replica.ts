@@ -239,7 +239,7 @@ export class Replica<T, S> {
         break;
       case 'appended':
       case 'refused':
-        if (this.#role === 'leader' && message.term === this.#term) this.#receiveAnswer(from, message);
+        if (this.#role === 'leader' && message.term === this.#term) this.#receiveResponse(from, message);
         break;
     }
   }
@@ -300,7 +300,7 @@ export class Replica<T, S> {
     this.#host.send(from, { kind: 'appended', term: this.#term, match: this.#commit, commit: this.#commit });
   }
 
-  #receiveAnswer(from: bigint, message: ReplicaMessage<T, S> & { kind: 'appended' | 'refused' }): void {
+  #receiveResponse(from: bigint, message: ReplicaMessage<T, S> & { kind: 'appended' | 'refused' }): void {
     const progress = this.#progress.find((one) => one.id === from);
     if (progress === undefined) return;
     if (message.kind === 'refused') {

@@ -1,25 +1,25 @@
 /**
  * Visits a map's values round-robin, a bounded number per call, so that the cost of a call does not grow with the map.
  */
-export class InTurn<T> {
+export class RoundRobin<T> {
   readonly #all: ReadonlyMap<unknown, T>;
-  readonly #most: number;
+  readonly #maxPerCall: number;
   #rest: Iterator<T>;
 
   /** `maxPerCall` is the number of values per call. The map may change between and during calls. */
-  constructor(all: ReadonlyMap<unknown, T>, most: number) {
+  constructor(all: ReadonlyMap<unknown, T>, maxPerCall: number) {
     this.#all = all;
-    this.#most = most;
+    this.#maxPerCall = maxPerCall;
     this.#rest = all.values();
   }
 
   /** Yields the next values, or all of them if the map is within the limit. */
   *next(): Generator<T, void, undefined> {
-    if (this.#all.size <= this.#most) {
+    if (this.#all.size <= this.#maxPerCall) {
       yield* this.#all.values();
       return;
     }
-    for (let count = 0; count < this.#most; count += 1) {
+    for (let count = 0; count < this.#maxPerCall; count += 1) {
       let { done, value } = this.#rest.next();
       if (done === true) {
         this.#rest = this.#all.values();

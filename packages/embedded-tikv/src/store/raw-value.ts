@@ -10,7 +10,7 @@ const expiryBytes = 8;
 const timestampBytes = 8;
 const maxU64 = (1n << 64n) - 1n;
 
-/**
+/*
  * Under API v2 a stored value is the user's bytes, an optional expiry, a flag byte for the expiry, and the timestamp of
  * the write. A tombstone is only the timestamp.
  */

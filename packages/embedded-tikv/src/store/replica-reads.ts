@@ -35,7 +35,7 @@ export interface ReplicaReadLimits {
 export class ReplicaReads {
   readonly #host: ReplicaReadHost;
   readonly #limits: ReplicaReadLimits;
-  #unanswered: { readonly peer: RegionPeer; readonly read: ReplicaRead; readonly until: number }[] = [];
+  #waiting: { readonly peer: RegionPeer; readonly read: ReplicaRead; readonly until: number }[] = [];
 
   constructor(host: ReplicaReadHost, limits: ReplicaReadLimits) {
     this.#host = host;
@@ -43,46 +43,46 @@ export class ReplicaReads {
   }
 
   get unanswered(): number {
-    return this.#unanswered.length;
+    return this.#waiting.length;
   }
 
   serve(peer: RegionPeer, read: ReplicaRead): void {
-    if (this.#ask(peer, read)) return;
+    if (this.#tryServe(peer, read)) return;
     const { maxWaiting, patienceMs } = this.#limits;
-    if (this.#unanswered.length >= maxWaiting) read.refuse(regionErrors.serverIsBusy('raftstore is busy'));
-    else this.#unanswered.push({ peer, read, until: this.#host.now() + patienceMs });
+    if (this.#waiting.length >= maxWaiting) read.refuse(regionErrors.serverIsBusy('raftstore is busy'));
+    else this.#waiting.push({ peer, read, until: this.#host.now() + patienceMs });
   }
 
   /** Retries the reads that have no read index yet. */
   tick(): void {
-    if (this.#unanswered.length === 0) return;
-    const waiting = this.#unanswered;
+    if (this.#waiting.length === 0) return;
+    const waiting = this.#waiting;
     const now = this.#host.now();
-    this.#unanswered = [];
+    this.#waiting = [];
     for (const one of waiting) {
       const { peer, read, until } = one;
-      if (this.#ask(peer, read)) continue;
-      if (now < until) this.#unanswered.push(one);
+      if (this.#tryServe(peer, read)) continue;
+      if (now < until) this.#waiting.push(one);
       else read.refuse(regionErrors.notLeader(peer.region.id, undefined));
     }
   }
 
   clear(): void {
-    this.#unanswered = [];
+    this.#waiting = [];
   }
 
   /** Returns false if the leader gave no read index, so that the read must be retried. */
-  #ask(peer: RegionPeer, read: ReplicaRead): boolean {
+  #tryServe(peer: RegionPeer, read: ReplicaRead): boolean {
     const { leader } = peer.replica;
     if (leader === undefined) {
       read.refuse(regionErrors.notLeader(peer.region.id, undefined));
       return true;
     }
-    const answer = this.#host.askReadIndex(leader, peer, read.guard);
-    if (answer === undefined) return false;
-    if ('locked' in answer) read.fail(answer.locked);
-    else if (answer.index <= peer.replica.appliedIndex) read.run();
-    else peer.appliedReads.wait(answer.index, read.run);
+    const readIndex = this.#host.askReadIndex(leader, peer, read.guard);
+    if (readIndex === undefined) return false;
+    if ('locked' in readIndex) read.fail(readIndex.locked);
+    else if (readIndex.index <= peer.replica.appliedIndex) read.run();
+    else peer.appliedReads.wait(readIndex.index, read.run);
     return true;
   }
 }

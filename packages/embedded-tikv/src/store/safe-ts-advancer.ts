@@ -13,12 +13,12 @@ export interface SafeTsHost {
 }
 
 /** A rejected stale read that is more than this many ms ahead of the safe timestamp triggers an early advance. */
-const impatienceMs = 200n;
+const earlyAdvanceLagMs = 200n;
 const logicalBits = 18n;
 
 /** Whether a rejected stale read at `version` should trigger an early advance. */
-export function isImpatient(version: bigint, safeTs: bigint): boolean {
-  return version >> logicalBits > (safeTs >> logicalBits) + impatienceMs;
+export function needsEarlyAdvance(version: bigint, safeTs: bigint): boolean {
+  return version >> logicalBits > (safeTs >> logicalBits) + earlyAdvanceLagMs;
 }
 
 /**
@@ -30,7 +30,7 @@ export class SafeTsAdvancer {
   readonly #intervalMs: number;
   readonly #wanted = new Set<bigint>();
   /** The lock that holds back each region's safe timestamp, by region id. */
-  readonly #brakes = new Map<bigint, LockPlace>();
+  readonly #blockingLocks = new Map<bigint, LockPlace>();
   #dueAt = -Infinity;
 
   constructor(host: SafeTsHost, intervalMs: number) {
@@ -61,7 +61,7 @@ export class SafeTsAdvancer {
 
   clear(): void {
     this.#wanted.clear();
-    this.#brakes.clear();
+    this.#blockingLocks.clear();
     this.#dueAt = -Infinity;
   }
 
@@ -72,7 +72,7 @@ export class SafeTsAdvancer {
       return;
     }
     this.#wanted.delete(id);
-    let oldest = this.#brakes.get(id);
+    let oldest = this.#blockingLocks.get(id);
     // There may be a million locks, so skip the scan while the same lock still blocks the region.
     if (oldest !== undefined && oldest.startTs <= peer.safeTs.value && mayStillWrite(peer.data, oldest)) return;
     try {
@@ -81,8 +81,8 @@ export class SafeTsAdvancer {
       // The lock column family holds raw data, so this region has no transactions.
       oldest = undefined;
     }
-    if (oldest === undefined) this.#brakes.delete(id);
-    else this.#brakes.set(id, oldest);
+    if (oldest === undefined) this.#blockingLocks.delete(id);
+    else this.#blockingLocks.set(id, oldest);
     const safeTs = oldest?.startTs ?? bound;
     if (safeTs > peer.safeTs.value) this.#host.claimSafeTs(peer, safeTs, peer.replica.appliedIndex);
   }

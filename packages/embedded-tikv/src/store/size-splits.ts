@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '@tikv-client/runtime';
 import type { RegionPeer } from '../region/region-peer.js';
-import { borderOf } from '../region/split-region.js';
+import { boundaryOf } from '../region/split-region.js';
 
 /**
  * The column families that are counted. Raw keys are in `default`. Transactional keys are in `write`, with only their
@@ -9,8 +9,8 @@ import { borderOf } from '../region/split-region.js';
 const countedFamilies = ['default', 'write'] as const;
 
 /** A split is delayed by this many ms per request rejected since the last one, up to TiKV's split check interval. */
-const pausePerRefusalMs = 1;
-const longestPauseMs = 10_000;
+const pausePerRejectionMs = 1;
+const maxPauseMs = 10_000;
 
 /**
  * Splits a region in half when it has too many keys, on the store that leads it. The split is immediate unless requests
@@ -24,7 +24,7 @@ export class SizeSplits {
   /** Regions that are about to split, with the timer of each delayed split. */
   readonly #due = new Map<bigint, Timer | undefined>();
   /** The number of requests that each region has rejected for a stale epoch since it last split here. */
-  readonly #refusals = new Map<bigint, number>();
+  readonly #rejections = new Map<bigint, number>();
 
   /** An undefined `maxKeys` disables splitting. `split` must check that this store still leads the region. */
   constructor(
@@ -39,7 +39,7 @@ export class SizeSplits {
 
   /** Counts a request that the region rejected for a stale epoch. */
   refused({ region: { id } }: RegionPeer): void {
-    if (this.#maxKeys !== undefined) this.#refusals.set(id, (this.#refusals.get(id) ?? 0) + 1);
+    if (this.#maxKeys !== undefined) this.#rejections.set(id, (this.#rejections.get(id) ?? 0) + 1);
   }
 
   /** Call after a write or a split, and when a peer becomes the leader. */
@@ -47,12 +47,12 @@ export class SizeSplits {
     const { region } = peer;
     if (this.#due.has(region.id) || !this.#isTooLarge(peer)) return;
     const split = (): void => {
-      this.#refusals.delete(region.id);
+      this.#rejections.delete(region.id);
       if (!this.#due.delete(region.id)) return;
       // During the delay, keys may have been deleted or the region may have been split.
       this.#split(region.id, (now) => (this.#isTooLarge(now) ? middleOf(now) : undefined));
     };
-    const pauseMs = Math.min(longestPauseMs, (this.#refusals.get(region.id) ?? 0) * pausePerRefusalMs);
+    const pauseMs = Math.min(maxPauseMs, (this.#rejections.get(region.id) ?? 0) * pausePerRejectionMs);
     this.#due.set(region.id, pauseMs > 0 ? this.#clock.setTimer(pauseMs, split) : undefined);
     // Do not split from within the apply of the current write.
     if (pauseMs === 0) this.#clock.nextTurn(split);
@@ -62,7 +62,7 @@ export class SizeSplits {
   clear(): void {
     for (const timer of this.#due.values()) timer?.cancel();
     this.#due.clear();
-    this.#refusals.clear();
+    this.#rejections.clear();
   }
 
   #isTooLarge({ data }: RegionPeer): boolean {
@@ -82,10 +82,10 @@ export function middleOf({ data, region }: RegionPeer): Uint8Array | undefined {
   data.iterate({ family }, (key) => {
     left -= 1;
     if (left >= 0) return true;
-    const border = borderOf(key);
+    const boundary = boundaryOf(key);
     // The first key may have so many versions that they reach beyond the middle.
-    if (Buffer.compare(border, region.startKey) <= 0) return true;
-    middle = border;
+    if (Buffer.compare(boundary, region.startKey) <= 0) return true;
+    middle = boundary;
     return false;
   });
   return middle;

@@ -102,7 +102,7 @@ export class StoreLinks {
   send(to: bigint, from: RegionPeer, message: PeerMessage): void {
     const { region, storeId } = from;
     const pair = `${storeId}>${to}`;
-    const delay = this.#isDelayed || this.#slowMs.size > 0 ? this.#drawDelay(storeId, to) : 0;
+    const delay = this.#isDelayed || this.#slowMs.size > 0 ? this.#randomDelay(storeId, to) : 0;
     if (delay === 0 && (this.#busyUntil.size === 0 || (this.#busyUntil.get(pair) ?? 0) < this.#clock.monotonic())) {
       this.reach(storeId, to)?.ensurePeer(region)?.receive(storeId, message);
       return;
@@ -117,9 +117,9 @@ export class StoreLinks {
       .unref();
   }
 
-  #drawDelay(from: bigint, to: bigint): number {
+  #randomDelay(from: bigint, to: bigint): number {
     const { minMs, maxMs } = this.#delay;
-    const drawn = maxMs === 0 ? 0 : minMs + this.#random.next() * (maxMs - minMs);
-    return drawn + this.slowMs(from) + this.slowMs(to);
+    const jitter = maxMs === 0 ? 0 : minMs + this.#random.next() * (maxMs - minMs);
+    return jitter + this.slowMs(from) + this.slowMs(to);
   }
 }

@@ -12,18 +12,18 @@ import type { PeerOptions } from '../region/peer-options.js';
 import { isWithin, versionOf } from '../region/merge-region.js';
 import { overlaps } from '../region/region-range.js';
 import type { KeySpan } from '../region/region-range.js';
-import { bordersOfSplit } from '../region/split-region.js';
+import { boundariesOfSplit } from '../region/split-region.js';
 import type { StoreDisks } from '../region/store-disks.js';
 import type { DeadlockDetector } from './txn/deadlock/deadlock-detector.js';
 import { FlushedFiles } from './flushed-files.js';
 import { VersionGc } from './gc/version-gc.js';
 import { TxnState } from './txn/txn-state.js';
 import type { TxnOptions } from './txn/txn-state.js';
-import { InTurn } from './in-turn.js';
+import { RoundRobin } from './in-turn.js';
 import { KeyLatches } from './key-latches.js';
 import { ReplicaReads } from './replica-reads.js';
 import type { ReadGuard, ReadIndex, ReplicaReadHost } from './replica-reads.js';
-import { isImpatient, SafeTsAdvancer } from './safe-ts-advancer.js';
+import { needsEarlyAdvance, SafeTsAdvancer } from './safe-ts-advancer.js';
 import type { SafeTsHost } from './safe-ts-advancer.js';
 import { SizeSplits } from './size-splits.js';
 import type { Release } from '../version/release.js';
@@ -88,7 +88,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
   readonly #safeTs: SafeTsAdvancer;
   readonly #deps: StoreDeps;
   readonly #peers = new Map<bigint, RegionPeer>();
-  readonly #due = new InTurn(this.#peers, peersPerTick);
+  readonly #due = new RoundRobin(this.#peers, peersPerTick);
   /** Regions that were merged into a neighbour, whose peers must not be recreated here. */
   readonly #absorbed = new Set<bigint>();
   #latches: KeyLatches;
@@ -109,8 +109,8 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     this.#safeTs = new SafeTsAdvancer(this, options.safeTsIntervalMs);
     this.gc = new VersionGc({ clock: deps.clock, peers: () => this.peers, fetchSafePoint: deps.gcSafePoint });
     this.violations = new StoreViolations(options.id, deps.violations, deps.highestIssuedTs);
-    this.#sizeSplits = new SizeSplits(options.splitKeys, deps.clock, (regionId, borderIn) => {
-      this.#splitIfLed(regionId, borderIn);
+    this.#sizeSplits = new SizeSplits(options.splitKeys, deps.clock, (regionId, boundaryIn) => {
+      this.#splitIfLed(regionId, boundaryIn);
     });
     this.#latches = this.#newLatches();
     this.#txn = this.#newTxn();
@@ -251,16 +251,16 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
 
   /** Splits the region of a peer at keys in any order. */
   split(peer: RegionPeer, keys: readonly Uint8Array[], done: CommandDone): void {
-    const borders = bordersOfSplit(peer.region, keys);
-    if ('refused' in borders) {
-      done(borders.refused);
+    const boundaries = boundariesOfSplit(peer.region, keys);
+    if ('refused' in boundaries) {
+      done(boundaries.refused);
       return;
     }
-    const newIds = borders.map(() => ({
+    const newIds = boundaries.map(() => ({
       regionId: this.#deps.allocId(),
       peerIds: peer.region.peers.map(() => this.#deps.allocId()),
     }));
-    peer.split(borders, newIds, done);
+    peer.split(boundaries, newIds, done);
   }
 
   // Called by other stores and by this store's peers.
@@ -308,7 +308,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
    */
   refusedStale(peer: RegionPeer, version: bigint): void {
     const { leader } = peer.replica;
-    if (leader !== undefined && isImpatient(version, peer.safeTs.value))
+    if (leader !== undefined && needsEarlyAdvance(version, peer.safeTs.value))
       this.#reach(leader)?.wantSafeTs(peer.region.id);
   }
 
@@ -416,13 +416,13 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     return undefined;
   }
 
-  #splitIfLed(regionId: bigint, borderIn: (peer: RegionPeer) => Uint8Array | undefined): void {
+  #splitIfLed(regionId: bigint, boundaryIn: (peer: RegionPeer) => Uint8Array | undefined): void {
     const peer = this.#peers.get(regionId);
     if (peer === undefined || !this.#running || !peer.replica.isLeader) return;
-    const border = borderIn(peer);
-    if (border === undefined) return;
+    const boundary = boundaryIn(peer);
+    if (boundary === undefined) return;
     // The new region is checked when it elects a leader.
-    this.split(peer, [border], () => {
+    this.split(peer, [boundary], () => {
       if (peer.replica.isLeader) this.#sizeSplits.check(peer);
     });
   }

@@ -19,15 +19,16 @@ async function start(options: EmbeddedClusterOptions = {}): Promise<void> {
   await txn.sim.clock.advance(5000);
 }
 
-function ask<Req extends { readonly context: kvrpcpb.Context | undefined }, Res>(
+function call<Req extends { readonly context: kvrpcpb.Context | undefined }, Res>(
   command: Command<Req, Res>,
   request: DeepPartial<Req>,
 ): Promise<Res> {
-  return txn.ask(command, own('a'), { ...request, context: { apiVersion: kvrpcpb.APIVersion.V2 } });
+  return txn.call(command, own('a'), { ...request, context: { apiVersion: kvrpcpb.APIVersion.V2 } });
 }
 
-const put = (key: string, value: string, ttl = 0n) => ask(commands.RawPut, { key: utf8(key), value: utf8(value), ttl });
-const remove = (key: string) => ask(commands.RawDelete, { key: utf8(key) });
+const put = (key: string, value: string, ttl = 0n) =>
+  call(commands.RawPut, { key: utf8(key), value: utf8(value), ttl });
+const remove = (key: string) => call(commands.RawDelete, { key: utf8(key) });
 
 /** Registers the keys from `a` to `m` of keyspace 1. */
 function register(checkpointTs = 0n): FeedProbe {
@@ -65,8 +66,8 @@ test('the scan of many values and tombstones is complete and in key order', asyn
   await start({ stores: 1 });
   const keys = Array.from({ length: 4000 }, (_, i) => own(`k${String(i).padStart(4, '0')}`));
   const isDeleted = (i: number): boolean => (i < 2000 ? i % 4 > 0 : i % 4 === 0);
-  await ask(commands.RawBatchPut, { pairs: keys.map((key) => ({ key: utf8(key), value: utf8('1') })) });
-  await ask(commands.RawBatchDelete, { keys: keys.filter((_, i) => isDeleted(i)).map((key) => utf8(key)) });
+  await call(commands.RawBatchPut, { pairs: keys.map((key) => ({ key: utf8(key), value: utf8('1') })) });
+  await call(commands.RawBatchDelete, { keys: keys.filter((_, i) => isDeleted(i)).map((key) => utf8(key)) });
   const expected = keys.map((key, i) => (isDeleted(i) ? `COMMITTED DELETE ${key}` : `COMMITTED PUT ${key}=1`));
   expect(await register().take()).toEqual([...expected, 'INITIALIZED']);
 });
@@ -75,10 +76,12 @@ test('live rows stay in the range, a batch shares one timestamp, and a range del
   await start();
   const feed = register();
   await feed.take();
-  await ask(commands.RawBatchPut, { pairs: ['d', 'e', 'z'].map((key) => ({ key: utf8(own(key)), value: utf8('1') })) });
+  await call(commands.RawBatchPut, {
+    pairs: ['d', 'e', 'z'].map((key) => ({ key: utf8(own(key)), value: utf8('1') })),
+  });
   await remove(own('d'));
-  await ask(commands.RawCompareAndSwap, { key: utf8(own('f')), value: utf8('2'), previousNotExist: true });
-  await ask(commands.RawDeleteRange, { startKey: utf8(own('d')), endKey: utf8(own('f')) });
+  await call(commands.RawCompareAndSwap, { key: utf8(own('f')), value: utf8('2'), previousNotExist: true });
+  await call(commands.RawDeleteRange, { startKey: utf8(own('d')), endKey: utf8(own('f')) });
   expect(await feed.take()).toEqual([
     `COMMITTED PUT ${own('d')}=1`,
     `COMMITTED PUT ${own('e')}=1`,

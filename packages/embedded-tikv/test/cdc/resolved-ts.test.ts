@@ -38,7 +38,7 @@ test('an expired put lock holds the value at its start, below the checkpoint; ot
   const checkpointTs = await txn.issuedTs();
   await feed.send({ checkpointTs }).take();
   expect([await feed.nextResolved(), await feed.nextResolved()]).toEqual([20n, 20n]);
-  await txn.ask(commands.KvBatchRollback, 'a', { keys: [utf8('a')], startVersion: 20n });
+  await txn.call(commands.KvBatchRollback, 'a', { keys: [utf8('a')], startVersion: 20n });
   expect(await feed.nextResolved()).toBeGreaterThan(checkpointTs);
 });
 

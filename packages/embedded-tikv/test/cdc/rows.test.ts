@@ -23,7 +23,7 @@ async function start(options: EmbeddedClusterOptions = {}): Promise<FeedProbe> {
 }
 
 const rollBack = (key: string, startVersion: bigint) =>
-  txn.ask(commands.KvBatchRollback, key, { keys: [utf8(key)], startVersion });
+  txn.call(commands.KvBatchRollback, key, { keys: [utf8(key)], startVersion });
 
 describe('the incremental scan', () => {
   test('sends changes above the checkpoint and all data locks, by key and newest first, with old values', async () => {
@@ -126,7 +126,7 @@ describe('live rows', () => {
   ] as const)('on %s, a key that is only locked sends %j', async (version, rows) => {
     const feed = await start({ version, maxMemoryLockBytes: 0 });
     await txn.lock(['c'], 15n);
-    await txn.ask(commands.KVPessimisticRollback, 'c', { keys: [utf8('c')], startVersion: 15n, forUpdateTs: 15n });
+    await txn.call(commands.KVPessimisticRollback, 'c', { keys: [utf8('c')], startVersion: 15n, forUpdateTs: 15n });
     await txn.prewrite({ b: '' }, 20n, { mutations: [mutation(Lock, 'b')] });
     expect(await feed.take()).toEqual([]);
     await txn.commit(['b'], 20n, 21n);
@@ -139,13 +139,13 @@ describe('live rows', () => {
     await feed.take();
     await rollBack('g', 20n);
     await rollBack('h', 20n);
-    await txn.ask(commands.KvCleanup, 'i', { key: utf8('i'), startVersion: 30n });
+    await txn.call(commands.KvCleanup, 'i', { key: utf8('i'), startVersion: 30n });
     expect(await feed.take()).toEqual(['ROLLBACK g=p', 'ROLLBACK h', 'ROLLBACK i=p']);
   });
 
   test('a rollback that is recorded in an existing commit record does not repeat the commit', async () => {
     const feed = await start();
-    await txn.ask(commands.KvCleanup, 'a', { key: utf8('a'), startVersion: 11n });
+    await txn.call(commands.KvCleanup, 'a', { key: utf8('a'), startVersion: 11n });
     expect(await feed.take()).toEqual(['ROLLBACK a']);
     expect(feed.rows.at(-1)).toMatchObject({ startTs: 11n, commitTs: 0n });
   });
@@ -155,8 +155,8 @@ describe('live rows', () => {
     await txn.prewrite({ d: 'd1' }, 20n);
     await txn.prewrite({ e: long }, 30n);
     await feed.take();
-    await txn.ask(commands.KvTxnHeartBeat, 'd', { primaryLock: utf8('d'), startVersion: 20n, adviseLockTtl: 9000n });
-    await txn.ask(commands.KvTxnHeartBeat, 'e', { primaryLock: utf8('e'), startVersion: 30n, adviseLockTtl: 9000n });
+    await txn.call(commands.KvTxnHeartBeat, 'd', { primaryLock: utf8('d'), startVersion: 20n, adviseLockTtl: 9000n });
+    await txn.call(commands.KvTxnHeartBeat, 'e', { primaryLock: utf8('e'), startVersion: 30n, adviseLockTtl: 9000n });
     expect(await feed.take()).toEqual(['PREWRITE PUT d=d1']);
   });
 
@@ -164,7 +164,7 @@ describe('live rows', () => {
     const feed = await start();
     for (const [i, value] of [long, 'two'].entries()) {
       const flush = { mutations: [mutation(Put, 'p', value)], primaryKey: utf8('p'), startTs: 20n, lockTtl: 3000n };
-      await txn.ask(commands.KvFlush, 'p', { ...flush, generation: BigInt(i + 1) });
+      await txn.call(commands.KvFlush, 'p', { ...flush, generation: BigInt(i + 1) });
     }
     await txn.commit(['p'], 20n, 30n);
     expect(await feed.take()).toEqual(['PREWRITE PUT p=(256 bytes)', 'PREWRITE PUT p=two', 'COMMIT PUT p=two']);
@@ -173,7 +173,7 @@ describe('live rows', () => {
 
   test('a range deletion sends nothing', async () => {
     const feed = await start();
-    await txn.ask(commands.KvDeleteRange, 'a', { startKey: utf8('a'), endKey: utf8('c') });
+    await txn.call(commands.KvDeleteRange, 'a', { startKey: utf8('a'), endKey: utf8('c') });
     expect(await txn.read('a', 20n)).toBeUndefined();
     expect(await feed.take()).toEqual([]);
   });

@@ -52,7 +52,7 @@ export function bootstrap(pd: Pick<PlacementDriver, 'bootstrap' | 'storeHeartbea
 
 /** A PD on loopback with a client for it. */
 export async function startPd(pds = 1, clock: Clock = systemClock, release?: Release) {
-  const asked: string[] = [];
+  const operations: string[] = [];
   const pd = await createPlacementDriver(
     {
       release,
@@ -70,11 +70,11 @@ export async function startPd(pds = 1, clock: Clock = systemClock, release?: Rel
       listener: createGrpcListener(),
       operator: {
         splitRegions(keys) {
-          asked.push(`split ${keys.map((one) => Buffer.from(one).toString('hex')).join(' ')}`);
+          operations.push(`split ${keys.map((one) => Buffer.from(one).toString('hex')).join(' ')}`);
           return Promise.resolve({ regionIds: [4n], finishedPercentage: 50 });
         },
         transferLeader(regionId, storeId) {
-          asked.push(`transfer ${regionId} to ${storeId}`);
+          operations.push(`transfer ${regionId} to ${storeId}`);
           return true;
         },
       },
@@ -111,9 +111,9 @@ export async function startPd(pds = 1, clock: Clock = systemClock, release?: Rel
         },
       );
     });
-  /** A bidirectional call. `request` waits for one response, and throws the status if the stream closes instead. */
+  /** A bidirectional call. `roundTrip` waits for one response, and throws the status if the stream closes instead. */
   const stream = <Req, Res>({ path, request, response }: Method<Req, Res>, member = 0) => {
-    const waiting: { resolve: (answer: Res) => void; reject: (status: Status) => void }[] = [];
+    const waiting: { resolve: (reply: Res) => void; reject: (status: Status) => void }[] = [];
     const ended: Status[] = [];
     const open = channel(member).stream(
       path,
@@ -130,10 +130,10 @@ export async function startPd(pds = 1, clock: Clock = systemClock, release?: Rel
       next: () => new Promise<Res>((resolve, reject) => waiting.push({ resolve, reject })),
       send: (body: Parameters<Method<Req, Res>['request']['fromPartial']>[0]) =>
         open.send(request.encode(request.fromPartial(body))),
-      ask(body: Parameters<Method<Req, Res>['request']['fromPartial']>[0]): Promise<Res> {
-        const answer = this.next();
+      roundTrip(body: Parameters<Method<Req, Res>['request']['fromPartial']>[0]): Promise<Res> {
+        const reply = this.next();
         this.send(body);
-        return answer;
+        return reply;
       },
       end: () => open.end(),
       cancel: () => open.cancel(),
@@ -141,7 +141,7 @@ export async function startPd(pds = 1, clock: Clock = systemClock, release?: Rel
   };
   return {
     pd,
-    asked,
+    operations,
     channel,
     call,
     stream,

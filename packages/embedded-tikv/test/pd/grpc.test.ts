@@ -27,14 +27,14 @@ describe('a PD of one member', () => {
   afterAll(() => running.close());
 
   test('GetMembers returns the cluster id to a caller that does not know it', async () => {
-    const answer = await running.call(pdMethods.GetMembers, {});
-    expect(answer.header).toEqual({ clusterId: testClusterId, error: undefined });
-    expect(answer.members).toHaveLength(1);
-    expect(answer.leader).toEqual(answer.members[0]);
-    expect(answer.etcdLeader).toEqual(answer.members[0]);
-    expect(answer.leader?.clientUrls).toEqual([`http://${running.pd.endpoints[0]}`]);
-    expect(answer.leader?.deployPath).toBe('');
-    expect(answer.tsoAllocatorLeaders.size).toBe(0);
+    const reply = await running.call(pdMethods.GetMembers, {});
+    expect(reply.header).toEqual({ clusterId: testClusterId, error: undefined });
+    expect(reply.members).toHaveLength(1);
+    expect(reply.leader).toEqual(reply.members[0]);
+    expect(reply.etcdLeader).toEqual(reply.members[0]);
+    expect(reply.leader?.clientUrls).toEqual([`http://${running.pd.endpoints[0]}`]);
+    expect(reply.leader?.deployPath).toBe('');
+    expect(reply.tsoAllocatorLeaders.size).toBe(0);
   });
 
   test('GetClusterInfo reports that PD itself issues timestamps, and tsopb is not served', async () => {
@@ -51,8 +51,10 @@ describe('a PD of one member', () => {
       message: `mismatch cluster id, need ${testClusterId} but got ${got}`,
     };
     await expect(running.call(pdMethods.GetRegion, { header: wrong, regionKey: key() })).rejects.toMatchObject(status);
-    await expect(running.stream(pdMethods.Tso).ask({ header: wrong, count: 1 })).rejects.toMatchObject(status);
-    await expect(running.stream(pdMethods.QueryRegion).ask({ header: wrong, ids: [4n] })).rejects.toMatchObject(status);
+    await expect(running.stream(pdMethods.Tso).roundTrip({ header: wrong, count: 1 })).rejects.toMatchObject(status);
+    await expect(running.stream(pdMethods.QueryRegion).roundTrip({ header: wrong, ids: [4n] })).rejects.toMatchObject(
+      status,
+    );
   });
 
   test('a malformed request fails with INTERNAL, and the next one is served', async () => {
@@ -66,15 +68,15 @@ describe('a PD of one member', () => {
 
   test('Tso returns the last timestamp of the batch', async () => {
     const tso = running.stream(pdMethods.Tso);
-    const first = await tso.ask({ header, count: 10 });
+    const first = await tso.roundTrip({ header, count: 10 });
     expect(first).toMatchObject({ header, count: 10 });
-    const second = await tso.ask({ header, count: 3 });
+    const second = await tso.roundTrip({ header, count: 3 });
     const compose = (ts: pdpb.Timestamp | undefined) => ((ts?.physical ?? 0n) << 18n) | (ts?.logical ?? 0n);
     expect(compose(second.timestamp) - 3n).toBeGreaterThanOrEqual(compose(first.timestamp));
     expect(first.timestamp?.logical).toBeGreaterThanOrEqual(10n);
     const minimum = await running.call(pdMethods.GetMinTS, { header });
     expect(compose(minimum.timestamp)).toBeGreaterThan(compose(second.timestamp));
-    await expect(tso.ask({ header, count: 0 })).rejects.toEqual({
+    await expect(tso.roundTrip({ header, count: 0 })).rejects.toEqual({
       code: StatusCode.UNKNOWN,
       message: '[PD:tso:ErrGenerateTimestamp]generate timestamp failed, tso count should be positive',
     });
@@ -101,10 +103,10 @@ describe('a PD of one member', () => {
   });
 
   test('ScanRegions fills both the old and the new response fields', async () => {
-    const answer = await running.call(pdMethods.ScanRegions, { header, startKey: key(), limit: 10 });
-    expect(answer.regionMetas.map((one) => one.id)).toEqual([4n, 7n]);
-    expect(answer.leaders.map((one) => one.id)).toEqual([5n, 8n]);
-    expect(answer.regions.map((one) => one.region?.id)).toEqual([4n, 7n]);
+    const reply = await running.call(pdMethods.ScanRegions, { header, startKey: key(), limit: 10 });
+    expect(reply.regionMetas.map((one) => one.id)).toEqual([4n, 7n]);
+    expect(reply.leaders.map((one) => one.id)).toEqual([5n, 8n]);
+    expect(reply.regions.map((one) => one.region?.id)).toEqual([4n, 7n]);
     const one = await running.call(pdMethods.ScanRegions, { header, startKey: key(), limit: 1 });
     expect(one.regions).toHaveLength(1);
   });
@@ -138,31 +140,31 @@ describe('a PD of one member', () => {
       'invalid key range, ranges overlapped',
     ],
     ['turned round', [['c', 'a']], [], 'invalid key range, start key > end key'],
-  ] as const)('BatchScanRegions: %s', async (_, ranges, ids, refusal) => {
-    const answer = await running.call(pdMethods.BatchScanRegions, {
+  ] as const)('BatchScanRegions: %s', async (_, ranges, ids, expectedError) => {
+    const reply = await running.call(pdMethods.BatchScanRegions, {
       header,
       ranges: ranges.map(([start, end]) => ({ startKey: bytes(start), endKey: bytes(end) })),
       limit: 100,
       containAllKeyRange: true,
     });
-    expect(answer.regions.map((one) => one.region?.id)).toEqual(ids);
-    expect(answer.header?.error?.message).toBe(refusal);
+    expect(reply.regions.map((one) => one.region?.id)).toEqual(ids);
+    expect(reply.header?.error?.message).toBe(expectedError);
   });
 
   test('QueryRegion merges the kinds of lookup; an unknown id has an entry without a region', async () => {
     const query = running.stream(pdMethods.QueryRegion);
-    const answer = await query.ask({
+    const reply = await query.roundTrip({
       header,
       keys: [bytes('a'), bytes('x')],
       prevKeys: [bytes('x')],
       ids: [7n, 9999n],
     });
-    expect(answer.keyIdMap).toEqual([4n, 7n]);
-    expect(answer.prevKeyIdMap).toEqual([4n]);
-    expect(new Set(answer.regionsById.keys())).toEqual(new Set([4n, 7n, 9999n]));
-    expect(answer.regionsById.get(7n)).toMatchObject({ region: { id: 7n }, leader: { id: 8n } });
-    expect(answer.regionsById.get(9999n)?.region).toBeUndefined();
-    expect((await query.ask({ header, ids: [4n] })).regionsById.size).toBe(1);
+    expect(reply.keyIdMap).toEqual([4n, 7n]);
+    expect(reply.prevKeyIdMap).toEqual([4n]);
+    expect(new Set(reply.regionsById.keys())).toEqual(new Set([4n, 7n, 9999n]));
+    expect(reply.regionsById.get(7n)).toMatchObject({ region: { id: 7n }, leader: { id: 8n } });
+    expect(reply.regionsById.get(9999n)?.region).toBeUndefined();
+    expect((await query.roundTrip({ header, ids: [4n] })).regionsById.size).toBe(1);
     query.end();
   });
 
@@ -202,13 +204,13 @@ describe('a PD of one member', () => {
   });
 
   test("split and scatter reach the stores, and a scattered region's operator is reported as finished", async () => {
-    running.asked.length = 0;
+    running.operations.length = 0;
     const split = await running.call(pdMethods.SplitRegions, { header, splitKeys: [bytes('c')] });
     expect(split).toMatchObject({ finishedPercentage: 50n, regionsId: [4n] });
     const both = await running.call(pdMethods.SplitAndScatterRegions, { header, splitKeys: [bytes('d')] });
     expect(both).toMatchObject({ splitFinishedPercentage: 50n, scatterFinishedPercentage: 100n, regionsId: [4n] });
     // Store 1 leads both regions: one of them moves.
-    expect(running.asked).toEqual(['split 63', 'split 64', 'transfer 4 to 2']);
+    expect(running.operations).toEqual(['split 63', 'split 64', 'transfer 4 to 2']);
     const done = await running.call(pdMethods.GetOperator, { header, regionId: 4n });
     expect(textOf(done.desc)).toBe('scatter-region');
     expect(done.status).toBe(pdpb.OperatorStatus.SUCCESS);
@@ -352,7 +354,7 @@ describe('a PD of one member', () => {
 
   test('the resource control token stream grants the requested tokens and stays open', async () => {
     const stream = running.stream(resourceManagerMethods.AcquireTokenBuckets);
-    const ask = {
+    const fields = {
       requests: [
         {
           resourceGroupName: 'default',
@@ -360,12 +362,12 @@ describe('a PD of one member', () => {
         },
       ],
     };
-    const first = await stream.ask(ask);
+    const first = await stream.roundTrip(fields);
     expect(first.responses[0]).toMatchObject({
       resourceGroupName: 'default',
       grantedRUTokens: [{ grantedTokens: { tokens: 12 } }],
     });
-    expect((await stream.ask(ask)).responses).toHaveLength(1);
+    expect((await stream.roundTrip(fields)).responses).toHaveLength(1);
     stream.end();
     const groups = await running.call(resourceManagerMethods.ListResourceGroups, {});
     expect(groups.groups.map((group) => group.name)).toEqual(['default']);
@@ -400,8 +402,8 @@ describe('before bootstrap', () => {
       const region = await running.call(pdMethods.GetRegion, { header, regionKey: key() });
       expect(region.header?.error).toEqual({ type: 2, message: 'cluster is not bootstrapped' });
       expect((await running.call(pdMethods.IsBootstrapped, { header })).bootstrapped).toBe(false);
-      expect((await running.stream(pdMethods.Tso).ask({ header, count: 1 })).count).toBe(1);
-      const query = await running.stream(pdMethods.QueryRegion).ask({ header, ids: [1n] });
+      expect((await running.stream(pdMethods.Tso).roundTrip({ header, count: 1 })).count).toBe(1);
+      const query = await running.stream(pdMethods.QueryRegion).roundTrip({ header, ids: [1n] });
       expect(query.header?.error?.type).toBe(2);
     } finally {
       await running.close();

@@ -34,7 +34,7 @@ describe('a PD of three members', () => {
     await expect(running.call(metaStorageMethods.Get, { key: key(1) }, { member })).rejects.toMatchObject(
       notLeaderStatus,
     );
-    await expect(running.stream(pdMethods.Tso, member).ask({ header, count: 1 })).rejects.toMatchObject({
+    await expect(running.stream(pdMethods.Tso, member).roundTrip({ header, count: 1 })).rejects.toMatchObject({
       code: StatusCode.UNKNOWN,
       message: expect.stringContaining('is not leader'),
     });
@@ -46,14 +46,14 @@ describe('a PD of three members', () => {
 
   test('a follower serves regions and stores if the caller allows it, and forwards on request', async () => {
     const member = 2;
-    const ask = { header, regionKey: key(1) };
-    await expect(running.call(pdMethods.GetRegion, ask, { member })).rejects.toMatchObject({
+    const fields = { header, regionKey: key(1) };
+    await expect(running.call(pdMethods.GetRegion, fields, { member })).rejects.toMatchObject({
       code: StatusCode.UNAVAILABLE,
       message: 'not leader and follower handling not allowed',
     });
     // Go clients send it without a value.
     const allowed = [['pd-allow-follower-handle', '']] as const;
-    expect((await running.call(pdMethods.GetRegion, ask, { member, metadata: allowed })).region?.id).toBe(4n);
+    expect((await running.call(pdMethods.GetRegion, fields, { member, metadata: allowed })).region?.id).toBe(4n);
     const unknown = await running.call(
       pdMethods.GetRegionByID,
       { header, regionId: 99n },
@@ -62,7 +62,9 @@ describe('a PD of three members', () => {
     expect(unknown.header?.error).toEqual({ type: 6, message: 'region not found' });
     const forwarded = [['pd-forwarded-host', `http://${running.pd.endpoints[0]}`]] as const;
     expect((await running.call(pdMethods.AllocID, { header }, { member, metadata: forwarded })).id).toBe(1000n);
-    expect((await running.stream(pdMethods.QueryRegion, member).ask({ header, ids: [4n] })).regionsById.size).toBe(1);
+    expect(
+      (await running.stream(pdMethods.QueryRegion, member).roundTrip({ header, ids: [4n] })).regionsById.size,
+    ).toBe(1);
   });
 
   test('timestamps keep increasing across a leader change', async () => {
@@ -71,7 +73,7 @@ describe('a PD of three members', () => {
       running.pd.transferLeader(`pd-${leader}`);
       const tso = running.stream(pdMethods.Tso, leader);
       for (let round = 0; round < 5; round += 1) {
-        const { timestamp } = await tso.ask({ header, count: 7 });
+        const { timestamp } = await tso.roundTrip({ header, count: 7 });
         expect(compose(timestamp) - 6n).toBeGreaterThan(highest);
         highest = compose(timestamp);
       }
@@ -81,16 +83,16 @@ describe('a PD of three members', () => {
 
   test('an open stream fails once its member is no longer the leader', async () => {
     const tso = running.stream(pdMethods.Tso, 0);
-    await tso.ask({ header, count: 1 });
+    await tso.roundTrip({ header, count: 1 });
     running.pd.transferLeader('pd-1');
-    await expect(tso.ask({ header, count: 1 })).rejects.toMatchObject({ code: StatusCode.UNKNOWN });
+    await expect(tso.roundTrip({ header, count: 1 })).rejects.toMatchObject({ code: StatusCode.UNKNOWN });
   });
 
   test('without a leader, members still respond and name no leader', async () => {
     running.pd.setLeaderless(true);
     expect(await leaderSeenBy(0)).toBeUndefined();
     await expect(running.call(pdMethods.AllocID, { header })).rejects.toMatchObject(notLeaderStatus);
-    const query = await running.stream(pdMethods.QueryRegion).ask({ header, ids: [4n] });
+    const query = await running.stream(pdMethods.QueryRegion).roundTrip({ header, ids: [4n] });
     expect(query.header?.error?.type).toBe(6);
     running.pd.setLeaderless(false);
     expect(await leaderSeenBy(2)).toBe('pd-0');
@@ -113,9 +115,9 @@ describe('a PD of three members', () => {
 
   test('a TSO that has stepped back repeats earlier timestamps', async () => {
     const tso = running.stream(pdMethods.Tso);
-    const before = compose((await tso.ask({ header, count: 1 })).timestamp);
+    const before = compose((await tso.roundTrip({ header, count: 1 })).timestamp);
     running.pd.stepBackTso(5000);
-    expect(compose((await tso.ask({ header, count: 1 })).timestamp)).toBeLessThan(before);
+    expect(compose((await tso.roundTrip({ header, count: 1 })).timestamp)).toBeLessThan(before);
     tso.end();
   });
 });

@@ -19,14 +19,14 @@ async function batch(cmds: readonly Cmd[]): Promise<tikvpb.BatchCommandsResponse
   const { sim } = txn;
   const store = sim.region('a').leaderStoreId ?? 0n;
   const channel = sim.network.open(sim.cluster.stores.find(({ id }) => id === store)?.address ?? '');
-  const answers: tikvpb.BatchCommandsResponse_Response['cmd'][] = [];
+  const replies: tikvpb.BatchCommandsResponse_Response['cmd'][] = [];
   const stream = channel.stream(
     '/tikvpb.Tikv/BatchCommands',
     { deadline: Infinity },
     {
       onMessage: (message) => {
         const { responses, requestIds } = tikvpb.BatchCommandsResponse.decode(message);
-        for (const [i, id] of requestIds.entries()) answers[Number(id)] = responses[i]?.cmd;
+        for (const [i, id] of requestIds.entries()) replies[Number(id)] = responses[i]?.cmd;
       },
       onEnd: () => undefined,
     },
@@ -37,7 +37,7 @@ async function batch(cmds: readonly Cmd[]): Promise<tikvpb.BatchCommandsResponse
     await sim.clock.advance(5);
   }
   channel.close();
-  return answers;
+  return replies;
 }
 
 /** Sets the safe point in PD with the legacy call, as an old GC worker does. */
@@ -48,7 +48,7 @@ async function advanceSafePoint(safePoint: bigint): Promise<void> {
   const bytes = request.encode(request.fromPartial({ header: { clusterId: sim.cluster.clusterId }, safePoint }));
   const reply = await sim.run(
     new Promise<Uint8Array | undefined>((resolve) => {
-      channel.unary(path, bytes, { deadline: Infinity }, (_failure, answer) => resolve(answer));
+      channel.unary(path, bytes, { deadline: Infinity }, (_failure, reply) => resolve(reply));
     }),
   );
   channel.close();
@@ -106,16 +106,16 @@ describe('BatchCommands', () => {
       { $case: 'Coprocessor', Coprocessor: { context } },
       { $case: 'RawCoprocessor', RawCoprocessor: { context } },
     ];
-    const answers = await batch(cmds);
-    expect(answers.map((answer) => answer?.$case)).toEqual(cmds.map(({ $case }) => $case));
-    const said = answers.map((answer) =>
-      JSON.stringify(answer, (_name, value: unknown) => (typeof value === 'bigint' ? `${value}` : value)),
+    const replies = await batch(cmds);
+    expect(replies.map((reply) => reply?.$case)).toEqual(cmds.map(({ $case }) => $case));
+    const results = replies.map((reply) =>
+      JSON.stringify(reply, (_name, value: unknown) => (typeof value === 'bigint' ? `${value}` : value)),
     );
-    expect(said.filter((text) => /"(?:regionError|error)":\{|"errors":\[\{/.test(text))).toEqual([]);
-    const [read, many] = [answers[6], answers[15]];
+    expect(results.filter((text) => /"(?:regionError|error)":\{|"errors":\[\{/.test(text))).toEqual([]);
+    const [read, many] = [replies[6], replies[15]];
     expect(read?.$case === 'Get' && textOf(read.Get.value)).toBe('1');
     expect(many?.$case === 'BufferBatchGet' && textOf(many.BufferBatchGet.pairs[0]?.value)).toBe('1');
-    const [coprocessor, raw] = [answers[18], answers[19]];
+    const [coprocessor, raw] = [replies[18], replies[19]];
     expect(coprocessor?.$case === 'Coprocessor' && coprocessor.Coprocessor.otherError).toBe(
       'this store has no coprocessor',
     );
@@ -177,11 +177,11 @@ describe('inspecting keys and locks', () => {
 
   test('MvccGetByKey and MvccGetByStartTs return the same over the wire', async () => {
     await txn.put({ a: '1' }, 10n, 20n);
-    const byKey = await txn.ask(commands.MvccGetByKey, 'a', { key: utf8('a') });
+    const byKey = await txn.call(commands.MvccGetByKey, 'a', { key: utf8('a') });
     expect(byKey.info?.writes).toMatchObject([{ startTs: 10n, commitTs: 20n }]);
-    const byTs = await txn.ask(commands.MvccGetByStartTs, 'a', { startTs: 10n });
+    const byTs = await txn.call(commands.MvccGetByStartTs, 'a', { startTs: 10n });
     expect([textOf(byTs.key), byTs.info?.writes.length]).toEqual(['a', 1]);
-    expect((await txn.ask(commands.MvccGetByStartTs, 'a', { startTs: 11n })).key).toHaveLength(0);
+    expect((await txn.call(commands.MvccGetByStartTs, 'a', { startTs: 11n })).key).toHaveLength(0);
   });
 
   test('GC follows the safe point of PD on every store', async () => {
@@ -204,13 +204,13 @@ describe('inspecting keys and locks', () => {
 
   test('GC skips raw data in the write column family', async () => {
     const strangers = ['', 'k', 'ab12345678', '0123456789abcdefg'];
-    for (const key of strangers) await txn.ask(commands.RawPut, key, { key: utf8(key), cf: 'write' });
+    for (const key of strangers) await txn.call(commands.RawPut, key, { key: utf8(key), cf: 'write' });
     for (let i = 1n; i <= 2n; i += 1n) await txn.put({ a: `${i}` }, i * 10n, i * 10n + 5n);
     await advanceSafePoint(70n);
     // Stores poll the safe point every 10 s.
     await txn.sim.clock.advance(10_100);
     expect(await txn.read('a', 80n)).toBe('2');
-    const { kvs } = await txn.ask(commands.RawScan, '', { cf: 'write', limit: 10 });
+    const { kvs } = await txn.call(commands.RawScan, '', { cf: 'write', limit: 10 });
     expect(kvs.map(({ key }) => textOf(key))).toEqual(expect.arrayContaining(strangers));
     expect(kvs).toHaveLength(strangers.length + 1);
   });
@@ -239,8 +239,8 @@ test("the status port lists this store's keys from a given key on", async () => 
   const leader = txn.sim.region('a').leaderStoreId;
   const address = txn.sim.cluster.stores.find(({ id }) => id === leader)?.statusAddress ?? '';
   const get = async (query: string): Promise<{ status: number | undefined; body: unknown }> => {
-    const answer = await txn.sim.run(txn.sim.network.http(address, { url: `/debug/mvcc${query}` }));
-    return { status: answer?.status, body: JSON.parse(typeof answer?.body === 'string' ? answer.body : '') as unknown };
+    const reply = await txn.sim.run(txn.sim.network.http(address, { url: `/debug/mvcc${query}` }));
+    return { status: reply?.status, body: JSON.parse(typeof reply?.body === 'string' ? reply.body : '') as unknown };
   };
   expect(await get('?key=a&limit=2')).toMatchObject({
     status: 200,

@@ -23,11 +23,11 @@ describe('two-phase commit', () => {
       '1',
       '3',
     ]);
-    const many = await txn.ask(commands.KvBatchGet, 'a', { keys: [utf8('b'), utf8('x'), utf8('a')], version: 50n });
+    const many = await txn.call(commands.KvBatchGet, 'a', { keys: [utf8('b'), utf8('x'), utf8('a')], version: 50n });
     expect(rows(many.pairs)).toEqual(['b=2', 'a=3']);
-    const scan = await txn.ask(commands.KvScan, 'a', { startKey: utf8('a'), limit: 9, version: 25n });
+    const scan = await txn.call(commands.KvScan, 'a', { startKey: utf8('a'), limit: 9, version: 25n });
     expect(rows(scan.pairs)).toEqual(['a=1', 'b=2']);
-    const reverse = await txn.ask(commands.KvScan, 'a', {
+    const reverse = await txn.call(commands.KvScan, 'a', {
       startKey: utf8('c'),
       reverse: true,
       limit: 9,
@@ -41,17 +41,17 @@ describe('two-phase commit', () => {
     expect((await txn.get('a', 20n)).error?.locked).toMatchObject({ lockVersion: 10n });
     expect((await txn.get('a', 9n)).notFound).toBe(true);
     expect((await txn.get('a', 20n, { resolvedLocks: [10n] })).notFound).toBe(true);
-    const scan = await txn.ask(commands.KvScan, 'a', { limit: 9, version: 50n });
+    const scan = await txn.call(commands.KvScan, 'a', { limit: 9, version: 50n });
     expect(rows(scan.pairs)).toEqual(['error']);
   });
 
   test('KvBatchRollback and KvCleanup roll back, so that a later commit or prewrite fails', async () => {
     await txn.prewrite({ a: '1', b: '2' }, 10n);
-    const back = await txn.ask(commands.KvBatchRollback, 'a', { keys: [utf8('a'), utf8('b')], startVersion: 10n });
+    const back = await txn.call(commands.KvBatchRollback, 'a', { keys: [utf8('a'), utf8('b')], startVersion: 10n });
     expect(back.error).toBeUndefined();
     expect((await txn.commit(['a'], 10n, 20n)).error?.txnLockNotFound).toBeDefined();
     await txn.prewrite({ c: '1' }, 30n);
-    const cleaned = await txn.ask(commands.KvCleanup, 'c', { key: utf8('c'), startVersion: 30n });
+    const cleaned = await txn.call(commands.KvCleanup, 'c', { key: utf8('c'), startVersion: 30n });
     expect(cleaned).toMatchObject({ error: undefined, commitVersion: 0n });
     expect((await txn.prewrite({ c: '1' }, 30n)).errors[0]?.conflict?.reason).toBe(
       kvrpcpb.WriteConflict_Reason.SelfRolledBack,
@@ -61,28 +61,28 @@ describe('two-phase commit', () => {
   test('the status of a transaction: alive, expired, committed', async () => {
     const start = await txn.issuedTs();
     await txn.prewrite({ a: '1', b: '2' }, start);
-    const ask = (lockTs: bigint, currentTs: bigint): Promise<kvrpcpb.CheckTxnStatusResponse> =>
-      txn.ask(commands.KvCheckTxnStatus, 'a', {
+    const call = (lockTs: bigint, currentTs: bigint): Promise<kvrpcpb.CheckTxnStatusResponse> =>
+      txn.call(commands.KvCheckTxnStatus, 'a', {
         primaryKey: utf8('a'),
         lockTs,
         callerStartTs: 0n,
         currentTs,
         rollbackIfNotExist: true,
       });
-    expect(await ask(start, start)).toMatchObject({ lockTtl: 3000n, commitVersion: 0n, action: 0 });
-    expect(await ask(start, await txn.issuedTs(3100))).toMatchObject({
+    expect(await call(start, start)).toMatchObject({ lockTtl: 3000n, commitVersion: 0n, action: 0 });
+    expect(await call(start, await txn.issuedTs(3100))).toMatchObject({
       lockTtl: 0n,
       action: kvrpcpb.Action.TTLExpireRollback,
     });
     const [again, commitVersion] = [await txn.issuedTs(), await txn.issuedTs()];
     await txn.put({ a: '3' }, again, commitVersion);
-    expect(await ask(again, await txn.issuedTs())).toMatchObject({ commitVersion });
+    expect(await call(again, await txn.issuedTs())).toMatchObject({ commitVersion });
   });
 
   test("a heartbeat extends a lock's TTL, and fails once the lock is gone", async () => {
     await txn.prewrite({ a: '1' }, 10n);
     const beat = (startVersion: bigint): Promise<kvrpcpb.TxnHeartBeatResponse> =>
-      txn.ask(commands.KvTxnHeartBeat, 'a', { primaryLock: utf8('a'), startVersion, adviseLockTtl: 9000n });
+      txn.call(commands.KvTxnHeartBeat, 'a', { primaryLock: utf8('a'), startVersion, adviseLockTtl: 9000n });
     expect((await beat(10n)).lockTtl).toBe(9000n);
     expect((await beat(11n)).error?.txnNotFound).toMatchObject({ startTs: 11n });
   });
@@ -91,7 +91,7 @@ describe('two-phase commit', () => {
 describe('resolving locks', () => {
   test('with keys: commits them', async () => {
     await txn.prewrite({ a: '1', b: '2' }, 10n);
-    await txn.ask(commands.KvResolveLock, 'a', { keys: [utf8('b')], startVersion: 10n, commitVersion: 20n });
+    await txn.call(commands.KvResolveLock, 'a', { keys: [utf8('b')], startVersion: 10n, commitVersion: 20n });
     expect(await txn.read('b', 30n)).toBe('2');
     expect((await txn.get('a', 30n)).error?.locked).toBeDefined();
   });
@@ -101,25 +101,25 @@ describe('resolving locks', () => {
     await txn.prewrite(values, 10n);
     await txn.prewrite({ x: '1' }, 11n);
     await txn.prewrite({ y: '1' }, 12n);
-    await txn.ask(commands.KvResolveLock, 'a', { startVersion: 10n, commitVersion: 20n });
-    const scan = await txn.ask(commands.KvScan, 'a', { endKey: utf8('l'), limit: 1000, version: 20n });
+    await txn.call(commands.KvResolveLock, 'a', { startVersion: 10n, commitVersion: 20n });
+    const scan = await txn.call(commands.KvScan, 'a', { endKey: utf8('l'), limit: 1000, version: 20n });
     expect(rows(scan.pairs).filter((row) => row.endsWith('=v'))).toHaveLength(600);
-    await txn.ask(commands.KvResolveLock, 'a', {
+    await txn.call(commands.KvResolveLock, 'a', {
       txnInfos: [
         { txn: 11n, status: 0n },
         { txn: 12n, status: 30n },
       ],
     });
     expect([await txn.read('x', 40n), await txn.read('y', 40n)]).toEqual([undefined, '1']);
-    expect((await txn.ask(commands.KvScanLock, 'a', { maxVersion: 100n })).locks).toEqual([]);
+    expect((await txn.call(commands.KvScanLock, 'a', { maxVersion: 100n })).locks).toEqual([]);
   });
 
   test('batches are also limited by bytes, for long keys', async () => {
     const values = Object.fromEntries(Array.from({ length: 40 }, (_, i) => [`${i}${'k'.repeat(3000)}`, 'v']));
     await txn.prewrite(values, 10n);
-    const reply = await txn.ask(commands.KvResolveLock, 'a', { startVersion: 10n, commitVersion: 0n });
+    const reply = await txn.call(commands.KvResolveLock, 'a', { startVersion: 10n, commitVersion: 0n });
     expect(reply.error).toBeUndefined();
-    expect((await txn.ask(commands.KvScanLock, 'a', { maxVersion: 100n })).locks).toEqual([]);
+    expect((await txn.call(commands.KvScanLock, 'a', { maxVersion: 100n })).locks).toEqual([]);
   });
 });
 
@@ -129,7 +129,7 @@ describe('pessimistic locks', () => {
     expect(reply).toMatchObject({ errors: [], notFounds: [true] });
     expect(await txn.read('a', 20n)).toBeUndefined();
     expect((await txn.lock(['a'], 11n)).errors[0]?.locked).toMatchObject({ lockVersion: 10n });
-    expect((await txn.ask(commands.KvScanLock, 'a', { maxVersion: 50n })).locks).toHaveLength(1);
+    expect((await txn.call(commands.KvScanLock, 'a', { maxVersion: 50n })).locks).toHaveLength(1);
     const { errors } = await txn.prewrite({ a: '1' }, 10n, {
       forUpdateTs: 10n,
       pessimisticActions: [kvrpcpb.PrewriteRequest_PessimisticAction.DO_PESSIMISTIC_CHECK],
@@ -138,8 +138,8 @@ describe('pessimistic locks', () => {
     await txn.commit(['a'], 10n, 20n);
     expect(await txn.read('a', 20n)).toBe('1');
     await txn.lock(['a', 'b'], 30n);
-    await txn.ask(commands.KVPessimisticRollback, 'a', { startVersion: 30n, forUpdateTs: 30n });
-    expect((await txn.ask(commands.KvScanLock, 'a', { maxVersion: 50n })).locks).toEqual([]);
+    await txn.call(commands.KVPessimisticRollback, 'a', { startVersion: 30n, forUpdateTs: 30n });
+    expect((await txn.call(commands.KvScanLock, 'a', { maxVersion: 50n })).locks).toEqual([]);
     expect((await txn.lock(['a', 'b'], 31n)).errors).toEqual([]);
   });
 
@@ -147,7 +147,7 @@ describe('pessimistic locks', () => {
     await txn.put({ a: '1' }, 10n, 20n);
     expect((await txn.lock(['a'], 15n)).errors[0]?.conflict?.conflictCommitTs).toBe(20n);
     await txn.lock(['a'], 30n);
-    await txn.ask(commands.KVPessimisticRollback, 'a', { startVersion: 30n, forUpdateTs: 30n, keys: [utf8('a')] });
+    await txn.call(commands.KVPessimisticRollback, 'a', { startVersion: 30n, forUpdateTs: 30n, keys: [utf8('a')] });
     expect((await txn.lock(['a'], 40n)).errors).toEqual([]);
   });
 });
@@ -156,17 +156,22 @@ describe('region boundaries and key modes', () => {
   test('a key or range outside the region is an abort, even with a valid epoch', async () => {
     const [id = 0n] = await txn.sim.run(txn.sim.cluster.splitRegion('m'));
     expect(id).toBeGreaterThan(0n);
-    const get = await txn.ask(commands.KvGet, 'a', { key: utf8('x'), version: 5n });
+    const get = await txn.call(commands.KvGet, 'a', { key: utf8('x'), version: 5n });
     expect(get.error?.abort).toContain('InvalidReqRange');
-    const scan = await txn.ask(commands.KvScan, 'a', { startKey: utf8('a'), endKey: utf8('z'), limit: 1, version: 5n });
+    const scan = await txn.call(commands.KvScan, 'a', {
+      startKey: utf8('a'),
+      endKey: utf8('z'),
+      limit: 1,
+      version: 5n,
+    });
     expect(scan.error?.abort).toContain('InvalidReqRange');
-    const write = await txn.ask(commands.KvPrewrite, 'a', {
+    const write = await txn.call(commands.KvPrewrite, 'a', {
       mutations: [{ key: utf8('x'), value: utf8('1') }],
       primaryLock: utf8('x'),
       startVersion: 5n,
     });
     expect(write.errors[0]?.abort).toContain('InvalidReqRange');
-    const lock = await txn.ask(commands.KvPessimisticLock, 'a', {
+    const lock = await txn.call(commands.KvPessimisticLock, 'a', {
       ...txn.lockRequest(['x'], 5n),
     });
     expect(lock.errors[0]?.abort).toContain('InvalidReqRange');
@@ -176,20 +181,20 @@ describe('region boundaries and key modes', () => {
     await txn.put({ k1: 'v', k2: 'v', k3: 'v', k4: 'v', k5: 'v' }, 1n, 2n);
     await txn.put({ k2: 'w', k5: 'w' }, 3n, 4n);
     const left = async (startKey: string, endKey: string, refusal?: string): Promise<string> => {
-      const reply = await txn.ask(commands.KvDeleteRange, 'k', { startKey: utf8(startKey), endKey: utf8(endKey) });
+      const reply = await txn.call(commands.KvDeleteRange, 'k', { startKey: utf8(startKey), endKey: utf8(endKey) });
       expect([reply.regionError?.message, reply.error]).toEqual([refusal, '']);
-      const { pairs } = await txn.ask(commands.KvScan, 'k', { startKey: utf8('k'), limit: 9, version: 9n });
+      const { pairs } = await txn.call(commands.KvScan, 'k', { startKey: utf8('k'), limit: 9, version: 9n });
       return rows(pairs).join(' ');
     };
     expect(await left('k2', 'k4')).toBe('k1=v k4=v k5=w');
     expect(await txn.read('k2', 3n)).toBeUndefined();
-    const refused = (start: string, end: string): string => {
+    const invalidRange = (start: string, end: string): string => {
       const [from, to] = [start, end].map((key) => `[${Array.from(encodeBytes(utf8(key))).join(', ')}]`);
       return `invalid delete range command, start_key: ${from}, end_key: ${to}`;
     };
-    expect(await left('k5', 'k5', refused('k5', 'k5'))).toBe('k1=v k4=v k5=w');
+    expect(await left('k5', 'k5', invalidRange('k5', 'k5'))).toBe('k1=v k4=v k5=w');
     // Bounds are encoded, and so an empty end is the lowest key.
-    expect(await left('k5', '', refused('k5', ''))).toBe('k1=v k4=v k5=w');
+    expect(await left('k5', '', invalidRange('k5', ''))).toBe('k1=v k4=v k5=w');
     expect(await left('k41', 'k42')).toBe('k1=v k4=v k5=w');
     expect(await left('k40', 'k50')).toBe('k1=v k4=v');
     expect(await left('k0', 'k9')).toBe('');
@@ -197,14 +202,14 @@ describe('region boundaries and key modes', () => {
 
   test('KvDeleteRange with notify_only still checks the region, and deletes nothing', async () => {
     await txn.put({ k: 'v' }, 1n, 2n);
-    const ask = (endKey: string, part: Partial<kvrpcpb.Context> = {}): Promise<kvrpcpb.DeleteRangeResponse> => {
+    const call = (endKey: string, part: Partial<kvrpcpb.Context> = {}): Promise<kvrpcpb.DeleteRangeResponse> => {
       const context = txn.sim.context('k', undefined, part);
       const request = { context, startKey: utf8('a'), endKey: utf8(endKey), notifyOnly: true };
       return txn.sim.call(commands.KvDeleteRange, context.peer?.storeId ?? 0n, request);
     };
-    expect((await ask('z')).regionError).toBeUndefined();
-    expect((await ask('')).regionError?.message).toContain('invalid delete range command');
-    const stale = await ask('z', { regionEpoch: { confVer: 1n, version: 99n } });
+    expect((await call('z')).regionError).toBeUndefined();
+    expect((await call('')).regionError?.message).toContain('invalid delete range command');
+    const stale = await call('z', { regionEpoch: { confVer: 1n, version: 99n } });
     expect(stale.regionError?.epochNotMatch).toBeDefined();
     expect(await txn.read('k', 3n)).toBe('v');
   });
@@ -228,24 +233,24 @@ describe('region boundaries and key modes', () => {
 
 test('raw data in the lock column family fails only the requests that read it', async () => {
   const key = utf8('a');
-  await txn.ask(commands.RawPut, 'a', { key: encodeBytes(key), value: utf8('v'), cf: 'lock' });
+  await txn.call(commands.RawPut, 'a', { key: encodeBytes(key), value: utf8('v'), cf: 'lock' });
   for (let i = 0; i < 2; i += 1) {
     expect((await txn.get('a', 20n)).error?.abort).toContain('bad format');
     expect((await txn.prewrite({ a: '1' }, 10n)).errors[0]?.abort).toContain('bad format');
     expect((await txn.lock(['a'], 10n)).errors[0]?.abort).toContain('bad format');
   }
-  const many = await txn.ask(commands.KvBatchGet, 'a', { keys: [key], version: 20n });
+  const many = await txn.call(commands.KvBatchGet, 'a', { keys: [key], version: 20n });
   expect([many.error?.abort, many.pairs[0]?.error?.abort]).toEqual(
     Array(2).fill(expect.stringContaining('bad format')),
   );
-  const scan = await txn.ask(commands.KvScan, 'a', { limit: 9, version: 20n });
+  const scan = await txn.call(commands.KvScan, 'a', { limit: 9, version: 20n });
   expect(scan.error?.abort).toContain('bad format');
-  expect((await txn.ask(commands.KvScanLock, 'a', { maxVersion: 20n })).error?.abort).toContain('bad format');
-  expect((await txn.ask(commands.KvResolveLock, 'a', { startVersion: 9n })).error?.abort).toContain('bad format');
-  const swept = await txn.ask(commands.KVPessimisticRollback, 'a', { startVersion: 9n, forUpdateTs: 9n });
+  expect((await txn.call(commands.KvScanLock, 'a', { maxVersion: 20n })).error?.abort).toContain('bad format');
+  expect((await txn.call(commands.KvResolveLock, 'a', { startVersion: 9n })).error?.abort).toContain('bad format');
+  const swept = await txn.call(commands.KVPessimisticRollback, 'a', { startVersion: 9n, forUpdateTs: 9n });
   expect(swept.errors[0]?.abort).toContain('bad format');
-  expect((await txn.ask(commands.MvccGetByKey, 'a', { key })).error).toContain('bad format');
-  await txn.ask(commands.RawDelete, 'a', { key: encodeBytes(key), cf: 'lock' });
+  expect((await txn.call(commands.MvccGetByKey, 'a', { key })).error).toContain('bad format');
+  await txn.call(commands.RawDelete, 'a', { key: encodeBytes(key), cf: 'lock' });
   await txn.put({ a: '1' }, 10n, 20n);
   expect(await txn.read('a', 20n)).toBe('1');
 });

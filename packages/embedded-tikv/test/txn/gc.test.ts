@@ -21,15 +21,15 @@ async function createKeyspace(name: string, config: Record<string, string>): Pro
   return (JSON.parse(typeof reply?.body === 'string' ? reply.body : '') as { id: number }).id;
 }
 
-async function askPd<Req, Res>({ path, request, response }: Method<Req, Res>, asked: DeepPartial<Req>): Promise<Res> {
+async function callPd<Req, Res>({ path, request, response }: Method<Req, Res>, fields: DeepPartial<Req>): Promise<Res> {
   const channel = txn.sim.network.open(txn.sim.cluster.pdEndpoints[0] ?? '');
   const header = { clusterId: txn.sim.cluster.clusterId };
-  const bytes = request.encode(request.fromPartial({ header, ...(asked as object) } as DeepPartial<Req>));
+  const bytes = request.encode(request.fromPartial({ header, ...(fields as object) } as DeepPartial<Req>));
   const reply = await txn.sim.run(
     new Promise<Uint8Array>((resolve, reject) => {
-      channel.unary(path, bytes, { deadline: Infinity }, (failure, answer) => {
-        if (answer === undefined) reject(new Error(failure?.message));
-        else resolve(answer);
+      channel.unary(path, bytes, { deadline: Infinity }, (failure, reply) => {
+        if (reply === undefined) reject(new Error(failure?.message));
+        else resolve(reply);
       });
     }),
   );
@@ -40,9 +40,9 @@ async function askPd<Req, Res>({ path, request, response }: Method<Req, Res>, as
 async function advance(keyspaceId: number | undefined, target: bigint): Promise<void> {
   const keyspaceScope =
     keyspaceId === undefined ? undefined : { keyspace: { $case: 'keyspaceId' as const, keyspaceId } };
-  const asked = { target, ...(keyspaceScope === undefined ? {} : { keyspaceScope }) };
-  expect((await askPd(pdMethods.AdvanceTxnSafePoint, asked)).newTxnSafePoint).toBe(target);
-  expect((await askPd(pdMethods.AdvanceGCSafePoint, asked)).newGcSafePoint).toBe(target);
+  const fields = { target, ...(keyspaceScope === undefined ? {} : { keyspaceScope }) };
+  expect((await callPd(pdMethods.AdvanceTxnSafePoint, fields)).newTxnSafePoint).toBe(target);
+  expect((await callPd(pdMethods.AdvanceGCSafePoint, fields)).newGcSafePoint).toBe(target);
 }
 
 const context = { apiVersion: kvrpcpb.APIVersion.V2 };
@@ -53,11 +53,11 @@ async function fill(keyspaceId: number): Promise<void> {
     for (const startVersion of [10n, 30n]) {
       const name = Buffer.from(key);
       const mutations = [{ op: kvrpcpb.Op.Put, key: name, value: utf8(`${startVersion}`) }];
-      const asked = { context, mutations, primaryLock: name, startVersion, lockTtl: 3000n };
+      const fields = { context, mutations, primaryLock: name, startVersion, lockTtl: 3000n };
       const at = Buffer.from(prefixOf(keyspaceId)).toString('latin1') + 'a';
-      expect(await txn.ask(commands.KvPrewrite, at, asked)).toMatchObject({ errors: [], regionError: undefined });
+      expect(await txn.call(commands.KvPrewrite, at, fields)).toMatchObject({ errors: [], regionError: undefined });
       const commitVersion = startVersion + 10n;
-      const committed = await txn.ask(commands.KvCommit, at, { context, keys: [name], startVersion, commitVersion });
+      const committed = await txn.call(commands.KvCommit, at, { context, keys: [name], startVersion, commitVersion });
       expect(committed.error).toBeUndefined();
     }
   }

@@ -53,20 +53,20 @@ describe('max_ts (§2.5, §3.6, §4.8.2)', () => {
     }));
 
   test.each<readonly [string, (txn: TxnClient, ts: bigint) => Promise<unknown>]>([
-    ['KvBatchGet', (txn, version) => txn.ask(commands.KvBatchGet, 'x', { keys: [utf8('x')], version })],
-    ['KvScan', (txn, version) => txn.ask(commands.KvScan, 'x', { limit: 1, version })],
-    ['KvScanLock', (txn, maxVersion) => txn.ask(commands.KvScanLock, 'x', { maxVersion })],
-    ['KvBufferBatchGet', (txn, version) => txn.ask(commands.KvBufferBatchGet, 'x', { keys: [utf8('x')], version })],
+    ['KvBatchGet', (txn, version) => txn.call(commands.KvBatchGet, 'x', { keys: [utf8('x')], version })],
+    ['KvScan', (txn, version) => txn.call(commands.KvScan, 'x', { limit: 1, version })],
+    ['KvScanLock', (txn, maxVersion) => txn.call(commands.KvScanLock, 'x', { maxVersion })],
+    ['KvBufferBatchGet', (txn, version) => txn.call(commands.KvBufferBatchGet, 'x', { keys: [utf8('x')], version })],
     [
       'KvCheckTxnStatus',
       (txn, callerStartTs) =>
-        txn.ask(commands.KvCheckTxnStatus, 'x', { primaryKey: utf8('x'), lockTs: 1n, callerStartTs }),
+        txn.call(commands.KvCheckTxnStatus, 'x', { primaryKey: utf8('x'), lockTs: 1n, callerStartTs }),
     ],
     [
       'KvCheckSecondaryLocks',
-      (txn, startVersion) => txn.ask(commands.KvCheckSecondaryLocks, 'x', { keys: [utf8('x')], startVersion }),
+      (txn, startVersion) => txn.call(commands.KvCheckSecondaryLocks, 'x', { keys: [utf8('x')], startVersion }),
     ],
-    ['KvCleanup', (txn, startVersion) => txn.ask(commands.KvCleanup, 'x', { key: utf8('x'), startVersion })],
+    ['KvCleanup', (txn, startVersion) => txn.call(commands.KvCleanup, 'x', { key: utf8('x'), startVersion })],
     ['KvPessimisticLock with values', (txn, ts) => txn.lock(['x'], ts, { returnValues: true })],
     [
       'KvPrewrite of an insert',
@@ -87,9 +87,9 @@ describe('max_ts (§2.5, §3.6, §4.8.2)', () => {
     ['KvCommit', (txn, ts) => txn.commit(['x'], 5n, ts)],
     [
       'KvTxnHeartBeat',
-      (txn, ts) => txn.ask(commands.KvTxnHeartBeat, 'x', { primaryLock: utf8('x'), startVersion: ts }),
+      (txn, ts) => txn.call(commands.KvTxnHeartBeat, 'x', { primaryLock: utf8('x'), startVersion: ts }),
     ],
-    ['KvBatchRollback', (txn, ts) => txn.ask(commands.KvBatchRollback, 'x', { keys: [utf8('x')], startVersion: ts })],
+    ['KvBatchRollback', (txn, ts) => txn.call(commands.KvBatchRollback, 'x', { keys: [utf8('x')], startVersion: ts })],
   ])('%s does not', (_name, command) =>
     withCluster(async (txn) => {
       const [now, later] = [txn.ts(), txn.ts(50)];
@@ -157,9 +157,9 @@ describe('locks of in-flight async and one-phase commits (§2.5)', () => {
       const version = await txn.issuedTs();
       const blocked = [
         (await txn.get('a', version)).error?.locked,
-        (await txn.ask(commands.KvBatchGet, 'a', { keys: [utf8('b'), utf8('a')], version })).error?.locked,
-        (await txn.ask(commands.KvScan, 'a', { limit: 9, version })).error?.locked,
-        (await txn.ask(commands.KvScanLock, 'a', { maxVersion: version })).error?.locked,
+        (await txn.call(commands.KvBatchGet, 'a', { keys: [utf8('b'), utf8('a')], version })).error?.locked,
+        (await txn.call(commands.KvScan, 'a', { limit: 9, version })).error?.locked,
+        (await txn.call(commands.KvScanLock, 'a', { maxVersion: version })).error?.locked,
       ];
       expect(blocked.map((lock) => lock?.useAsyncCommit ?? 'not blocked')).not.toContain('not blocked');
       expect((await txn.get('b', version)).notFound).toBe(true);
@@ -191,10 +191,10 @@ describe('pessimistic locks in memory (§5.5)', () => {
     withCluster(async (txn) => {
       await txn.lock(['a', 'b', 'c'], 10n);
       expect(inMemory(txn)).toEqual(['a true', 'b true', 'c true']);
-      await txn.ask(commands.KvTxnHeartBeat, 'b', { primaryLock: utf8('b'), startVersion: 10n, adviseLockTtl: 9000n });
+      await txn.call(commands.KvTxnHeartBeat, 'b', { primaryLock: utf8('b'), startVersion: 10n, adviseLockTtl: 9000n });
       expect(inMemory(txn)).toEqual(['a true', 'b false', 'c true']);
       await txn.prewrite({ a: '1' }, 10n, { forUpdateTs: 10n, pessimisticActions: [DO_PESSIMISTIC_CHECK] });
-      await txn.ask(commands.KVPessimisticRollback, 'a', { keys: [utf8('c')], startVersion: 10n, forUpdateTs: 10n });
+      await txn.call(commands.KVPessimisticRollback, 'a', { keys: [utf8('c')], startVersion: 10n, forUpdateTs: 10n });
       expect(inMemory(txn)).toEqual(['a false', 'b false']);
     }));
 
@@ -296,7 +296,7 @@ describe('pessimistic locks in memory (§5.5)', () => {
     withCluster(async (txn) => {
       await txn.put({ a: '1', b: '2' }, 1n, 2n);
       await txn.lock(['a', 'b', 'c'], 10n);
-      await txn.ask(commands.KvDeleteRange, 'a', { startKey: utf8('a'), endKey: utf8('b') });
+      await txn.call(commands.KvDeleteRange, 'a', { startKey: utf8('a'), endKey: utf8('b') });
       expect([inMemory(txn), await txn.read('a', 20n), await txn.read('b', 20n)]).toEqual([
         ['b true', 'c true'],
         undefined,
@@ -316,7 +316,7 @@ test('a write whose outcome its leader cannot learn gets no response, and leaves
   await txn.sim.clock.advance(1000);
   const mutations = [{ op: kvrpcpb.Op.Put, key: utf8('k'), value: utf8('lost') }];
   const lost = txn.send(commands.KvPrewrite, 'k', { mutations, primaryLock: utf8('k'), startVersion: 10n });
-  const answer = lost.then(
+  const response = lost.then(
     (reply) => reply,
     () => 'none',
   );
@@ -334,6 +334,6 @@ test('a write whose outcome its leader cannot learn gets no response, and leaves
   await txn.put({ k: 'next' }, 2000n, 2001n);
   expect(await txn.read('k', 3000n)).toBe('next');
   // The old leader does not know whether the write was applied, so it must not respond.
-  expect(await txn.sim.run(answer)).toBe('none');
+  expect(await txn.sim.run(response)).toBe('none');
   await txn.close();
 });

@@ -21,7 +21,7 @@ afterEach(() => txn.close());
 
 /** Rolls a lock back, and lets the responses to its waiters arrive. */
 const rollBack = async (key: string, startVersion: bigint): Promise<void> => {
-  await txn.ask(commands.KVPessimisticRollback, key, {
+  await txn.call(commands.KVPessimisticRollback, key, {
     keys: [utf8(key)],
     startVersion,
     forUpdateTs: startVersion,
@@ -82,14 +82,14 @@ describe('waiting for a lock (§5.3)', () => {
   });
 
   test.each([
-    ['KvBatchRollback', () => txn.ask(commands.KvBatchRollback, 'a', { keys: [utf8('a')], startVersion: 10n })],
-    ['KvCleanup', () => txn.ask(commands.KvCleanup, 'a', { key: utf8('a'), startVersion: 10n })],
-    ['KvResolveLock of keys', () => txn.ask(commands.KvResolveLock, 'a', { keys: [utf8('a')], startVersion: 10n })],
-    ['KvResolveLock of a region', () => txn.ask(commands.KvResolveLock, 'a', { startVersion: 10n })],
+    ['KvBatchRollback', () => txn.call(commands.KvBatchRollback, 'a', { keys: [utf8('a')], startVersion: 10n })],
+    ['KvCleanup', () => txn.call(commands.KvCleanup, 'a', { key: utf8('a'), startVersion: 10n })],
+    ['KvResolveLock of keys', () => txn.call(commands.KvResolveLock, 'a', { keys: [utf8('a')], startVersion: 10n })],
+    ['KvResolveLock of a region', () => txn.call(commands.KvResolveLock, 'a', { startVersion: 10n })],
     [
       'KvCheckTxnStatus of an expired lock',
       async () =>
-        txn.ask(commands.KvCheckTxnStatus, 'a', {
+        txn.call(commands.KvCheckTxnStatus, 'a', {
           primaryKey: utf8('a'),
           lockTs: 10n,
           currentTs: await txn.issuedTs(),
@@ -154,8 +154,8 @@ describe('waiting for a lock (§5.3)', () => {
     await txn.lock(['a'], 10n);
     const waiting = txn.sendLock(['a'], 20n, { context: { resourceGroupTag: utf8('tag') } });
     await txn.sim.clock.advance(7);
-    const ask = (): Promise<kvrpcpb.GetLockWaitInfoResponse> => txn.ask(commands.GetLockWaitInfo, 'a', {});
-    const [entry, ...more] = (await ask()).entries;
+    const call = (): Promise<kvrpcpb.GetLockWaitInfoResponse> => txn.call(commands.GetLockWaitInfo, 'a', {});
+    const [entry, ...more] = (await call()).entries;
     expect(more).toEqual([]);
     expect(entry).toMatchObject({ txn: 20n, waitForTxn: 10n, keyHash: fingerprint64(utf8('a')) });
     expect([Buffer.from(entry?.key ?? []).toString(), Buffer.from(entry?.resourceGroupTag ?? []).toString()]).toEqual([
@@ -164,7 +164,7 @@ describe('waiting for a lock (§5.3)', () => {
     ]);
     await txn.sim.run(txn.sim.cluster.restartStore(txn.sim.region('a').leaderStoreId ?? 0n));
     await txn.sim.clock.advance(500);
-    expect((await ask()).entries).toEqual([]);
+    expect((await call()).entries).toEqual([]);
     expect(waiting.value).toBeUndefined();
   });
 

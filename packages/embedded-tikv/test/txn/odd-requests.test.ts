@@ -56,10 +56,10 @@ class OddRequests {
     const limit = this.one(0, 1, 0xffffffff);
     const cf = this.one('', 'default', 'lock', 'write', 'none');
     const pessimistic = { startVersion, forUpdateTs: this.#ts() };
-    const asks: readonly [() => Promise<unknown>, ...(() => Promise<unknown>)[]] = [
-      () => to.ask(commands.KvGet, at, { context, key, version: startVersion }),
-      () => to.ask(commands.KvBatchGet, at, { context, keys, version: startVersion }),
-      () => to.ask(commands.KvScan, at, { context, ...range, limit, version: startVersion, reverse: this.#flag() }),
+    const senders: readonly [() => Promise<unknown>, ...(() => Promise<unknown>)[]] = [
+      () => to.call(commands.KvGet, at, { context, key, version: startVersion }),
+      () => to.call(commands.KvBatchGet, at, { context, keys, version: startVersion }),
+      () => to.call(commands.KvScan, at, { context, ...range, limit, version: startVersion, reverse: this.#flag() }),
       () => {
         const mutations = this.some(this.#mutation, this.one(3, 14));
         const pessimisticActions = this.some(
@@ -68,11 +68,11 @@ class OddRequests {
         );
         const secondaries = { useAsyncCommit: this.#flag(), secondaries: keys, tryOnePc: this.#flag() };
         const whole = { mutations, pessimisticActions, primaryLock: key, lockTtl: this.one(0n, 9n, newest) };
-        return to.ask(commands.KvPrewrite, at, { ...pessimistic, ...whole, ...secondaries, maxCommitTs: this.#ts() });
+        return to.call(commands.KvPrewrite, at, { ...pessimistic, ...whole, ...secondaries, maxCommitTs: this.#ts() });
       },
-      () => to.ask(commands.KvCommit, at, { keys, startVersion, commitVersion: this.#ts() }),
-      () => to.ask(commands.KvCleanup, at, { key, startVersion, currentTs: this.#ts() }),
-      () => to.ask(commands.KvBatchRollback, at, { keys, startVersion }),
+      () => to.call(commands.KvCommit, at, { keys, startVersion, commitVersion: this.#ts() }),
+      () => to.call(commands.KvCleanup, at, { key, startVersion, currentTs: this.#ts() }),
+      () => to.call(commands.KvBatchRollback, at, { keys, startVersion }),
       () => {
         const waiting = {
           waitTimeout: this.one(-1n, 0n, 10n, 1n << 62n),
@@ -80,31 +80,37 @@ class OddRequests {
         };
         const wanted = { lockOnlyIfExists: this.#flag(), returnValues: this.#flag(), checkExistence: this.#flag() };
         const whole = { mutations: this.some(this.#lockMutation, 2), primaryLock: key, isFirstLock: this.#flag() };
-        return to.ask(commands.KvPessimisticLock, at, { ...pessimistic, ...whole, ...waiting, ...wanted, lockTtl: 9n });
+        return to.call(commands.KvPessimisticLock, at, {
+          ...pessimistic,
+          ...whole,
+          ...waiting,
+          ...wanted,
+          lockTtl: 9n,
+        });
       },
-      () => to.ask(commands.KVPessimisticRollback, at, { ...pessimistic, keys }),
-      () => to.ask(commands.KvTxnHeartBeat, at, { primaryLock: key, startVersion, adviseLockTtl: this.#ts() }),
+      () => to.call(commands.KVPessimisticRollback, at, { ...pessimistic, keys }),
+      () => to.call(commands.KvTxnHeartBeat, at, { primaryLock: key, startVersion, adviseLockTtl: this.#ts() }),
       () => {
         const how = { rollbackIfNotExist: this.#flag(), forceSyncCommit: this.#flag(), verifyIsPrimary: this.#flag() };
         const times = { lockTs: startVersion, callerStartTs: this.#ts(), currentTs: this.#ts() };
-        return to.ask(commands.KvCheckTxnStatus, at, { primaryKey: key, ...times, ...how });
+        return to.call(commands.KvCheckTxnStatus, at, { primaryKey: key, ...times, ...how });
       },
-      () => to.ask(commands.KvCheckSecondaryLocks, at, { keys, startVersion }),
-      () => to.ask(commands.KvScanLock, at, { ...range, limit, maxVersion: startVersion }),
-      () => to.ask(commands.KvResolveLock, at, { startVersion, commitVersion: this.#ts(), keys }),
+      () => to.call(commands.KvCheckSecondaryLocks, at, { keys, startVersion }),
+      () => to.call(commands.KvScanLock, at, { ...range, limit, maxVersion: startVersion }),
+      () => to.call(commands.KvResolveLock, at, { startVersion, commitVersion: this.#ts(), keys }),
       () => {
         const mutations = this.some(this.#mutation);
-        return to.ask(commands.KvFlush, at, { mutations, primaryKey: key, startTs: startVersion, generation: 1n });
+        return to.call(commands.KvFlush, at, { mutations, primaryKey: key, startTs: startVersion, generation: 1n });
       },
-      () => to.ask(commands.KvBufferBatchGet, at, { keys, version: startVersion }),
-      () => to.ask(commands.MvccGetByKey, at, { key }),
-      () => to.ask(commands.MvccGetByStartTs, at, { startTs: startVersion }),
-      () => to.ask(commands.SplitRegion, at, { splitKeys: this.some(this.#key, 1) }),
-      () => to.ask(commands.RawPut, at, { key, value: this.#value(), cf, forCas: this.#flag() }),
-      () => to.ask(commands.RawDeleteRange, at, { ...range, cf: this.one('lock', 'write') }),
-      () => to.ask(commands.RawScan, at, { ...range, limit, cf, reverse: this.#flag() }),
+      () => to.call(commands.KvBufferBatchGet, at, { keys, version: startVersion }),
+      () => to.call(commands.MvccGetByKey, at, { key }),
+      () => to.call(commands.MvccGetByStartTs, at, { startTs: startVersion }),
+      () => to.call(commands.SplitRegion, at, { splitKeys: this.some(this.#key, 1) }),
+      () => to.call(commands.RawPut, at, { key, value: this.#value(), cf, forCas: this.#flag() }),
+      () => to.call(commands.RawDeleteRange, at, { ...range, cf: this.one('lock', 'write') }),
+      () => to.call(commands.RawScan, at, { ...range, limit, cf, reverse: this.#flag() }),
     ];
-    return this.one(...asks)();
+    return this.one(...senders)();
   }
 }
 

@@ -21,17 +21,17 @@ async function lockOverCommit(more = {}): Promise<void> {
 }
 
 const rawPut = (cf: string, at: Uint8Array, value: Uint8Array): Promise<kvrpcpb.RawPutResponse> =>
-  txn.ask(commands.RawPut, 'a', { cf, key: at, value });
+  txn.call(commands.RawPut, 'a', { cf, key: at, value });
 
 type Row = [title: string, command: string, cause: string, send: () => Promise<unknown>, EmbeddedClusterOptions?];
 
 const rows: Row[] = [
-  ['a delete in lock', 'RawDelete', 'memcomparable', () => txn.ask(commands.RawDelete, 'a', { key, cf: 'lock' })],
+  ['a delete in lock', 'RawDelete', 'memcomparable', () => txn.call(commands.RawDelete, 'a', { key, cf: 'lock' })],
   [
     'an atomic batch delete in lock',
     'RawBatchDelete',
     'memcomparable',
-    () => txn.ask(commands.RawBatchDelete, 'a', { keys: [key], cf: 'lock', forCas: true }),
+    () => txn.call(commands.RawBatchDelete, 'a', { keys: [key], cf: 'lock', forCas: true }),
   ],
   ['a put of a lock record', 'RawPut', 'memcomparable', () => rawPut('lock', key, lockRecord)],
   ['a put of a write record', 'RawPut', 'memcomparable', () => rawPut('write', utf8('a12345678'), writeRecord)],
@@ -39,7 +39,7 @@ const rows: Row[] = [
     'a swap to a lock record',
     'RawCompareAndSwap',
     'memcomparable',
-    () => txn.ask(commands.RawCompareAndSwap, 'a', { key, cf: 'lock', value: lockRecord, previousNotExist: true }),
+    () => txn.call(commands.RawCompareAndSwap, 'a', { key, cf: 'lock', value: lockRecord, previousNotExist: true }),
   ],
   [
     'puts in write that differ in the last 8 bytes',
@@ -47,10 +47,10 @@ const rows: Row[] = [
     'same row',
     () => {
       const pairs = ['a00000001', 'a00000002'].map((one) => ({ key: utf8(one), value: key }));
-      return txn.ask(commands.RawBatchPut, 'a', { pairs, cf: 'write' });
+      return txn.call(commands.RawBatchPut, 'a', { pairs, cf: 'write' });
     },
   ],
-  ['a TTL read without TTL', 'RawGetKeyTTL', 'non-ttl store', () => txn.ask(commands.RawGetKeyTTL, 'a', { key })],
+  ['a TTL read without TTL', 'RawGetKeyTTL', 'non-ttl store', () => txn.call(commands.RawGetKeyTTL, 'a', { key })],
   [
     'a shared lock before 8.5',
     'KvPessimisticLock',
@@ -69,20 +69,25 @@ const rows: Row[] = [
     'one key twice',
     'KvFlush',
     'same key',
-    () => txn.ask(commands.KvFlush, 'a', { mutations: [{ key }, { key }], startTs: 10n, generation: 1n }),
+    () => txn.call(commands.KvFlush, 'a', { mutations: [{ key }, { key }], startTs: 10n, generation: 1n }),
   ],
-  ['keys without a transaction', 'KvResolveLock', 'start', () => txn.ask(commands.KvResolveLock, 'a', { keys: [key] })],
+  [
+    'keys without a transaction',
+    'KvResolveLock',
+    'start',
+    () => txn.call(commands.KvResolveLock, 'a', { keys: [key] }),
+  ],
   [
     'a buffer read of a pessimistic lock',
     'KvBufferBatchGet',
     'lock of type pessimistic',
-    () => txn.lock(['a'], 10n).then(() => txn.ask(commands.KvBufferBatchGet, 'a', { keys: [key], version: 10n })),
+    () => txn.lock(['a'], 10n).then(() => txn.call(commands.KvBufferBatchGet, 'a', { keys: [key], version: 10n })),
   ],
   [
     'a rollback of a lock over its commit',
     'KvBatchRollback',
     'txn record found but not expected',
-    () => lockOverCommit().then(() => txn.ask(commands.KvBatchRollback, 'a', { keys: [key], startVersion: 10n })),
+    () => lockOverCommit().then(() => txn.call(commands.KvBatchRollback, 'a', { keys: [key], startVersion: 10n })),
   ],
   [
     'the expiry of a lock over its commit',
@@ -90,14 +95,19 @@ const rows: Row[] = [
     'txn record found but not expected',
     async () => {
       await lockOverCommit();
-      return txn.ask(commands.KvCheckTxnStatus, 'a', { primaryKey: key, lockTs: 10n, currentTs: await txn.issuedTs() });
+      return txn.call(commands.KvCheckTxnStatus, 'a', {
+        primaryKey: key,
+        lockTs: 10n,
+        currentTs: await txn.issuedTs(),
+      });
     },
   ],
   [
     'a check of a secondary lock over its commit',
     'KvCheckSecondaryLocks',
     'txn record found but not expected',
-    () => lockOverCommit().then(() => txn.ask(commands.KvCheckSecondaryLocks, 'a', { keys: [key], startVersion: 10n })),
+    () =>
+      lockOverCommit().then(() => txn.call(commands.KvCheckSecondaryLocks, 'a', { keys: [key], startVersion: 10n })),
   ],
   [
     'a rollback of a shared primary',
@@ -105,20 +115,20 @@ const rows: Row[] = [
     'its own primary',
     async () => {
       await txn.lock(['a'], 10n, { mutations: [{ op: Op.SharedPessimisticLock, key }] });
-      return txn.ask(commands.KvBatchRollback, 'a', { keys: [key], startVersion: 10n });
+      return txn.call(commands.KvBatchRollback, 'a', { keys: [key], startVersion: 10n });
     },
   ],
   [
     'a scan with a huge limit',
     'KvScan',
     'memory allocation',
-    () => txn.ask(commands.KvScan, 'a', { limit: 2 ** 32 - 1, version: 5n }),
+    () => txn.call(commands.KvScan, 'a', { limit: 2 ** 32 - 1, version: 5n }),
   ],
   [
     'a lock scan with a huge limit',
     'KvScanLock',
     'memory allocation',
-    () => txn.prewrite({ a: '1' }, 10n).then(() => txn.ask(commands.KvScanLock, 'a', { limit: 2 ** 32 - 1 })),
+    () => txn.prewrite({ a: '1' }, 10n).then(() => txn.call(commands.KvScanLock, 'a', { limit: 2 ** 32 - 1 })),
   ],
   [
     'a priority above 16',
@@ -156,13 +166,13 @@ test('requests that TiKV survives are served', async () => {
     await rawPut('lock', utf8('b'), lockRecord.subarray(0, 2)),
     await rawPut('write', utf8('short'), writeRecord),
     await rawPut('default', utf8('b12345678'), writeRecord),
-    await txn.ask(commands.RawDelete, 'a', { key, cf: 'write' }),
-    await txn.ask(commands.RawDelete, 'a', { key: encodeBytes(key), cf: 'lock' }),
-    await txn.ask(commands.RawDeleteRange, 'a', { startKey: key, endKey: utf8('c'), cf: 'lock' }),
+    await txn.call(commands.RawDelete, 'a', { key, cf: 'write' }),
+    await txn.call(commands.RawDelete, 'a', { key: encodeBytes(key), cf: 'lock' }),
+    await txn.call(commands.RawDeleteRange, 'a', { startKey: key, endKey: utf8('c'), cf: 'lock' }),
   ];
   expect(responses.map(({ error }) => error).join('')).toBe('');
   // A forced lock request that arrives after its transaction's commit is marked, and TiKV expects that one.
   await lockOverCommit({ ...force, forUpdateTs: 10n });
-  expect((await txn.ask(commands.KvCheckSecondaryLocks, 'a', { keys: [key], startVersion: 10n })).commitTs).toBe(20n);
+  expect((await txn.call(commands.KvCheckSecondaryLocks, 'a', { keys: [key], startVersion: 10n })).commitTs).toBe(20n);
   expect(txn.sim.cluster.violations()).toEqual([]);
 });

@@ -8,19 +8,19 @@ beforeEach(async () => {
 });
 afterEach(() => txn.close());
 
-const ask = (startTs = 0n) => txn.ask(commands.ReadIndex, 'k', { startTs, ranges: [{ startKey: utf8('a') }] });
+const call = (startTs = 0n) => txn.call(commands.ReadIndex, 'k', { startTs, ranges: [{ startKey: utf8('a') }] });
 
 describe('ReadIndex (§6.1)', () => {
   test('returns the commit index', async () => {
-    const before = (await ask()).readIndex;
+    const before = (await call()).readIndex;
     await txn.put({ k: 'v' }, txn.ts(), txn.ts(1));
     // One entry for the prewrite, and one for the commit.
-    expect((await ask()).readIndex).toBe(before + 2n);
+    expect((await call()).readIndex).toBe(before + 2n);
   });
 
   test('later commits are above its timestamp', async () => {
     const startTs = txn.ts(50);
-    expect(await ask(startTs)).toMatchObject({ regionError: undefined, locked: undefined });
+    expect(await call(startTs)).toMatchObject({ regionError: undefined, locked: undefined });
     const { minCommitTs } = await txn.prewrite({ k: 'v' }, txn.ts(), { useAsyncCommit: true });
     expect(minCommitTs).toBe(startTs + 1n);
   });
@@ -29,11 +29,17 @@ describe('ReadIndex (§6.1)', () => {
     const slow = await TxnClient.start({ replicationDelay: { minMs: 100, maxMs: 100 } });
     await slow.sim.clock.advance(1000);
     const mutations = [{ op: kvrpcpb.Op.Put, key: utf8('k'), value: utf8('v') }];
-    const asked = { mutations, primaryLock: utf8('k'), startVersion: slow.ts(), lockTtl: 3000n, useAsyncCommit: true };
-    const prewriting = slow.send(commands.KvPrewrite, 'k', asked);
+    const request = {
+      mutations,
+      primaryLock: utf8('k'),
+      startVersion: slow.ts(),
+      lockTtl: 3000n,
+      useAsyncCommit: true,
+    };
+    const prewriting = slow.send(commands.KvPrewrite, 'k', request);
     await slow.sim.clock.advance(10);
     const at = (startKey: string, endKey: string) =>
-      slow.ask(commands.ReadIndex, 'k', {
+      slow.call(commands.ReadIndex, 'k', {
         startTs: slow.ts(50),
         ranges: [{ startKey: utf8(startKey), endKey: utf8(endKey) }],
       });

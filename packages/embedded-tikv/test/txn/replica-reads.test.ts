@@ -245,21 +245,21 @@ describe('stale reads (§2.6)', () => {
 test('PD reports the resolved timestamps of the cluster and of stores, and unknown for other stores', async () => {
   await start({ safeTsIntervalMs: 1000 });
   await txn.sim.clock.advance(100);
-  const ask = async (rest = ''): Promise<bigint> => {
-    const answer = await txn.sim.run(
+  const call = async (rest = ''): Promise<bigint> => {
+    const response = await txn.sim.run(
       txn.sim.network.http(txn.sim.cluster.pdEndpoints[0] ?? '', { url: `/pd/api/v1/min-resolved-ts${rest}` }),
     );
-    const body = typeof answer?.body === 'string' ? answer.body : '';
+    const body = typeof response?.body === 'string' ? response.body : '';
     return BigInt(/"min_resolved_ts": (\d+)/.exec(body)?.[1] ?? '-1');
   };
   const leader = leaderOf('a');
-  const first = await ask();
+  const first = await call();
   expect(first).toBe(await safeTs(leader));
-  expect(await ask(`/${leader}`)).toBe(first);
-  expect(await ask(`?scope=${leader}`)).toBe(first);
-  expect(await ask('/99')).toBe(2n ** 64n - 1n);
+  expect(await call(`/${leader}`)).toBe(first);
+  expect(await call(`?scope=${leader}`)).toBe(first);
+  expect(await call('/99')).toBe(2n ** 64n - 1n);
   const locked = txn.ts();
   await txn.prewrite({ a: '1' }, locked);
   await txn.sim.clock.advance(3000);
-  expect(await ask()).toBe(locked);
+  expect(await call()).toBe(locked);
 });

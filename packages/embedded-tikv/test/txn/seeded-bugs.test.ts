@@ -35,25 +35,25 @@ describe('seeded bugs have their documented effect', () => {
   test('expiredLockRolledBackAfterPrimaryCommitted: a commit is reported as a rollback', async () => {
     const seen = await both({ expiredLockRolledBackAfterPrimaryCommitted: true }, async (txn) => {
       await txn.put({ a: '1' }, 10n, 20n);
-      const ask: DeepPartial<kvrpcpb.CheckTxnStatusRequest> = {
+      const fields: DeepPartial<kvrpcpb.CheckTxnStatusRequest> = {
         primaryKey: utf8('a'),
         lockTs: 10n,
         rollbackIfNotExist: true,
       };
-      return (await txn.ask(commands.KvCheckTxnStatus, 'a', ask)).commitVersion;
+      return (await txn.call(commands.KvCheckTxnStatus, 'a', fields)).commitVersion;
     });
     expect(seen).toEqual({ right: 20n, wrong: 0n });
   });
 
   test('rollbackRecordNotWritten: a late prewrite of a rolled-back transaction succeeds', async () => {
     const seen = await both({ rollbackRecordNotWritten: true }, async (txn) => {
-      const ask: DeepPartial<kvrpcpb.CheckTxnStatusRequest> = {
+      const fields: DeepPartial<kvrpcpb.CheckTxnStatusRequest> = {
         primaryKey: utf8('a'),
         lockTs: 10n,
         currentTs: txn.ts(),
         rollbackIfNotExist: true,
       };
-      await txn.ask(commands.KvCheckTxnStatus, 'a', ask);
+      await txn.call(commands.KvCheckTxnStatus, 'a', fields);
       return (await txn.prewrite({ a: '1' }, 10n)).errors.length;
     });
     expect(seen).toEqual({ right: 1, wrong: 0 });
@@ -62,13 +62,13 @@ describe('seeded bugs have their documented effect', () => {
   test('minCommitTsIgnored: a commit succeeds below a reader', async () => {
     const seen = await both({ minCommitTsIgnored: true }, async (txn) => {
       await txn.prewrite({ a: '1' }, 10n, { minCommitTs: 11n });
-      const ask: DeepPartial<kvrpcpb.CheckTxnStatusRequest> = {
+      const fields: DeepPartial<kvrpcpb.CheckTxnStatusRequest> = {
         primaryKey: utf8('a'),
         lockTs: 10n,
         callerStartTs: 30n,
         currentTs: 31n,
       };
-      expect((await txn.ask(commands.KvCheckTxnStatus, 'a', ask)).action).toBe(kvrpcpb.Action.MinCommitTSPushed);
+      expect((await txn.call(commands.KvCheckTxnStatus, 'a', fields)).action).toBe(kvrpcpb.Action.MinCommitTSPushed);
       return (await txn.commit(['a'], 10n, 25n)).error?.commitTsExpired?.minCommitTs;
     });
     expect(seen).toEqual({ right: 31n, wrong: undefined });

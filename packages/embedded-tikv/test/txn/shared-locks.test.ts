@@ -31,11 +31,11 @@ const sendShare = (keys: readonly string[], startTs: bigint, more: LockFields = 
   txn.sendLock(keys, startTs, sharing(keys, more));
 
 const rollBack = async (key: string, startVersion: bigint): Promise<void> => {
-  await txn.ask(commands.KVPessimisticRollback, key, { keys: [utf8(key)], startVersion, forUpdateTs: startVersion });
+  await txn.call(commands.KVPessimisticRollback, key, { keys: [utf8(key)], startVersion, forUpdateTs: startVersion });
   await txn.sim.clock.advance(1);
 };
 
-const told = ({ errors: [error] }: Reply): string => {
+const outcomeOf = ({ errors: [error] }: Reply): string => {
   if (error === undefined) return 'has it';
   const { locked, deadlock, conflict, abort } = error;
   if (deadlock !== undefined) return `deadlock with ${deadlock.lockTs}`;
@@ -45,7 +45,7 @@ const told = ({ errors: [error] }: Reply): string => {
   return `locked by ${holders.map(({ lockVersion }) => lockVersion).join(', ')}`;
 };
 
-const outcome = ({ value }: Pending<Reply>): string => (value === undefined ? 'waits' : told(value));
+const outcome = ({ value }: Pending<Reply>): string => (value === undefined ? 'waits' : outcomeOf(value));
 
 /** The cluster's locks with their holders, marked `shared` or `memory` where that applies. */
 const locks = (): string[] =>
@@ -57,8 +57,8 @@ const locks = (): string[] =>
 
 describe('shared locks (§1.6)', () => {
   test('are persisted, one per holder, and survive a restart', async () => {
-    expect(told(await share(['k'], 20n))).toBe('has it');
-    expect(told(await share(['k'], 10n))).toBe('has it');
+    expect(outcomeOf(await share(['k'], 20n))).toBe('has it');
+    expect(outcomeOf(await share(['k'], 10n))).toBe('has it');
     await txn.lock(['m'], 10n);
     expect(locks()).toEqual(['k 10 shared', 'k 20 shared', 'm 10 memory']);
     await txn.sim.run(txn.sim.cluster.restartStore(txn.sim.region('k').leaderStoreId ?? 0n));
@@ -75,8 +75,8 @@ describe('shared locks (§1.6)', () => {
     expect([sharedLocks?.shrinkOnly, sharedLocks?.locks.map(({ startTs }) => startTs)]).toEqual([true, [10n, 20n]]);
     const leader = txn.sim.region('k').leaderStoreId;
     const address = txn.sim.cluster.stores.find(({ id }) => id === leader)?.statusAddress ?? '';
-    const answer = await txn.sim.run(txn.sim.network.http(address, { url: '/debug/mvcc?key=k' }));
-    expect(JSON.parse(typeof answer?.body === 'string' ? answer.body : '')).toMatchObject({
+    const response = await txn.sim.run(txn.sim.network.http(address, { url: '/debug/mvcc?key=k' }));
+    expect(JSON.parse(typeof response?.body === 'string' ? response.body : '')).toMatchObject({
       keys: [{ lock: null, shared_locks: { shrink_only: true, locks: [{ startTs: '10' }, { startTs: '20' }] } }],
     });
   });
@@ -85,7 +85,7 @@ describe('shared locks (§1.6)', () => {
     await share(['k'], 10n);
     await share(['k'], 20n);
     const began = txn.sim.clock.now();
-    expect(told(await txn.lock(['k'], 30n, { waitTimeout: 0n }))).toBe('locked by 10, 20');
+    expect(outcomeOf(await txn.lock(['k'], 30n, { waitTimeout: 0n }))).toBe('locked by 10, 20');
     expect(txn.sim.clock.now() - began).toBeLessThan(100);
     const exclusive = txn.sendLock(['k'], 30n);
     const newcomer = sendShare(['k'], 40n);
@@ -141,7 +141,7 @@ describe('shared locks (§1.6)', () => {
     await txn.lock(['k'], 30n);
     txn.sendLock(['k'], 30n);
     await txn.sim.clock.advance(5);
-    const { entries } = await txn.ask(commands.GetLockWaitInfo, 'k', {});
+    const { entries } = await txn.call(commands.GetLockWaitInfo, 'k', {});
     expect(entries.map((entry) => [entry.txn, entry.waitForTxn])).toEqual([[30n, 0n]]);
   });
 
@@ -160,7 +160,7 @@ describe('shared locks (§1.6)', () => {
 
   test('a force-lock request that waits for a shared key gets it once the last holder has left', async () => {
     await share(['k'], 10n);
-    expect(told(await txn.lock(['k'], 30n, { ...force, waitTimeout: 0n }))).toBe('locked by 10');
+    expect(outcomeOf(await txn.lock(['k'], 30n, { ...force, waitTimeout: 0n }))).toBe('locked by 10');
     const forced = txn.sendLock(['k'], 30n, force);
     await txn.sim.clock.advance(5);
     await rollBack('k', 10n);
@@ -171,7 +171,7 @@ describe('shared locks (§1.6)', () => {
   test('a region-wide resolve handles a key with more holders than fit into one step', async () => {
     const sharers = Array.from({ length: 300 }, (_, index) => BigInt(index + 10));
     for (const startTs of sharers) await share(['k'], startTs);
-    await txn.ask(commands.KvResolveLock, 'k', {
+    await txn.call(commands.KvResolveLock, 'k', {
       txnInfos: sharers.slice(1).map((startTs) => ({ txn: startTs, status: 0n })),
     });
     expect(locks()).toEqual(['k 10 shared']);
@@ -197,7 +197,7 @@ describe('deadlocks over shared locks', () => {
     const exclusive = txn.sendLock(['k'], 30n, later);
     await txn.sim.clock.advance(5);
     for (const startTs of [10n, 20n]) {
-      expect(told(await txn.lock(['c'], startTs, { ...later, waitTimeout: 0n }))).toBe('deadlock with 30');
+      expect(outcomeOf(await txn.lock(['c'], startTs, { ...later, waitTimeout: 0n }))).toBe('deadlock with 30');
     }
     expect(outcome(exclusive)).toBe('waits');
   });
@@ -209,15 +209,15 @@ describe('deadlocks over shared locks', () => {
     await txn.lock(['k'], 30n, later);
     const waiting = txn.sendLock(['c'], 20n, later);
     await txn.sim.clock.advance(5);
-    expect(told(await txn.lock(['k'], 30n, { ...later, waitTimeout: 0n }))).toBe('deadlock with 20');
+    expect(outcomeOf(await txn.lock(['k'], 30n, { ...later, waitTimeout: 0n }))).toBe('deadlock with 20');
     // No stale edge remains that would make this a cycle.
-    expect(told(await txn.lock(['c'], 10n, { ...later, waitTimeout: 50n }))).toBe('locked by 30');
+    expect(outcomeOf(await txn.lock(['c'], 10n, { ...later, waitTimeout: 50n }))).toBe('locked by 30');
     expect(outcome(waiting)).toBe('waits');
   });
 
   test('an upgrade waits for its own lock until it times out, but a cycle with other holders is detected', async () => {
     await share(['k'], 10n);
     await txn.lock(['k'], 10n, later);
-    expect(told(await txn.lock(['k'], 10n, { ...later, waitTimeout: 50n }))).toBe('locked by 10');
+    expect(outcomeOf(await txn.lock(['k'], 10n, { ...later, waitTimeout: 50n }))).toBe('locked by 10');
   });
 });

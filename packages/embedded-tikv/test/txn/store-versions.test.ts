@@ -92,7 +92,7 @@ const rows: [behaviour: string, since: TikvVersion, has: (txn: TxnClient) => Pro
     '8.1',
     async (txn) => {
       await txn.lock(['a'], 10n);
-      const response = await txn.ask(commands.KVPessimisticRollback, 'a', { startVersion: 10n, forUpdateTs: 10n });
+      const response = await txn.call(commands.KVPessimisticRollback, 'a', { startVersion: 10n, forUpdateTs: 10n });
       expect(response).toMatchObject({ regionError: undefined, errors: [] });
       return txn.sim.cluster.locks().length === 0;
     },
@@ -102,10 +102,10 @@ const rows: [behaviour: string, since: TikvVersion, has: (txn: TxnClient) => Pro
     '8.1',
     async (txn) => {
       await txn.lock(['a'], 10n);
-      return (await txn.ask(commands.KvScanLock, 'a', { maxVersion: 20n })).locks.length > 0;
+      return (await txn.call(commands.KvScanLock, 'a', { maxVersion: 20n })).locks.length > 0;
     },
   ],
-  ['Flush is served', '8.1', (txn) => avoids(StatusCode.UNIMPLEMENTED, txn.ask(commands.KvFlush, 'a', {}))],
+  ['Flush is served', '8.1', (txn) => avoids(StatusCode.UNIMPLEMENTED, txn.call(commands.KvFlush, 'a', {}))],
   [
     'BufferBatchGet in a batch gets more than an empty response',
     '8.1',
@@ -127,19 +127,19 @@ const rows: [behaviour: string, since: TikvVersion, has: (txn: TxnClient) => Pro
   [
     'BroadcastTxnStatus is served',
     '8.5',
-    (txn) => avoids(StatusCode.UNIMPLEMENTED, txn.ask(commands.BroadcastTxnStatus, 'a', {})),
+    (txn) => avoids(StatusCode.UNIMPLEMENTED, txn.call(commands.BroadcastTxnStatus, 'a', {})),
   ],
   [
     'GetHealthFeedback is served',
     '8.5',
-    (txn) => avoids(StatusCode.UNIMPLEMENTED, txn.ask(commands.GetHealthFeedback, 'a', {})),
+    (txn) => avoids(StatusCode.UNIMPLEMENTED, txn.call(commands.GetHealthFeedback, 'a', {})),
   ],
   [
     'a read returns its commit timestamp',
     '8.5',
     async (txn) => {
       await txn.put({ a: '1' }, 10n, 20n);
-      return (await txn.ask(commands.KvGet, 'a', { key, version: 30n, needCommitTs: true })).commitTs === 20n;
+      return (await txn.call(commands.KvGet, 'a', { key, version: 30n, needCommitTs: true })).commitTs === 20n;
     },
   ],
   [
@@ -154,7 +154,7 @@ const rows: [behaviour: string, since: TikvVersion, has: (txn: TxnClient) => Pro
     'a heartbeat response has ru_v2',
     'main',
     async (txn) => {
-      const { execDetailsV2 } = await txn.ask(commands.KvTxnHeartBeat, 'a', { primaryLock: key, startVersion: 10n });
+      const { execDetailsV2 } = await txn.call(commands.KvTxnHeartBeat, 'a', { primaryLock: key, startVersion: 10n });
       return execDetailsV2?.ruV2 !== undefined;
     },
   ],
@@ -163,7 +163,7 @@ const rows: [behaviour: string, since: TikvVersion, has: (txn: TxnClient) => Pro
     'main',
     async (txn) => {
       await txn.sim.put('a', '1');
-      await txn.ask(commands.RawCompareAndSwap, 'a', { key, previousValue: utf8('1'), delete: true });
+      await txn.call(commands.RawCompareAndSwap, 'a', { key, previousValue: utf8('1'), delete: true });
       return (await txn.sim.get('a')) === undefined;
     },
   ],

@@ -33,7 +33,7 @@ export class TxnClient {
   }
 
   /** Sends to the leader of the region of `at` and waits for the response. */
-  ask<Req extends WithContext, Res>(command: Command<Req, Res>, at: string, request: DeepPartial<Req>): Promise<Res> {
+  call<Req extends WithContext, Res>(command: Command<Req, Res>, at: string, request: DeepPartial<Req>): Promise<Res> {
     return this.sim.run(this.send(command, at, request));
   }
 
@@ -51,7 +51,7 @@ export class TxnClient {
   }
 
   get(key: string, version: bigint, context: Partial<kvrpcpb.Context> = {}): Promise<kvrpcpb.GetResponse> {
-    return this.ask(commands.KvGet, key, { key: utf8(key), version, context });
+    return this.call(commands.KvGet, key, { key: utf8(key), version, context });
   }
 
   /** The value read, `undefined` if there is none. */
@@ -68,7 +68,7 @@ export class TxnClient {
     more: DeepPartial<kvrpcpb.PrewriteRequest> = {},
   ): Promise<kvrpcpb.PrewriteResponse> {
     const [primary = ''] = Object.keys(values);
-    return this.ask(commands.KvPrewrite, primary, {
+    return this.call(commands.KvPrewrite, primary, {
       mutations: Object.entries(values).map(([key, value]) => ({
         op: kvrpcpb.Op.Put,
         key: utf8(key),
@@ -82,7 +82,7 @@ export class TxnClient {
   }
 
   commit(keys: readonly string[], startVersion: bigint, commitVersion: bigint): Promise<kvrpcpb.CommitResponse> {
-    return this.ask(commands.KvCommit, keys[0] ?? '', {
+    return this.call(commands.KvCommit, keys[0] ?? '', {
       keys: keys.map((key) => utf8(key)),
       startVersion,
       commitVersion,
@@ -119,7 +119,7 @@ export class TxnClient {
     startVersion: bigint,
     more: DeepPartial<kvrpcpb.PessimisticLockRequest> = {},
   ): Promise<kvrpcpb.PessimisticLockResponse> {
-    return this.ask(commands.KvPessimisticLock, keys[0] ?? '', this.lockRequest(keys, startVersion, more));
+    return this.call(commands.KvPessimisticLock, keys[0] ?? '', this.lockRequest(keys, startVersion, more));
   }
 
   /** Sends a lock request without waiting for the response. */

@@ -19,27 +19,27 @@ type Send = (ts: bigint) => Promise<{ readonly regionError: errorpb.Error | unde
 
 const withAllowance: [string, Send][] = [
   ['KvGet', (version) => txn.get('a', version)],
-  ['KvBatchGet', (version) => txn.ask(commands.KvBatchGet, 'a', { keys: [key], version })],
-  ['KvBufferBatchGet', (version) => txn.ask(commands.KvBufferBatchGet, 'a', { keys: [key], version })],
-  ['KvScan', (version) => txn.ask(commands.KvScan, 'a', { startKey: key, limit: 1, version })],
+  ['KvBatchGet', (version) => txn.call(commands.KvBatchGet, 'a', { keys: [key], version })],
+  ['KvBufferBatchGet', (version) => txn.call(commands.KvBufferBatchGet, 'a', { keys: [key], version })],
+  ['KvScan', (version) => txn.call(commands.KvScan, 'a', { startKey: key, limit: 1, version })],
   ['KvPessimisticLock', (forUpdateTs) => txn.lock(['a'], 5n, { forUpdateTs, returnValues: true })],
   ['KvPrewrite', (ts) => txn.prewrite({ a: '' }, ts, { mutations: insert })],
   [
     'KvFlush',
-    (startTs) => txn.ask(commands.KvFlush, 'a', { mutations: insert, primaryKey: key, startTs, generation: 1n }),
+    (startTs) => txn.call(commands.KvFlush, 'a', { mutations: insert, primaryKey: key, startTs, generation: 1n }),
   ],
 ];
 
 const checkStatus = (more: DeepPartial<kvrpcpb.CheckTxnStatusRequest>): Promise<kvrpcpb.CheckTxnStatusResponse> =>
-  txn.ask(commands.KvCheckTxnStatus, 'a', { primaryKey: key, lockTs: 5n, ...more });
+  txn.call(commands.KvCheckTxnStatus, 'a', { primaryKey: key, lockTs: 5n, ...more });
 
 const exact: [string, Send][] = [
   ['KvCheckTxnStatus', (lockTs) => checkStatus({ lockTs })],
   ['KvCheckTxnStatus', (callerStartTs) => checkStatus({ callerStartTs })],
   ['KvCheckTxnStatus', (currentTs) => checkStatus({ currentTs })],
-  ['KvCheckSecondaryLocks', (ts) => txn.ask(commands.KvCheckSecondaryLocks, 'a', { keys: [key], startVersion: ts })],
-  ['KvCleanup', (startVersion) => txn.ask(commands.KvCleanup, 'a', { key, startVersion })],
-  ['KvScanLock', (maxVersion) => txn.ask(commands.KvScanLock, 'a', { maxVersion })],
+  ['KvCheckSecondaryLocks', (ts) => txn.call(commands.KvCheckSecondaryLocks, 'a', { keys: [key], startVersion: ts })],
+  ['KvCleanup', (startVersion) => txn.call(commands.KvCleanup, 'a', { key, startVersion })],
+  ['KvScanLock', (maxVersion) => txn.call(commands.KvScanLock, 'a', { maxVersion })],
 ];
 
 const recorded = (): string[] => txn.sim.cluster.violations().map(({ kind, command }) => `${kind} ${command}`);

@@ -42,7 +42,7 @@ export class BatchStream implements ServerStreamHandlers {
    * Feedback requested with GetHealthFeedback. It is also attached to the next frame, the only place client-go reads
    * it.
    */
-  #askedFeedback: kvrpcpb.HealthFeedback | undefined;
+  #requestedFeedback: kvrpcpb.HealthFeedback | undefined;
 
   /** @param isReached For a stream that another store forwards: whether that store can still reach this one. */
   constructor(store: Store, faults: FaultTable, stream: ServerStream, isReached?: () => boolean) {
@@ -93,7 +93,7 @@ export class BatchStream implements ServerStreamHandlers {
   }
 
   #run(id: BatchId, served: ServedCommand, request: object): void {
-    served.handle(this.#store, request, (response) => this.#answer(id, served, response));
+    served.handle(this.#store, request, (response) => this.#respond(id, served, response));
   }
 
   #runFaulty(id: BatchId, served: ServedCommand, request: object): void {
@@ -108,10 +108,10 @@ export class BatchStream implements ServerStreamHandlers {
         const after = this.#faults.take(served.path, storeId, 'reply');
         if (after?.action === 'drop') return;
         if (after?.action === 'error') return this.#end(faultStatus(after));
-        const answer = (): void => this.#answer(id, served, response);
-        if (after?.action === 'delay') this.#later(after.delayMs ?? 0, answer);
-        else answer();
-        if (after?.action === 'duplicate') answer();
+        const respond = (): void => this.#respond(id, served, response);
+        if (after?.action === 'delay') this.#later(after.delayMs ?? 0, respond);
+        else respond();
+        if (after?.action === 'duplicate') respond();
       });
     };
     if (before?.action === 'delay') this.#later(before.delayMs ?? 0, run);
@@ -132,10 +132,10 @@ export class BatchStream implements ServerStreamHandlers {
     this.#stream.send(tikvpb.BatchCommandsResponse.encode(frame).finish());
   }
 
-  #answer(id: BatchId, served: ServedCommand, response: object): void {
+  #respond(id: BatchId, served: ServedCommand, response: object): void {
     if (this.#closed) return;
     if (served.command === healthCommand) {
-      this.#askedFeedback = (response as kvrpcpb.GetHealthFeedbackResponse).healthFeedback;
+      this.#requestedFeedback = (response as kvrpcpb.GetHealthFeedbackResponse).healthFeedback;
     }
     this.#ready.push({ id, command: served.command, response });
     this.#scheduleFlush();
@@ -168,24 +168,24 @@ export class BatchStream implements ServerStreamHandlers {
   }
 
   #countForFrame(): number {
-    const most = Math.min(this.#ready.length, maxReplies);
-    if (most === 1) return 1;
+    const maxCount = Math.min(this.#ready.length, maxReplies);
+    if (maxCount === 1) return 1;
     let bytes = 0;
-    for (let count = 0; count < most; count += 1) {
+    for (let count = 0; count < maxCount; count += 1) {
       bytes += payloadBytes(this.#ready[count]!.response);
       if (bytes > maxFrameBytes) return Math.max(count, 1);
     }
-    return most;
+    return maxCount;
   }
 
   #dueFeedback(): tikvpb.BatchCommandsResponse['healthFeedback'] {
     if (!this.#store.options.release.attachesHealthFeedback) return undefined;
     const now = this.#store.clock.monotonic();
-    const asked = this.#askedFeedback;
-    if (asked === undefined && now - this.#feedbackAt < feedbackIntervalMs) return undefined;
-    this.#askedFeedback = undefined;
+    const requested = this.#requestedFeedback;
+    if (requested === undefined && now - this.#feedbackAt < feedbackIntervalMs) return undefined;
+    this.#requestedFeedback = undefined;
     this.#feedbackAt = now;
-    return asked ?? this.#store.healthFeedback();
+    return requested ?? this.#store.healthFeedback();
   }
 
   #end(status: Status): void {

@@ -5,7 +5,7 @@ import { payloadBytes } from './payload-bytes.js';
 const largeBytes = 64 * 1024;
 
 /** Sends one large response per event-loop iteration. Encoding hundreds at once would block the loop for seconds. */
-export class LargeAnswers {
+export class LargeResponses {
   readonly #clock: Clock;
   #waiting: (() => void)[] = [];
   #next = 0;
@@ -14,8 +14,8 @@ export class LargeAnswers {
     this.#clock = clock;
   }
 
-  isLarge(answer: object): boolean {
-    return payloadBytes(answer) > largeBytes;
+  isLarge(response: object): boolean {
+    return payloadBytes(response) > largeBytes;
   }
 
   /** Calls `send` in a separate event-loop iteration. */

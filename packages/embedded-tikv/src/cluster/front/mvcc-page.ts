@@ -12,13 +12,13 @@ export function mvccPage(store: Store, url: string): HttpResponse {
   const { searchParams } = new URL(url, 'http://store');
   const limit = Number(searchParams.get('limit') ?? '1');
   const key = keyIn(searchParams);
-  if (key === undefined) return answer(400, { error: 'expected key=TEXT or key_hex=HEX' });
+  if (key === undefined) return jsonResponse(400, { error: 'expected key=TEXT or key_hex=HEX' });
   if (!Number.isInteger(limit) || limit < 1 || limit > maxKeys) {
-    return answer(400, { error: `limit: must be an integer from 1 to ${maxKeys}` });
+    return jsonResponse(400, { error: `limit: must be an integer from 1 to ${maxKeys}` });
   }
   const peer = peerOfKey(store, key);
-  if (peer === undefined) return answer(404, { error: 'this store has no replica of the region of the key' });
-  return answer(200, {
+  if (peer === undefined) return jsonResponse(404, { error: 'this store has no replica of the region of the key' });
+  return jsonResponse(200, {
     region_id: peer.region.id,
     is_leader: peer.replica.isLeader,
     keys: keysOf(store, peer, key, limit).map(({ key: found, lock, sharedLocks, isLockInMemory, writes, values }) => ({
@@ -39,7 +39,7 @@ function keyIn(parameters: URLSearchParams): Uint8Array | undefined {
   return text === null ? undefined : Buffer.from(text);
 }
 
-function answer(status: number, body: object): HttpResponse {
+function jsonResponse(status: number, body: object): HttpResponse {
   return { status, headers: { 'content-type': 'application/json' }, body: JSON.stringify(plain(body)) };
 }
 

@@ -26,13 +26,13 @@ export function changeConfig({ url, body }: HttpRequest, store: Store, facts: Co
   }
   const changes = decode(body);
   if (typeof changes === 'string') return failure(`failed to decode, error: ${changes}`);
-  const settle: (() => void)[] = [];
+  const setters: (() => void)[] = [];
   for (const [name, value] of changes) {
     const change = changeOf(store, facts, name, value);
     if (typeof change === 'string') return failure(`failed to update, error: ${JSON.stringify(change)}`);
-    settle.push(change);
+    setters.push(change);
   }
-  for (const set of settle) set();
+  for (const set of setters) set();
   return { status: 200, body: '' };
 }
 

@@ -21,7 +21,7 @@ export class StoreFront {
   readonly #options: StoreFrontOptions;
   #servers: readonly Server[] = [];
   /** Closed servers that reserve the addresses until the store restarts. */
-  #keeping: readonly Server[] = [];
+  #reserved: readonly Server[] = [];
   #generation = 0;
   #rpcAddress: string | undefined;
   #statusAddress: string | undefined;
@@ -58,7 +58,7 @@ export class StoreFront {
   exchange(other: StoreFront): void {
     [this.#rpcAddress, other.#rpcAddress] = [other.#rpcAddress, this.#rpcAddress];
     [this.#statusAddress, other.#statusAddress] = [other.#statusAddress, this.#statusAddress];
-    [this.#keeping, other.#keeping] = [other.#keeping, this.#keeping];
+    [this.#reserved, other.#reserved] = [other.#reserved, this.#reserved];
   }
 
   async open(): Promise<void> {
@@ -78,19 +78,19 @@ export class StoreFront {
   async close({ isComingBack }: { readonly isComingBack: boolean }): Promise<void> {
     const servers = this.#servers;
     this.#servers = [];
-    if (isComingBack) this.#keeping = [...this.#keeping, ...servers];
+    if (isComingBack) this.#reserved = [...this.#reserved, ...servers];
     await Promise.all(servers.map((server) => server.close({ keepAddress: isComingBack })));
     if (!isComingBack) await this.#release();
   }
 
   async #release(): Promise<void> {
-    const keeping = this.#keeping;
-    this.#keeping = [];
-    await Promise.all(keeping.map((server) => server.close()));
+    const reserved = this.#reserved;
+    this.#reserved = [];
+    await Promise.all(reserved.map((server) => server.close()));
   }
 
   /** Listens at the previous address, or at a new one if another program has taken it. */
-  async #listen(handlers: Handlers, before: string | undefined, anew: string): Promise<Server> {
+  async #listen(handlers: Handlers, before: string | undefined, fallback: string): Promise<Server> {
     if (before !== undefined) {
       for (const prepare of [() => undefined, () => this.#release()]) {
         await prepare();
@@ -98,6 +98,6 @@ export class StoreFront {
         if (server !== undefined) return server;
       }
     }
-    return this.#listener.listen(handlers, { address: anew });
+    return this.#listener.listen(handlers, { address: fallback });
   }
 }

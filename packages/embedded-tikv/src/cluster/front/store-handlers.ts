@@ -4,7 +4,7 @@ import { ChangeDataService } from '../../cdc/change-data-service.js';
 import type { FaultTable } from '../../faults/fault-table.js';
 import { BatchStream } from './batch-stream.js';
 import { debugHandlers } from './debug-handlers.js';
-import { LargeAnswers } from './large-answers.js';
+import { LargeResponses } from './large-answers.js';
 import { isForOtherCluster, servedCommands } from '../../command/table.js';
 import type { ServedCommand } from '../../command/table.js';
 import type { Store } from '../../store/store.js';
@@ -18,14 +18,14 @@ export type FindNeighbour = (address: string) => Store | undefined;
  */
 export function storeHandlers(store: Store, faults: FaultTable, findNeighbour: FindNeighbour): Handlers {
   const unary: Record<string, UnaryHandler> = {};
-  const largeAnswers = new LargeAnswers(store.clock);
+  const largeResponses = new LargeResponses(store.clock);
   for (const served of servedCommands) {
     if (!served.isIn(store.options.release)) continue;
     unary[served.path] = (request, call) => {
       const host = forwardedHost(call);
       const target = host === undefined ? store : findNeighbour(host);
       if (target === undefined) throw new StatusError(StatusCode.UNAVAILABLE, `${host} cannot be reached from here`);
-      return answerUnary(target, served, request, call, largeAnswers);
+      return handleUnary(target, served, request, call, largeResponses);
     };
   }
   const batch: StreamHandler = (stream, call) => {
@@ -47,12 +47,12 @@ function forwardedHost({ metadata }: ServerCall): string | undefined {
   return metadata.find(([name]) => name === 'tikv-forwarded-host')?.[1].toString();
 }
 
-function answerUnary(
+function handleUnary(
   store: Store,
   served: ServedCommand,
   bytes: Uint8Array,
   call: ServerCall,
-  largeAnswers: LargeAnswers,
+  largeResponses: LargeResponses,
 ): Uint8Array | Promise<Uint8Array> {
   let request: object;
   try {
@@ -63,24 +63,24 @@ function answerUnary(
   if (isForOtherCluster(store, request)) {
     throw new StatusError(StatusCode.INVALID_ARGUMENT, 'the cluster id of the request does not match the TiKV cluster');
   }
-  let answered: object | undefined;
-  let onAnswer: ((answer: object) => void) | undefined;
+  let earlyResponse: object | undefined;
+  let onResponse: ((response: object) => void) | undefined;
   served.handle(store, request, (response) => {
-    answered = response;
-    onAnswer?.(response);
+    earlyResponse = response;
+    onResponse?.(response);
   });
-  const encode = (answer: object): Uint8Array => served.command.response.encode(answer);
-  if (answered !== undefined && !largeAnswers.isLarge(answered)) return encode(answered);
+  const encode = (response: object): Uint8Array => served.command.response.encode(response);
+  if (earlyResponse !== undefined && !largeResponses.isLarge(earlyResponse)) return encode(earlyResponse);
   return new Promise((resolve, reject) => {
-    onAnswer = (answer) => {
-      if (!largeAnswers.isLarge(answer)) return resolve(encode(answer));
-      largeAnswers.enqueue(() => {
-        if (!call.signal.aborted) resolve(encode(answer));
+    onResponse = (response) => {
+      if (!largeResponses.isLarge(response)) return resolve(encode(response));
+      largeResponses.enqueue(() => {
+        if (!call.signal.aborted) resolve(encode(response));
       });
     };
-    if (answered !== undefined) onAnswer(answered);
-    const give = (): void => reject(new StatusError(StatusCode.CANCELLED, 'the call has ended'));
-    if (call.signal.aborted) give();
-    else call.signal.addEventListener('abort', give, { once: true });
+    if (earlyResponse !== undefined) onResponse(earlyResponse);
+    const onAbort = (): void => reject(new StatusError(StatusCode.CANCELLED, 'the call has ended'));
+    if (call.signal.aborted) onAbort();
+    else call.signal.addEventListener('abort', onAbort, { once: true });
   });
 }

@@ -6,8 +6,8 @@ import type { Store } from '../../store/store.js';
 import { checkBusy, checkRawKeys, checkRawRanges, rawFamily } from '../admission.js';
 import { rawReplicaQuery, readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
-import { byPanic, byRegion, byStorage, errorPair, otherRefusal } from '../refusal.js';
-import type { Refusal } from '../refusal.js';
+import { byPanic, byRegion, byStorage, errorPair, otherRejection } from '../refusal.js';
+import type { Rejection } from '../refusal.js';
 import { crc64 } from './crc64.js';
 import { rawEngineBound, rawEngineKey, rawUserKey } from './raw-key.js';
 import { decodeRawValue } from '../../store/raw-value.js';
@@ -15,53 +15,53 @@ import type { RawValue } from '../../store/raw-value.js';
 
 const empty = new Uint8Array();
 
-export const rawGet: CommandHandler<kvrpcpb.RawGetRequest, kvrpcpb.RawGetResponse> = (store, request, done, refuse) => {
+export const rawGet: CommandHandler<kvrpcpb.RawGetRequest, kvrpcpb.RawGetResponse> = (store, request, done, reject) => {
   const { context, key, cf } = request;
-  const refused = checkRawKeys(store.options.mode, context, [key], 'raw_get') ?? checkBusy(store, context);
-  if (refused !== undefined) return refuse(refused);
+  const rejection = checkRawKeys(store.options.mode, context, [key], 'raw_get') ?? checkBusy(store, context);
+  if (rejection !== undefined) return reject(rejection);
   const run = (peer: RegionPeer): void => {
     const found = pointGet(store, peer, key, cf);
     if (found === undefined) done({ regionError: undefined, error: '', value: empty, notFound: true });
-    else if ('by' in found) refuse(found);
+    else if ('by' in found) reject(found);
     else done({ regionError: undefined, error: '', value: found.value, notFound: false });
   };
-  readRegion(store, context, run, refuse, rawReplicaQuery);
+  readRegion(store, context, run, reject, rawReplicaQuery);
 };
 
 export const rawGetKeyTtl: CommandHandler<kvrpcpb.RawGetKeyTTLRequest, kvrpcpb.RawGetKeyTTLResponse> = (
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const { context, key, cf } = request;
-  const refused =
+  const rejection =
     checkRawKeys(store.options.mode, context, [key], 'raw_get_key_ttl') ??
     (store.options.mode === 'V1' ? byPanic('get ttl on non-ttl store (ttl is not enabled)') : undefined) ??
     checkBusy(store, context);
-  if (refused !== undefined) return refuse(refused);
+  if (rejection !== undefined) return reject(rejection);
   const run = (peer: RegionPeer): void => {
     const found = pointGet(store, peer, key, cf);
-    if (found !== undefined && 'by' in found) return refuse(found);
+    if (found !== undefined && 'by' in found) return reject(found);
     const expiresAt = found?.expiresAt ?? 0n;
     const ttl = expiresAt === 0n ? 0n : expiresAt - BigInt(store.nowSeconds());
     done({ regionError: undefined, error: '', ttl, notFound: found === undefined });
   };
-  readRegion(store, context, run, refuse, rawReplicaQuery);
+  readRegion(store, context, run, reject, rawReplicaQuery);
 };
 
 export const rawBatchGet: CommandHandler<kvrpcpb.RawBatchGetRequest, kvrpcpb.RawBatchGetResponse> = (
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const { context, keys, cf } = request;
-  const refused = checkRawKeys(store.options.mode, context, keys, 'raw_batch_get') ?? checkBusy(store, context);
-  if (refused !== undefined) return refuse(refused);
+  const rejection = checkRawKeys(store.options.mode, context, keys, 'raw_batch_get') ?? checkBusy(store, context);
+  if (rejection !== undefined) return reject(rejection);
   const run = (peer: RegionPeer): void => {
     const family = rawFamily(store.options.mode, cf);
-    if (typeof family !== 'string') return refuse(family);
+    if (typeof family !== 'string') return reject(family);
     const pairs: kvrpcpb.KvPair[] = [];
     for (const key of keys) {
       const found = pointGet(store, peer, key, cf);
@@ -69,69 +69,69 @@ export const rawBatchGet: CommandHandler<kvrpcpb.RawBatchGetRequest, kvrpcpb.Raw
     }
     done({ regionError: undefined, pairs });
   };
-  readRegion(store, context, run, refuse, rawReplicaQuery);
+  readRegion(store, context, run, reject, rawReplicaQuery);
 };
 
 export const rawScan: CommandHandler<kvrpcpb.RawScanRequest, kvrpcpb.RawScanResponse> = (
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const { context, startKey, endKey, limit, keyOnly, reverse } = request;
-  const refused =
+  const rejection =
     checkRawRanges(store.options.mode, context, [{ startKey, endKey }], 'raw_scan') ?? checkBusy(store, context);
-  if (refused !== undefined) return refuse(refused);
+  if (rejection !== undefined) return reject(rejection);
   const run = (peer: RegionPeer): void => {
     const family = rawFamily(store.options.mode, request.cf);
-    if (typeof family !== 'string') return refuse(family);
+    if (typeof family !== 'string') return reject(family);
     const kvs: kvrpcpb.KvPair[] = [];
     const outside = scanInto(kvs, store, peer, { family, startKey, endKey, limit, keyOnly, reverse });
     if (outside === undefined) done({ regionError: undefined, kvs });
-    else refuse(outside);
+    else reject(outside);
   };
-  readRegion(store, context, run, refuse, rawReplicaQuery);
+  readRegion(store, context, run, reject, rawReplicaQuery);
 };
 
 export const rawBatchScan: CommandHandler<kvrpcpb.RawBatchScanRequest, kvrpcpb.RawBatchScanResponse> = (
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const { context, ranges, eachLimit, keyOnly, reverse } = request;
-  const refused = checkRawRanges(store.options.mode, context, ranges, 'raw_batch_scan') ?? checkBusy(store, context);
-  if (refused !== undefined) return refuse(refused);
+  const rejection = checkRawRanges(store.options.mode, context, ranges, 'raw_batch_scan') ?? checkBusy(store, context);
+  if (rejection !== undefined) return reject(rejection);
   const run = (peer: RegionPeer): void => {
     const family = rawFamily(store.options.mode, request.cf);
-    if (typeof family !== 'string') return refuse(family);
-    if (areInverted(ranges, reverse)) return refuse(otherRefusal('Invalid KeyRanges'));
+    if (typeof family !== 'string') return reject(family);
+    if (areInverted(ranges, reverse)) return reject(otherRejection('Invalid KeyRanges'));
     const kvs: kvrpcpb.KvPair[] = [];
     for (const [i, range] of ranges.entries()) {
       const { startKey } = range;
       const endKey = range.endKey.length === 0 ? (ranges[i + 1]?.startKey ?? empty) : range.endKey;
       const outside = scanInto(kvs, store, peer, { family, startKey, endKey, limit: eachLimit, keyOnly, reverse });
-      if (outside !== undefined) return refuse(outside);
+      if (outside !== undefined) return reject(outside);
     }
     done({ regionError: undefined, kvs });
   };
-  readRegion(store, context, run, refuse, rawReplicaQuery);
+  readRegion(store, context, run, reject, rawReplicaQuery);
 };
 
 export const rawChecksum: CommandHandler<kvrpcpb.RawChecksumRequest, kvrpcpb.RawChecksumResponse> = (
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const { context, ranges, algorithm } = request;
-  const refused =
+  const rejection =
     (algorithm === kvrpcpb.ChecksumAlgorithm.Crc64_Xor
       ? undefined
-      : otherRefusal(`unknown checksum algorithm ${String(algorithm)}`)) ??
+      : otherRejection(`unknown checksum algorithm ${String(algorithm)}`)) ??
     checkRawRanges(store.options.mode, context, ranges, 'raw_checksum') ??
     checkBusy(store, context);
-  if (refused !== undefined) return refuse(refused);
+  if (rejection !== undefined) return reject(rejection);
   const run = (peer: RegionPeer): void => {
     let checksum = 0n;
     let totalKvs = 0;
@@ -143,18 +143,23 @@ export const rawChecksum: CommandHandler<kvrpcpb.RawChecksumRequest, kvrpcpb.Raw
         totalKvs += 1;
         totalBytes += key.length + value.length;
       });
-      if (outside !== undefined) return refuse(outside);
+      if (outside !== undefined) return reject(outside);
     }
     done({ regionError: undefined, error: '', checksum, totalKvs: BigInt(totalKvs), totalBytes: BigInt(totalBytes) });
   };
-  readRegion(store, context, run, refuse, rawReplicaQuery);
+  readRegion(store, context, run, reject, rawReplicaQuery);
 };
 
 /**
  * The live value of a key, or undefined if there is none. A key outside the region gives a string error under API v1.
  * Under API v2, keys have versions and TiKV's read starts with a seek, so it gives a region error.
  */
-export function pointGet(store: Store, peer: RegionPeer, key: Uint8Array, cf: string): RawValue | Refusal | undefined {
+export function pointGet(
+  store: Store,
+  peer: RegionPeer,
+  key: Uint8Array,
+  cf: string,
+): RawValue | Rejection | undefined {
   const family = rawFamily(store.options.mode, cf);
   if (typeof family !== 'string') return family;
   const { mode } = store.options;
@@ -182,7 +187,7 @@ function eachLive(
   peer: RegionPeer,
   scan: RegionScan,
   visit: (key: Uint8Array, value: Uint8Array) => void,
-): Refusal | undefined {
+): Rejection | undefined {
   const { reverse, family } = scan;
   const { mode } = store.options;
   const startKey = rawEngineBound(mode, scan.startKey);
@@ -211,7 +216,7 @@ function scanInto(
   store: Store,
   peer: RegionPeer,
   scan: RegionScan & { readonly keyOnly: boolean },
-): Refusal | undefined {
+): Rejection | undefined {
   return eachLive(store, peer, scan, (key, value) => {
     kvs.push(pair(key, scan.keyOnly ? empty : value));
   });

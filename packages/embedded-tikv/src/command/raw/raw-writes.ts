@@ -17,7 +17,7 @@ import {
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
 import { byPanic, byRegion } from '../refusal.js';
-import type { Refusal, Refuse } from '../refusal.js';
+import type { Rejection, Reject } from '../refusal.js';
 import { rawEngineBound, rawEngineKey } from './raw-key.js';
 import { pointGet } from './raw-reads.js';
 import { encodeRawValue } from '../../store/raw-value.js';
@@ -31,26 +31,26 @@ interface WriteResponse {
   error: string;
 }
 
-export const rawPut: CommandHandler<kvrpcpb.RawPutRequest, kvrpcpb.RawPutResponse> = (store, request, done, refuse) => {
+export const rawPut: CommandHandler<kvrpcpb.RawPutRequest, kvrpcpb.RawPutResponse> = (store, request, done, reject) => {
   const { context, key, value, ttl, cf } = request;
   const prepared = prepare(store, context, [key], request.forCas, [ttl], cf, 'raw_put');
-  if (typeof prepared !== 'string') return refuse(prepared);
+  if (typeof prepared !== 'string') return reject(prepared);
   const stored = encodeRawValue(store.options.mode, value, ttl, store.nowSeconds());
   const batch = new WriteBatch().put(rawEngineKey(store.options.mode, key), stored, prepared);
-  write(store, context, batch, request.forCas ? [key] : undefined, { done, refuse });
+  write(store, context, batch, request.forCas ? [key] : undefined, { done, reject });
 };
 
 export const rawBatchPut: CommandHandler<kvrpcpb.RawBatchPutRequest, kvrpcpb.RawBatchPutResponse> = (
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const { context, pairs, ttls, cf } = request;
-  if (store.options.mode !== 'V1' && ttls.length > 1 && ttls.length !== pairs.length) return refuse(ttlLengthsDiffer);
+  if (store.options.mode !== 'V1' && ttls.length > 1 && ttls.length !== pairs.length) return reject(ttlLengthsDiffer);
   const keys = pairs.map((pair) => pair.key);
   const prepared = prepare(store, context, keys, request.forCas, ttls, cf, 'raw_batch_put');
-  if (typeof prepared !== 'string') return refuse(prepared);
+  if (typeof prepared !== 'string') return reject(prepared);
   const batch = new WriteBatch();
   const { mode } = store.options;
   const now = store.nowSeconds();
@@ -58,84 +58,84 @@ export const rawBatchPut: CommandHandler<kvrpcpb.RawBatchPutRequest, kvrpcpb.Raw
     const ttl = (ttls.length === 1 ? ttls[0] : ttls[i]) ?? 0n;
     batch.put(rawEngineKey(mode, key), encodeRawValue(mode, value, ttl, now), prepared);
   }
-  write(store, context, batch, request.forCas ? keys : undefined, { done, refuse });
+  write(store, context, batch, request.forCas ? keys : undefined, { done, reject });
 };
 
 export const rawDelete: CommandHandler<kvrpcpb.RawDeleteRequest, kvrpcpb.RawDeleteResponse> = (
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const { context, key, cf, forCas } = request;
   const prepared = prepare(store, context, [key], forCas, [], cf, 'raw_delete');
-  if (typeof prepared !== 'string') return refuse(prepared);
+  if (typeof prepared !== 'string') return reject(prepared);
   const batch = new WriteBatch().delete(rawEngineKey(store.options.mode, key), prepared);
-  write(store, context, batch, forCas ? [key] : undefined, { done, refuse });
+  write(store, context, batch, forCas ? [key] : undefined, { done, reject });
 };
 
 export const rawBatchDelete: CommandHandler<kvrpcpb.RawBatchDeleteRequest, kvrpcpb.RawBatchDeleteResponse> = (
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const { context, keys, cf, forCas } = request;
   const prepared = prepare(store, context, keys, forCas, [], cf, 'raw_batch_delete');
-  if (typeof prepared !== 'string') return refuse(prepared);
+  if (typeof prepared !== 'string') return reject(prepared);
   const batch = new WriteBatch();
   for (const key of keys) batch.delete(rawEngineKey(store.options.mode, key), prepared);
-  write(store, context, batch, forCas ? keys : undefined, { done, refuse });
+  write(store, context, batch, forCas ? keys : undefined, { done, reject });
 };
 
 export const rawDeleteRange: CommandHandler<kvrpcpb.RawDeleteRangeRequest, kvrpcpb.RawDeleteRangeResponse> = (
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const { context, startKey, endKey } = request;
   const { mode } = store.options;
-  const refused =
+  const rejection =
     checkRawRanges(mode, context, [{ startKey, endKey }], 'raw_delete_range') ?? checkKeySizes([startKey, endKey]);
-  if (refused !== undefined) return refuse(refused);
+  if (rejection !== undefined) return reject(rejection);
   const family = rawFamily(mode, request.cf);
-  if (typeof family !== 'string') return refuse(family);
+  if (typeof family !== 'string') return reject(family);
   const batch = new WriteBatch().deleteRange(rawEngineBound(mode, startKey), rawEngineBound(mode, endKey), family);
-  write(store, context, batch, undefined, { done, refuse }, 'withoutTimestamp');
+  write(store, context, batch, undefined, { done, reject }, 'withoutTimestamp');
 };
 
 export const rawCompareAndSwap: CommandHandler<kvrpcpb.RawCASRequest, kvrpcpb.RawCASResponse> = (
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const { context, key, cf, ttl, value } = request;
   const { mode } = store.options;
-  const refused =
+  const rejection =
     checkRawKeys(mode, context, [key], 'raw_compare_and_swap') ??
     (mode === 'V1' && ttl !== 0n ? ttlNotEnabled : undefined);
-  if (refused !== undefined) return refuse(refused);
+  if (rejection !== undefined) return reject(rejection);
   const family = rawFamily(mode, cf);
-  if (typeof family !== 'string') return refuse(family);
+  if (typeof family !== 'string') return reject(family);
   const busy = checkBusy(store, context);
-  if (busy !== undefined) return refuse(busy);
+  if (busy !== undefined) return reject(busy);
   // Copy the bytes: they are views into the request's frame, and the command may have to wait.
   const ownKey = Buffer.from(key);
   const expected = request.previousNotExist ? undefined : Buffer.from(request.previousValue);
   const swapped = Buffer.from(value);
   store.latches.acquire([latchOf(ownKey)], (release) => {
-    const refuseAndRelease: Refuse = (refusal) => {
+    const rejectAndRelease: Reject = (rejection) => {
       release();
-      refuse(refusal);
+      reject(rejection);
     };
     const run = (peer: RegionPeer): void => {
       const unsynced = maxTsError(store, peer);
-      if (unsynced !== undefined) return refuseAndRelease(byRegion(unsynced));
+      if (unsynced !== undefined) return rejectAndRelease(byRegion(unsynced));
       const current = pointGet(store, peer, ownKey, cf);
-      if (current !== undefined && 'by' in current) return refuseAndRelease(current);
-      const answer = (succeed: boolean): void => {
+      if (current !== undefined && 'by' in current) return rejectAndRelease(current);
+      const respond = (succeed: boolean): void => {
         release();
         const previousValue = current === undefined ? empty : current.value;
         done({ regionError: undefined, error: '', succeed, previousNotExist: current === undefined, previousValue });
@@ -144,20 +144,20 @@ export const rawCompareAndSwap: CommandHandler<kvrpcpb.RawCASRequest, kvrpcpb.Ra
         current === undefined
           ? expected === undefined
           : expected !== undefined && compareKeys(current.value, expected) === 0;
-      if (!matches) return answer(false);
+      if (!matches) return respond(false);
       const batch = new WriteBatch();
       const at = rawEngineKey(mode, ownKey);
       if (request.delete && store.options.release.hasCompareAndDelete) batch.delete(at, family);
       else batch.put(at, encodeRawValue(mode, swapped, ttl, store.nowSeconds()), family);
       const panic = byPanic(rawWritePanic(batch));
-      if (panic !== undefined) return refuseAndRelease(panic);
+      if (panic !== undefined) return rejectAndRelease(panic);
       const written: CommandDone = (regionError) => {
-        if (regionError === undefined) answer(true);
-        else refuseAndRelease(byRegion(regionError));
+        if (regionError === undefined) respond(true);
+        else rejectAndRelease(byRegion(regionError));
       };
       writeRaw(store, peer, batch, written, release);
     };
-    readRegion(store, context, run, refuseAndRelease);
+    readRegion(store, context, run, rejectAndRelease);
   });
 };
 
@@ -170,13 +170,13 @@ function prepare(
   ttls: readonly bigint[],
   cf: string,
   command: string,
-): string | Refusal {
+): string | Rejection {
   const { mode } = store.options;
   // Atomic writes take a different path through TiKV, which does not limit key size.
-  const refused =
+  const rejection =
     checkRawKeys(mode, context, keys, forCas ? 'raw_atomic_store' : command) ??
     (forCas ? undefined : checkKeySizes(keys));
-  if (refused !== undefined) return refused;
+  if (rejection !== undefined) return rejection;
   if (mode === 'V1' && ttls.some((ttl) => ttl !== 0n)) return ttlNotEnabled;
   return rawFamily(mode, cf);
 }
@@ -184,9 +184,9 @@ function prepare(
 /** Under API v2 every raw write except a range deletion has a timestamp. */
 type Stamp = 'timestamp' | 'withoutTimestamp';
 
-interface Answer {
+interface Callbacks {
   readonly done: (response: WriteResponse) => void;
-  readonly refuse: Refuse;
+  readonly reject: Reject;
 }
 
 function write(
@@ -194,14 +194,14 @@ function write(
   context: kvrpcpb.Context | undefined,
   batch: WriteBatch,
   latched: readonly Uint8Array[] | undefined,
-  { done, refuse }: Answer,
+  { done, reject }: Callbacks,
   stamp: Stamp = 'timestamp',
 ): void {
-  const refused = checkBusy(store, context) ?? byPanic(rawWritePanic(batch));
-  if (refused !== undefined) return refuse(refused);
+  const rejection = checkBusy(store, context) ?? byPanic(rawWritePanic(batch));
+  if (rejection !== undefined) return reject(rejection);
   const written: CommandDone = (regionError) => {
     if (regionError === undefined) done({ regionError: undefined, error: '' });
-    else refuse(byRegion(regionError));
+    else reject(byRegion(regionError));
   };
   if (latched === undefined) return propose(store, context, batch, 'regionFirst', written, stamp);
   store.latches.acquire(latched.map(latchOf), (release) => {

@@ -30,9 +30,9 @@ export function writeRaw(
   peer.write(
     batch,
     AllowedOnAlmostFull,
-    (refused) => {
+    (rejection) => {
       rawTimestamps.finish(ts);
-      done(refused);
+      done(rejection);
     },
     () => {
       rawTimestamps.finish(ts);

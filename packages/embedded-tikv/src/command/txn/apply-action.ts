@@ -32,19 +32,19 @@ export function applyAction(
   }
   if (guarded.length > 0) txn.guarded.add(guarded);
   const leaving = txn.memoryLocks.leaving(peer, batch);
-  const over = (applied: boolean): void => {
+  const finish = (applied: boolean): void => {
     if (guarded.length > 0) txn.guarded.remove(guarded);
     leaving?.(applied);
   };
   peer.write(
     batch,
     diskFullOpt,
-    (refused) => {
-      over(refused === undefined);
-      done(refused);
+    (rejection) => {
+      finish(rejection === undefined);
+      done(rejection);
     },
     () => {
-      over(false);
+      finish(false);
       lost();
     },
     // A split must not copy a lock that this write has removed to the new region.

@@ -14,15 +14,15 @@ export const kvScanLock: CommandHandler<kvrpcpb.ScanLockRequest, kvrpcpb.ScanLoc
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const { context, maxVersion, startKey, endKey } = request;
   const { guarded } = store.txn;
-  const refused =
+  const rejection =
     checkBusy(store, context) ??
     raiseMaxTs(store, 'KvScanLock', maxVersion, context) ??
     (guarded.isEmpty ? undefined : byKey(guarded.lockedInRange(startKey, endKey, maxVersion)));
-  if (refused !== undefined) return refuse(refused);
+  if (rejection !== undefined) return reject(rejection);
   readRegion(
     store,
     context,
@@ -33,10 +33,10 @@ export const kvScanLock: CommandHandler<kvrpcpb.ScanLockRequest, kvrpcpb.ScanLoc
         // TiKV allocates only once it has found a lock.
         (tooMany !== undefined && peer.data.countKeys({}, 'lock') > 0 ? byPanic(tooMany) : undefined);
       const view = store.options.release.scansMemoryLocks ? viewOf(store, peer) : { reader: peer.data };
-      if (beyond === undefined) tryRead(() => scanLock(view, request), done, refuse);
-      else refuse(beyond);
+      if (beyond === undefined) tryRead(() => scanLock(view, request), done, reject);
+      else reject(beyond);
     },
-    refuse,
+    reject,
   );
 };
 
@@ -44,19 +44,19 @@ export const kvMvccGetByKey: CommandHandler<kvrpcpb.MvccGetByKeyRequest, kvrpcpb
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const busy = checkBusy(store, request.context);
-  if (busy !== undefined) return refuse(busy);
+  if (busy !== undefined) return reject(busy);
   readRegion(
     store,
     request.context,
     (peer) => {
       const outside = keyOutside(peer, request.key);
-      if (outside === undefined) tryRead(() => mvccGetByKey(viewOf(store, peer), request), done, refuse);
-      else refuse(outside);
+      if (outside === undefined) tryRead(() => mvccGetByKey(viewOf(store, peer), request), done, reject);
+      else reject(outside);
     },
-    refuse,
+    reject,
   );
 };
 
@@ -64,10 +64,10 @@ export const kvMvccGetByStartTs: CommandHandler<kvrpcpb.MvccGetByStartTsRequest,
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const busy = checkBusy(store, request.context);
-  if (busy !== undefined) return refuse(busy);
-  const run = (peer: RegionPeer): void => tryRead(() => mvccGetByStartTs(viewOf(store, peer), request), done, refuse);
-  readRegion(store, request.context, run, refuse);
+  if (busy !== undefined) return reject(busy);
+  const run = (peer: RegionPeer): void => tryRead(() => mvccGetByStartTs(viewOf(store, peer), request), done, reject);
+  readRegion(store, request.context, run, reject);
 };

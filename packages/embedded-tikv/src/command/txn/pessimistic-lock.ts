@@ -5,7 +5,7 @@ import { checkBusy } from '../admission.js';
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
 import { byKey, byPanic, byRegion, inErrors } from '../refusal.js';
-import type { Refusal, Refuse, Telling } from '../refusal.js';
+import type { Rejection, Reject, RejectionReporter } from '../refusal.js';
 import type { RegionPeer } from '../../region/region-peer.js';
 import type { ReleaseLatches } from '../../store/key-latches.js';
 import type { Store } from '../../store/store.js';
@@ -15,31 +15,31 @@ import { applyAction, wakeWaiters } from './apply-action.js';
 import { lockOpPanic } from './request-panics.js';
 import { onlyAlmostFull } from './writes.js';
 import { raiseMaxTs } from './raise-max-ts.js';
-import { keysOutside, refusedMode, refusedSize, tryRead, viewOf } from './txn-request.js';
+import { keysOutside, checkMode, checkSize, tryRead, viewOf } from './txn-request.js';
 
 type Request = kvrpcpb.PessimisticLockRequest;
 type Response = kvrpcpb.PessimisticLockResponse;
 
 const { PessimisticLockKeyResultType, PessimisticLockWakeUpMode } = kvrpcpb;
 
-export const kvPessimisticLock: CommandHandler<Request, Response> = (store, request, done, refuse) => {
+export const kvPessimisticLock: CommandHandler<Request, Response> = (store, request, done, reject) => {
   const { context } = request;
   const keys = request.mutations.map((mutation) => mutation.key);
-  const refused =
+  const rejection =
     byPanic(lockOpPanic(store.options.release, request)) ??
-    refusedMode(store, context, { keys }, 'acquire_pessimistic_lock') ??
-    refusedSize(keys) ??
+    checkMode(store, context, { keys }, 'acquire_pessimistic_lock') ??
+    checkSize(keys) ??
     checkBusy(store, context) ??
     (reads(request) ? raiseMaxTs(store, 'KvPessimisticLock', request.forUpdateTs, context) : undefined);
-  if (refused === undefined) new LockAttempt(store, request, keys, done, refuse).start();
-  else refuse(refused);
+  if (rejection === undefined) new LockAttempt(store, request, keys, done, reject).start();
+  else reject(rejection);
 };
 
 /** Where the response reports a failure. In force mode, a wait that ends without the lock also gives a result for the key. */
-export const inLockResult: Telling<Request, Response> = (refusal, request) => {
-  const hasWaited = refusal.by === 'key' && refusal.error.abort === '';
-  const told = inErrors(refusal, request);
-  return hasWaited && isForce(request) ? { ...told, results: [failedResult()] } : told;
+export const inLockResult: RejectionReporter<Request, Response> = (rejection, request) => {
+  const hasWaited = rejection.by === 'key' && rejection.error.abort === '';
+  const reported = inErrors(rejection, request);
+  return hasWaited && isForce(request) ? { ...reported, results: [failedResult()] } : reported;
 };
 
 function failedResult(): kvrpcpb.PessimisticLockKeyResult {
@@ -52,7 +52,7 @@ class LockAttempt {
   readonly #request: Request;
   readonly #keys: readonly Uint8Array[];
   readonly #done: (reply: Response) => void;
-  readonly #refuse: Refuse;
+  readonly #reject: Reject;
   #deadline: number | undefined;
 
   constructor(
@@ -60,13 +60,13 @@ class LockAttempt {
     request: Request,
     keys: readonly Uint8Array[],
     done: (reply: Response) => void,
-    refuse: Refuse,
+    reject: Reject,
   ) {
     this.#store = store;
     this.#request = request;
     this.#keys = keys;
     this.#done = done;
-    this.#refuse = refuse;
+    this.#reject = reject;
   }
 
   start(): void {
@@ -79,7 +79,7 @@ class LockAttempt {
       this.#store,
       this.#request.context,
       (peer) => this.#lock(peer, release),
-      (refusal) => this.#finish(refusal, release),
+      (rejection) => this.#finish(rejection, release),
     );
   }
 
@@ -90,7 +90,7 @@ class LockAttempt {
     tryRead(
       () => pessimisticLock(viewOf(store, peer), this.#request, { resumed: this.#deadline !== undefined }),
       (result) => this.#waitOrApply(peer, result, release),
-      (refusal) => this.#finish(refusal, release),
+      (rejection) => this.#finish(rejection, release),
     );
   }
 
@@ -122,7 +122,7 @@ class LockAttempt {
     const { txn } = this.#store;
     const key = view.slice();
     const deadlock = this.#detect(key, lock);
-    if (deadlock !== undefined) return this.#refuse(deadlock);
+    if (deadlock !== undefined) return this.#reject(deadlock);
     const { startVersion, waitTimeout, context } = this.#request;
     this.#deadline ??= txn.waits.deadlineOf(waitTimeout);
     let holder = lock;
@@ -143,7 +143,7 @@ class LockAttempt {
           if (!isForce(this.#request)) return false;
           this.#forget(key, before);
           const found = this.#detect(key, now);
-          if (found !== undefined) this.#refuse(found);
+          if (found !== undefined) this.#reject(found);
           return found !== undefined;
         },
       },
@@ -159,7 +159,7 @@ class LockAttempt {
     }
     if (outcome.kind === 'timedOut') {
       const locked = { ...lockInfoOf(key, outcome.lock), durationToLastUpdateMs: BigInt(outcome.changedMsAgo) };
-      return this.#refuse(byKey(keyErrors.locked(locked)));
+      return this.#reject(byKey(keyErrors.locked(locked)));
     }
     const conflict = keyErrors.conflict({
       startTs: this.#request.startVersion,
@@ -169,11 +169,11 @@ class LockAttempt {
       primary: this.#request.primaryLock,
       reason: 'PessimisticRetry',
     });
-    this.#refuse(byKey(conflict));
+    this.#reject(byKey(conflict));
   }
 
   /** Rejects the request if waiting would deadlock. Otherwise registers its wait-for edges with the detector. */
-  #detect(key: Uint8Array, record: LockRecord): Refusal | undefined {
+  #detect(key: Uint8Array, record: LockRecord): Rejection | undefined {
     const { isFirstLock, startVersion: waiter, context } = this.#request;
     if (isFirstLock) return undefined;
     const resourceGroupTag = context?.resourceGroupTag.slice() ?? new Uint8Array();
@@ -195,8 +195,8 @@ class LockAttempt {
     for (const { startTs } of holdersOf(record)) this.#store.txn.detector?.forget(startVersion, startTs, key);
   }
 
-  #finish(refusal: Refusal, release: ReleaseLatches): void {
-    this.#refuse(refusal);
+  #finish(rejection: Rejection, release: ReleaseLatches): void {
+    this.#reject(rejection);
     release();
   }
 }

@@ -1,6 +1,6 @@
 import { kvrpcpb } from '@tikv-client/kvproto';
 import { byRegion } from '../refusal.js';
-import type { Refusal } from '../refusal.js';
+import type { Rejection } from '../refusal.js';
 import { regionErrors } from '../../region/region-errors.js';
 import type { Store } from '../../store/store.js';
 import { newestTs } from '../../store/txn/concurrency/max-ts.js';
@@ -35,12 +35,12 @@ export function raiseMaxTs(
   command: MaxTsCommand,
   ts: bigint,
   context: kvrpcpb.Context | undefined,
-): Refusal | undefined {
+): Rejection | undefined {
   const { txn } = store;
   if (ts === newestTs || txn.options.seededBugs.maxTsNotRaisedByRead === true) return undefined;
-  const refused = store.violations.isIssued(ts) ? undefined : checkUnissued(store, command, ts, context);
-  if (refused === undefined) txn.maxTs.raise(ts);
-  return refused;
+  const rejection = store.violations.isIssued(ts) ? undefined : checkUnissued(store, command, ts, context);
+  if (rejection === undefined) txn.maxTs.raise(ts);
+  return rejection;
 }
 
 function checkUnissued(
@@ -48,7 +48,7 @@ function checkUnissued(
   command: MaxTsCommand,
   ts: bigint,
   context: kvrpcpb.Context | undefined,
-): Refusal | undefined {
+): Rejection | undefined {
   store.violations.timestampAhead(command, ts);
   const action = store.options.release.onInvalidMaxTs;
   if (action === 'none') return undefined;

@@ -4,7 +4,7 @@ import { kvrpcpb } from '@tikv-client/kvproto';
 import { checkBusy, checkTxnKeyMode } from '../admission.js';
 import type { CommandHandler } from '../read-region.js';
 import { byPanic, byRegion } from '../refusal.js';
-import { columnFamilies, refuseBatch, tombstoneFamily } from '../../region/region-command.js';
+import { columnFamilies, checkBatch, tombstoneFamily } from '../../region/region-command.js';
 import { RegionPeer } from '../../region/region-peer.js';
 
 /**
@@ -15,18 +15,18 @@ export const kvDeleteRange: CommandHandler<kvrpcpb.DeleteRangeRequest, kvrpcpb.D
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const { context, startKey, endKey } = request;
   const range = { start: startKey, end: endKey };
-  const refused =
+  const rejection =
     checkTxnKeyMode(store.options.mode, context?.apiVersion ?? 0, range, 'delete_range') ?? checkBusy(store, context);
-  if (refused !== undefined) return refuse(refused);
+  if (rejection !== undefined) return reject(rejection);
   const found = store.locate(context, 'regionFirst');
-  if (!(found instanceof RegionPeer)) return refuse(byRegion(found));
+  if (!(found instanceof RegionPeer)) return reject(byRegion(found));
   const deletion = rangeDeletion(startKey, endKey);
-  const invalid = request.notifyOnly ? refuseBatch(deletion, found.region) : undefined;
-  if (invalid !== undefined) return refuse(byRegion(invalid));
+  const invalid = request.notifyOnly ? checkBatch(deletion, found.region) : undefined;
+  if (invalid !== undefined) return reject(byRegion(invalid));
   const batch = request.notifyOnly ? new WriteBatch() : deletion;
   const leaving = store.txn.memoryLocks.leaving(found, batch);
   found.write(
@@ -35,7 +35,7 @@ export const kvDeleteRange: CommandHandler<kvrpcpb.DeleteRangeRequest, kvrpcpb.D
     (regionError) => {
       leaving?.(regionError === undefined);
       if (regionError === undefined) done({ regionError: undefined, error: '' });
-      else refuse(byRegion(regionError));
+      else reject(byRegion(regionError));
     },
     () => leaving?.(false),
     () => leaving?.(true),
@@ -49,9 +49,9 @@ export const kvDeleteRange: CommandHandler<kvrpcpb.DeleteRangeRequest, kvrpcpb.D
 export const unsafeDestroyRange: CommandHandler<
   kvrpcpb.UnsafeDestroyRangeRequest,
   kvrpcpb.UnsafeDestroyRangeResponse
-> = (store, { startKey, endKey }, done, refuse) => {
+> = (store, { startKey, endKey }, done, reject) => {
   if (startKey.length === 0 || endKey.length === 0) {
-    return refuse(byPanic('a range to destroy needs a start and an end'));
+    return reject(byPanic('a range to destroy needs a start and an end'));
   }
   const batch = rangeDeletion(startKey, endKey);
   for (const peer of store.peers) {

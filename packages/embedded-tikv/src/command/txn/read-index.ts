@@ -3,7 +3,7 @@ import { checkBusy } from '../admission.js';
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
 import { byKey, inRegionError } from '../refusal.js';
-import type { Refusal, Telling } from '../refusal.js';
+import type { Rejection, RejectionReporter } from '../refusal.js';
 import type { Store } from '../../store/store.js';
 import { raiseMaxTs } from './raise-max-ts.js';
 import { scopeOf } from './txn-request.js';
@@ -16,22 +16,22 @@ export const readIndex: CommandHandler<kvrpcpb.ReadIndexRequest, kvrpcpb.ReadInd
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const { context, startTs } = request;
-  const refused = checkBusy(store, context) ?? (startTs === 0n ? undefined : lockedBy(store, request));
-  if (refused !== undefined) return refuse(refused);
+  const rejection = checkBusy(store, context) ?? (startTs === 0n ? undefined : lockedBy(store, request));
+  if (rejection !== undefined) return reject(rejection);
   readRegion(
     store,
     context,
     ({ replica }) => done({ regionError: undefined, readIndex: BigInt(replica.commitIndex), locked: undefined }),
-    refuse,
+    reject,
   );
 };
 
-function lockedBy(store: Store, { context, startTs, ranges }: kvrpcpb.ReadIndexRequest): Refusal | undefined {
-  const refused = raiseMaxTs(store, 'ReadIndex', startTs, context);
-  if (refused !== undefined) return refused;
+function lockedBy(store: Store, { context, startTs, ranges }: kvrpcpb.ReadIndexRequest): Rejection | undefined {
+  const rejection = raiseMaxTs(store, 'ReadIndex', startTs, context);
+  if (rejection !== undefined) return rejection;
   const scope = scopeOf(context, startTs);
   for (const { startKey, endKey } of ranges) {
     const conflict = store.txn.guarded.conflictInRange(startKey, endKey, scope);
@@ -41,5 +41,5 @@ function lockedBy(store: Store, { context, startTs, ranges }: kvrpcpb.ReadIndexR
 }
 
 /** The response has no key error field, so a conflict is reported in `locked`. */
-export const inLocked: Telling<kvrpcpb.ReadIndexRequest, kvrpcpb.ReadIndexResponse> = (refusal, request) =>
-  refusal.by === 'key' ? { locked: refusal.error.locked } : inRegionError(refusal, request);
+export const inLocked: RejectionReporter<kvrpcpb.ReadIndexRequest, kvrpcpb.ReadIndexResponse> = (rejection, request) =>
+  rejection.by === 'key' ? { locked: rejection.error.locked } : inRegionError(rejection, request);

@@ -6,7 +6,7 @@ import { checkBusy } from '../admission.js';
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
 import { byKey, byPanic } from '../refusal.js';
-import type { Refusal, Refuse } from '../refusal.js';
+import type { Rejection, Reject } from '../refusal.js';
 import { scanLimitPanic } from './request-panics.js';
 import {
   guardedConflict,
@@ -14,7 +14,7 @@ import {
   keysOutside,
   raiseForRead,
   rangeOutside,
-  refusedMode,
+  checkMode,
   replicaQuery,
   scopeOf,
   seekOutside,
@@ -22,14 +22,14 @@ import {
   viewOf,
 } from './txn-request.js';
 
-export const kvGet: CommandHandler<kvrpcpb.GetRequest, kvrpcpb.GetResponse> = (store, request, done, refuse) => {
+export const kvGet: CommandHandler<kvrpcpb.GetRequest, kvrpcpb.GetResponse> = (store, request, done, reject) => {
   const { context, key, version } = request;
-  const refused =
-    refusedMode(store, context, { keys: [key] }, 'get') ??
+  const rejection =
+    checkMode(store, context, { keys: [key] }, 'get') ??
     checkBusy(store, context) ??
     raiseForRead(store, 'KvGet', version, context) ??
     (store.txn.guarded.isEmpty ? undefined : guardedConflict(store, context, [key], version));
-  if (refused !== undefined) return refuse(refused);
+  if (rejection !== undefined) return reject(rejection);
   readRegion(
     store,
     context,
@@ -37,10 +37,10 @@ export const kvGet: CommandHandler<kvrpcpb.GetRequest, kvrpcpb.GetResponse> = (s
       // An RC read skips the lock lookup, and starts with a seek in the write column family.
       const isSeek = context?.isolationLevel === kvrpcpb.IsolationLevel.RC;
       const outside = isSeek ? seekOutside(peer, key) : keyOutside(peer, key);
-      if (outside === undefined) tryRead(() => get(viewOf(store, peer), asDecoded(store, request)), done, refuse);
-      else refuse(outside);
+      if (outside === undefined) tryRead(() => get(viewOf(store, peer), asDecoded(store, request)), done, reject);
+      else reject(outside);
     },
-    refuse,
+    reject,
     replicaQuery(context, version, (locks, scope) => locks.conflict([key], scope)),
   );
 };
@@ -49,24 +49,24 @@ export const kvBatchGet: CommandHandler<kvrpcpb.BatchGetRequest, kvrpcpb.BatchGe
   store,
   request,
   done,
-  refuse,
-) => readKeys(store, request, 'KvBatchGet', (view) => batchGet(view, asDecoded(store, request)), done, refuse);
+  reject,
+) => readKeys(store, request, 'KvBatchGet', (view) => batchGet(view, asDecoded(store, request)), done, reject);
 
 export const kvBufferBatchGet: CommandHandler<kvrpcpb.BufferBatchGetRequest, kvrpcpb.BufferBatchGetResponse> = (
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
-  const read = (view: MvccView): kvrpcpb.BufferBatchGetResponse | Refusal =>
+  const read = (view: MvccView): kvrpcpb.BufferBatchGetResponse | Rejection =>
     byPanic(bufferReadPanic(view, request)) ?? bufferBatchGet(view, request);
   readKeys(
     store,
     request,
     'KvBufferBatchGet',
     read,
-    (result) => ('by' in result ? refuse(result) : done(result)),
-    refuse,
+    (result) => ('by' in result ? reject(result) : done(result)),
+    reject,
   );
 };
 
@@ -81,40 +81,40 @@ function readKeys<Res>(
   command: 'KvBatchGet' | 'KvBufferBatchGet',
   read: (view: MvccView) => Res,
   done: (reply: Res) => void,
-  refuse: Refuse,
+  reject: Reject,
 ): void {
   const { context, keys, version } = request;
-  const refused =
-    refusedMode(store, context, { keys }, command === 'KvBatchGet' ? 'batch_get' : 'buffer_batch_get') ??
+  const rejection =
+    checkMode(store, context, { keys }, command === 'KvBatchGet' ? 'batch_get' : 'buffer_batch_get') ??
     checkBusy(store, context) ??
     raiseForRead(store, command, version, context) ??
     guardedConflict(store, context, keys, version);
-  if (refused !== undefined) return refuse(refused);
+  if (rejection !== undefined) return reject(rejection);
   readRegion(
     store,
     context,
     (peer) => {
       const outside = keysOutside(peer, keys);
-      if (outside === undefined) tryRead(() => read(viewOf(store, peer)), done, refuse);
-      else refuse(outside);
+      if (outside === undefined) tryRead(() => read(viewOf(store, peer)), done, reject);
+      else reject(outside);
     },
-    refuse,
+    reject,
     replicaQuery(context, version, (locks, scope) => locks.conflict(keys, scope)),
   );
 }
 
-export const kvScan: CommandHandler<kvrpcpb.ScanRequest, kvrpcpb.ScanResponse> = (store, request, done, refuse) => {
+export const kvScan: CommandHandler<kvrpcpb.ScanRequest, kvrpcpb.ScanResponse> = (store, request, done, reject) => {
   const { context, version, reverse } = request;
   const [lower, upper] = reverse ? [request.endKey, request.startKey] : [request.startKey, request.endKey];
   const { guarded, options } = store.txn;
-  const refused =
-    refusedMode(store, context, { start: request.startKey, end: request.endKey }, 'scan') ??
+  const rejection =
+    checkMode(store, context, { start: request.startKey, end: request.endKey }, 'scan') ??
     checkBusy(store, context) ??
     raiseForRead(store, 'KvScan', version, context) ??
     (guarded.isEmpty || options.seededBugs.guardedLocksIgnored === true
       ? undefined
       : byKey(guarded.conflictInRange(lower, upper, scopeOf(context, version))));
-  if (refused !== undefined) return refuse(refused);
+  if (rejection !== undefined) return reject(rejection);
   readRegion(
     store,
     context,
@@ -126,10 +126,10 @@ export const kvScan: CommandHandler<kvrpcpb.ScanRequest, kvrpcpb.ScanResponse> =
         (request.limit > 0 && (reverse || request.startKey.length > 0)
           ? seekOutside(peer, request.startKey)
           : undefined);
-      if (outside === undefined) tryRead(() => scan(viewOf(store, peer), request), done, refuse);
-      else refuse(outside);
+      if (outside === undefined) tryRead(() => scan(viewOf(store, peer), request), done, reject);
+      else reject(outside);
     },
-    refuse,
+    reject,
     replicaQuery(context, version, (locks, scope) => locks.conflictInRange(lower, upper, scope)),
   );
 };

@@ -14,7 +14,7 @@ import type { FoundLocks } from '@tikv-client/percolator';
 import { checkBusy } from '../admission.js';
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
-import type { Refuse } from '../refusal.js';
+import type { Reject } from '../refusal.js';
 import type { RegionPeer } from '../../region/region-peer.js';
 import type { Store } from '../../store/store.js';
 import { withoutRecordsOfRollback } from './seeded-bug-results.js';
@@ -34,10 +34,10 @@ const resolveKeys = txnWrite<Resolve, kvrpcpb.ResolveLockResponse>({
 });
 
 /** Resolves the given keys, or else all locks of the given transactions in the region, in batches. */
-export const kvResolveLock: CommandHandler<Resolve, kvrpcpb.ResolveLockResponse> = (store, request, done, refuse) => {
-  if (request.keys.length > 0) return resolveKeys(store, request, done, refuse);
+export const kvResolveLock: CommandHandler<Resolve, kvrpcpb.ResolveLockResponse> = (store, request, done, reject) => {
+  if (request.keys.length > 0) return resolveKeys(store, request, done, reject);
   const accept = resolvableBy(request);
-  sweep(store, request, refuse, {
+  sweep(store, request, reject, {
     find: (peer, range) => findLocks(viewOf(store, peer), range, accept, resolveBatchLocks),
     run: (found, next) => {
       let resolved = 0;
@@ -60,7 +60,7 @@ export const kvResolveLock: CommandHandler<Resolve, kvrpcpb.ResolveLockResponse>
           if (reply.error === undefined) next(found[resolved]?.key);
           else done(reply);
         },
-        refuse,
+        reject,
       );
     },
     end: () => done(kvrpcpb.ResolveLockResponse.fromPartial({})),
@@ -77,13 +77,13 @@ export const kvPessimisticRollback: CommandHandler<PessimisticRollback, kvrpcpb.
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   if (request.keys.length > 0 || !store.options.release.rollsBackWithoutKeys) {
-    return rollBackKeys(store, request, done, refuse);
+    return rollBackKeys(store, request, done, reject);
   }
   const { startVersion, forUpdateTs } = request;
-  sweep(store, request, refuse, {
+  sweep(store, request, reject, {
     find: (peer, range) =>
       findPessimisticLocks(viewOf(store, peer), range, startVersion, forUpdateTs, resolveBatchLocks),
     run: (found, next) => {
@@ -92,7 +92,7 @@ export const kvPessimisticRollback: CommandHandler<PessimisticRollback, kvrpcpb.
         if (reply.errors.length === 0) next(undefined);
         else done(reply);
       };
-      rollBackKeys(store, { ...request, keys }, rolledBack, refuse);
+      rollBackKeys(store, { ...request, keys }, rolledBack, reject);
     },
     end: () => done(kvrpcpb.PessimisticRollbackResponse.fromPartial({})),
   });
@@ -109,11 +109,11 @@ interface Sweep {
 function sweep(
   store: Store,
   { context }: { readonly context: kvrpcpb.Context | undefined },
-  refuse: Refuse,
+  reject: Reject,
   { find, run, end }: Sweep,
 ): void {
   const busy = checkBusy(store, context);
-  if (busy !== undefined) return refuse(busy);
+  if (busy !== undefined) return reject(busy);
   const step = (start: Uint8Array | undefined): void => {
     const resolve = ({ locks, next }: FoundLocks): void => {
       if (locks.length === 0) return end();
@@ -124,7 +124,7 @@ function sweep(
         else store.clock.nextTurn(() => step(goOn));
       });
     };
-    readRegion(store, context, (peer) => tryRead(() => find(peer, { start }), resolve, refuse), refuse);
+    readRegion(store, context, (peer) => tryRead(() => find(peer, { start }), resolve, reject), reject);
   };
   step(undefined);
 }

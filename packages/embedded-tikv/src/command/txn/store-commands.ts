@@ -2,7 +2,7 @@ import { coprocessor } from '@tikv-client/kvproto';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import { checkBusy } from '../admission.js';
 import type { CommandHandler } from '../read-region.js';
-import { byPanic, otherRefusal } from '../refusal.js';
+import { byPanic, otherRejection } from '../refusal.js';
 import { waitForEntry } from '../../store/txn/deadlock/deadlock-detector.js';
 
 /** Lists the lock waiters of the whole store. Like the other commands in this file, it needs no region. */
@@ -21,11 +21,11 @@ export const getLockWaitInfo: CommandHandler<kvrpcpb.GetLockWaitInfoRequest, kvr
 export const broadcastTxnStatus: CommandHandler<
   kvrpcpb.BroadcastTxnStatusRequest,
   kvrpcpb.BroadcastTxnStatusResponse
-> = (store, request, done, refuse) => {
+> = (store, request, done, reject) => {
   if (
     request.txnStatus.some(({ isCompleted, commitTs, rolledBack }) => isCompleted && commitTs === 0n && !rolledBack)
   ) {
-    return refuse(byPanic('a completed transaction is neither committed nor rolled back'));
+    return reject(byPanic('a completed transaction is neither committed nor rolled back'));
   }
   for (const { startTs, commitTs } of request.txnStatus) store.txn.committed.committed(startTs, commitTs);
   done({});
@@ -42,34 +42,34 @@ export const coprocessorRequest: CommandHandler<coprocessor.Request, coprocessor
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const busy = checkBusy(store, request.context);
   if (busy === undefined) done(coprocessor.Response.fromPartial({ otherError: 'this store has no coprocessor' }));
-  else refuse(busy);
+  else reject(busy);
 };
 
 export const rawCoprocessor: CommandHandler<kvrpcpb.RawCoprocessorRequest, kvrpcpb.RawCoprocessorResponse> = (
   store,
   request,
   _done,
-  refuse,
-) => refuse(checkBusy(store, request.context) ?? otherRefusal('Coprocessor plugin is disabled!'));
+  reject,
+) => reject(checkBusy(store, request.context) ?? otherRejection('Coprocessor plugin is disabled!'));
 
 export const kvImport: CommandHandler<kvrpcpb.ImportRequest, kvrpcpb.ImportResponse> = (
   _store,
   _request,
   _done,
-  refuse,
-) => refuse(byPanic('not implemented'));
+  reject,
+) => reject(byPanic('not implemented'));
 
 export const getHealthFeedback: CommandHandler<kvrpcpb.GetHealthFeedbackRequest, kvrpcpb.GetHealthFeedbackResponse> = (
   store,
   request,
   done,
-  refuse,
+  reject,
 ) => {
   const busy = checkBusy(store, request.context);
   if (busy === undefined) done({ regionError: undefined, healthFeedback: store.healthFeedback() });
-  else refuse(busy);
+  else reject(busy);
 };

@@ -5,7 +5,7 @@ import type { MvccView, ReadScope } from '@tikv-client/percolator';
 import { checkTxnKeyMode, maxKeyBytes } from '../admission.js';
 import type { TxnTarget } from '../admission.js';
 import { byKey, byRegion, byStorage } from '../refusal.js';
-import type { Refusal, Refuse } from '../refusal.js';
+import type { Rejection, Reject } from '../refusal.js';
 import { isReplicaRequest, isStaleRead } from '../read-region.js';
 import type { ReplicaQuery } from '../read-region.js';
 import { regionErrors } from '../../region/region-errors.js';
@@ -22,12 +22,12 @@ type Context = kvrpcpb.Context | undefined;
 const empty = new Uint8Array();
 
 /** Rejects a request whose API version or key mode does not match the store's. */
-export function refusedMode(store: Store, context: Context, target: TxnTarget, command: string): Refusal | undefined {
+export function checkMode(store: Store, context: Context, target: TxnTarget, command: string): Rejection | undefined {
   return checkTxnKeyMode(store.options.mode, context?.apiVersion ?? 0, target, command);
 }
 
 /** Rejects a write with a key that is too long. The limit applies to the encoded key. */
-export function refusedSize(keys: readonly Uint8Array[]): Refusal | undefined {
+export function checkSize(keys: readonly Uint8Array[]): Rejection | undefined {
   for (const key of keys) {
     const size = Math.floor(key.length / 8 + 1) * 9;
     if (size <= maxKeyBytes) continue;
@@ -37,7 +37,7 @@ export function refusedSize(keys: readonly Uint8Array[]): Refusal | undefined {
 }
 
 /** Raises `max_ts` for a read. A stale read does not: no transaction can commit below the safe timestamp. */
-export function raiseForRead(store: Store, command: MaxTsCommand, ts: bigint, context: Context): Refusal | undefined {
+export function raiseForRead(store: Store, command: MaxTsCommand, ts: bigint, context: Context): Rejection | undefined {
   return isStaleRead(context, ts) ? undefined : raiseMaxTs(store, command, ts, context);
 }
 
@@ -59,7 +59,7 @@ export function guardedConflict(
   context: Context,
   keys: readonly Uint8Array[],
   version: bigint,
-): Refusal | undefined {
+): Rejection | undefined {
   const { guarded, options } = store.txn;
   if (guarded.isEmpty || options.seededBugs.guardedLocksIgnored === true) return undefined;
   return byKey(guarded.conflict(keys, scopeOf(context, version)));
@@ -93,25 +93,25 @@ export function viewOf(store: Store, peer: RegionPeer): MvccView {
  * Runs code that decodes locks and write records. Raw commands can write to those column families too, so undecodable
  * data must fail only this request, not the store or the rest of the stream.
  */
-export function tryRead<Result>(read: () => Result, done: (result: Result) => void, refuse: Refuse): void {
+export function tryRead<Result>(read: () => Result, done: (result: Result) => void, reject: Reject): void {
   let result: Result;
   try {
     result = read();
   } catch (thrown) {
-    refuse(byKey(keyErrors.other(`bad format data: ${thrown instanceof Error ? thrown.message : String(thrown)}`)));
+    reject(byKey(keyErrors.other(`bad format data: ${thrown instanceof Error ? thrown.message : String(thrown)}`)));
     return;
   }
   done(result);
 }
 
 /** Rejects a key that the region does not contain. */
-export function keyOutside(peer: RegionPeer, key: Uint8Array): Refusal | undefined {
+export function keyOutside(peer: RegionPeer, key: Uint8Array): Rejection | undefined {
   const span = peer.userSpan;
   if (span === undefined ? containsKey(peer.readable, encodeBytes(key)) : containsKey(span, key)) return undefined;
   return byKey(keyErrors.invalidReqRange(encodeBytes(key), empty, peer.region.startKey, peer.region.endKey));
 }
 
-export function keysOutside(peer: RegionPeer, keys: readonly Uint8Array[]): Refusal | undefined {
+export function keysOutside(peer: RegionPeer, keys: readonly Uint8Array[]): Rejection | undefined {
   for (const key of keys) {
     const error = keyOutside(peer, key);
     if (error !== undefined) return error;
@@ -120,13 +120,13 @@ export function keysOutside(peer: RegionPeer, keys: readonly Uint8Array[]): Refu
 }
 
 /** Rejects a seek to a user key outside the region with a region error. Seeking to the region's end key is allowed. */
-export function seekOutside({ readable, region }: RegionPeer, key: Uint8Array): Refusal | undefined {
+export function seekOutside({ readable, region }: RegionPeer, key: Uint8Array): Rejection | undefined {
   const at = encodeBytes(key);
   return containsSeek(readable, at) ? undefined : byRegion(regionErrors.keyNotInRegion(at, region));
 }
 
 /** Rejects a scan whose bounds exceed the region. An empty start is the lowest key, and an empty end is unbounded. */
-export function rangeOutside(peer: RegionPeer, request: kvrpcpb.ScanRequest): Refusal | undefined {
+export function rangeOutside(peer: RegionPeer, request: kvrpcpb.ScanRequest): Rejection | undefined {
   const { startKey, endKey } = peer.readable;
   const from = encodeBytes(request.startKey);
   const to = request.endKey.length === 0 ? empty : encodeBytes(request.endKey);

@@ -4,7 +4,7 @@ import { checkBusy } from '../admission.js';
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
 import { byPanic, byRegion } from '../refusal.js';
-import type { Refusal, Refuse } from '../refusal.js';
+import type { Rejection, Reject } from '../refusal.js';
 import type { RegionPeer } from '../../region/region-peer.js';
 import type { Store } from '../../store/store.js';
 import { keyText } from '../../store/txn/key-text.js';
@@ -13,7 +13,7 @@ import type { Release } from '../../version/release.js';
 import { applyAction, wakeWaiters } from './apply-action.js';
 import { raiseMaxTs } from './raise-max-ts.js';
 import type { MaxTsCommand } from './raise-max-ts.js';
-import { keysOutside, refusedMode, refusedSize, tryRead } from './txn-request.js';
+import { keysOutside, checkMode, checkSize, tryRead } from './txn-request.js';
 
 interface TxnRequest {
   readonly context: kvrpcpb.Context | undefined;
@@ -29,28 +29,28 @@ export interface TxnWrite<Req extends TxnRequest, Res> {
   /** Why a real store panics on the request, whatever its data. */
   readonly panic?: ((request: Req, release: Release) => string | undefined) | undefined;
   /** Maps the request's `disk_full_opt` to the effective one. @default AllowedOnAlmostFull */
-  readonly diskFullOpt?: ((asked: kvrpcpb.DiskFullOpt) => kvrpcpb.DiskFullOpt) | undefined;
+  readonly diskFullOpt?: ((requested: kvrpcpb.DiskFullOpt) => kvrpcpb.DiskFullOpt) | undefined;
   /** An extra check that runs on the leader, under the latches. */
-  readonly refusedBy?: ((request: Req, txn: TxnState, peer: RegionPeer) => Refusal | undefined) | undefined;
+  readonly check?: ((request: Req, txn: TxnState, peer: RegionPeer) => Rejection | undefined) | undefined;
   readonly act: (request: Req, store: Store, peer: RegionPeer) => ActionResult<Res>;
   /** Called after the command's writes have been applied. */
   readonly applied?: ((request: Req, reply: Res, txn: TxnState) => void) | undefined;
 }
 
 export function txnWrite<Req extends TxnRequest, Res>(command: TxnWrite<Req, Res>): CommandHandler<Req, Res> {
-  return (store, request, done, refuse) => {
+  return (store, request, done, reject) => {
     const { context } = request;
     const keys = command.keys(request);
     const { reads } = command;
-    const refused =
+    const rejection =
       byPanic(command.panic?.(request, store.options.release)) ??
       (command.checkedAs === undefined
         ? undefined
-        : (refusedMode(store, context, { keys }, command.checkedAs) ?? refusedSize(keys))) ??
+        : (checkMode(store, context, { keys }, command.checkedAs) ?? checkSize(keys))) ??
       checkBusy(store, context) ??
       (reads === undefined ? undefined : raiseMaxTs(store, reads.as, reads.at(request), context));
-    if (refused === undefined) runLatched(store, request, keys, command, done, refuse);
-    else refuse(refused);
+    if (rejection === undefined) runLatched(store, request, keys, command, done, reject);
+    else reject(rejection);
   };
 }
 
@@ -59,29 +59,29 @@ export function runLatched<Req extends TxnRequest, Res>(
   store: Store,
   request: Req,
   keys: readonly Uint8Array[],
-  command: Pick<TxnWrite<Req, Res>, 'diskFullOpt' | 'refusedBy' | 'act' | 'applied'>,
+  command: Pick<TxnWrite<Req, Res>, 'diskFullOpt' | 'check' | 'act' | 'applied'>,
   done: (reply: Res) => void,
-  refuse: Refuse,
+  reject: Reject,
 ): void {
   const { AllowedOnAlmostFull, NotAllowedOnFull } = kvrpcpb.DiskFullOpt;
   const diskFullOpt = command.diskFullOpt?.(request.context?.diskFullOpt ?? NotAllowedOnFull) ?? AllowedOnAlmostFull;
   store.latches.acquire(keys.map(keyText), (release) => {
-    const refuseAndRelease: Refuse = (refusal) => {
-      refuse(refusal);
+    const rejectAndRelease: Reject = (rejection) => {
+      reject(rejection);
       release();
     };
     const run = (peer: RegionPeer): void => {
-      const refused = command.refusedBy?.(request, store.txn, peer) ?? keysOutside(peer, keys);
-      if (refused !== undefined) return refuseAndRelease(refused);
+      const rejection = command.check?.(request, store.txn, peer) ?? keysOutside(peer, keys);
+      if (rejection !== undefined) return rejectAndRelease(rejection);
       const apply = (result: ActionResult<Res>): void => {
-        if (result.panic !== undefined) return refuseAndRelease(byPanic(result.panic));
+        if (result.panic !== undefined) return rejectAndRelease(byPanic(result.panic));
         applyAction(
           store,
           peer,
           result,
           diskFullOpt,
           (regionError) => {
-            if (regionError !== undefined) return refuseAndRelease(byRegion(regionError));
+            if (regionError !== undefined) return rejectAndRelease(byRegion(regionError));
             command.applied?.(request, result.reply, store.txn);
             const handedOver = wakeWaiters(store, result.released);
             done(result.reply);
@@ -90,8 +90,8 @@ export function runLatched<Req extends TxnRequest, Res>(
           release,
         );
       };
-      tryRead(() => command.act(request, store, peer), apply, refuseAndRelease);
+      tryRead(() => command.act(request, store, peer), apply, rejectAndRelease);
     };
-    readRegion(store, request.context, run, refuseAndRelease);
+    readRegion(store, request.context, run, rejectAndRelease);
   });
 }

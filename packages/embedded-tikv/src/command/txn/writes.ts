@@ -26,7 +26,7 @@ export const kvPrewrite = txnWrite<kvrpcpb.PrewriteRequest, kvrpcpb.PrewriteResp
     as: 'KvPrewrite',
     at: (request) => (request.mutations.some(({ op }) => mustNotExist(op)) ? request.startVersion : 0n),
   },
-  diskFullOpt: (asked) => asked,
+  diskFullOpt: (requested) => requested,
   act: (request, store, peer) =>
     prewrite(viewOf(store, peer), prewriteAsDecoded(store.options.release, request), {
       maxTs: store.txn.maxTs.value,
@@ -88,7 +88,7 @@ export const kvCheckTxnStatus = txnWrite<kvrpcpb.CheckTxnStatusRequest, kvrpcpb.
   reads: {
     as: 'KvCheckTxnStatus',
     at: ({ lockTs, callerStartTs, currentTs }) =>
-      [lockTs, callerStartTs, currentTs].reduce((most, ts) => (ts > most && ts !== newestTs ? ts : most), 0n),
+      [lockTs, callerStartTs, currentTs].reduce((max, ts) => (ts > max && ts !== newestTs ? ts : max), 0n),
   },
   act: (request, store, peer) =>
     forgottenCommit(store, withoutRecords(store, checkTxnStatus(viewOf(store, peer), request))),
@@ -116,8 +116,8 @@ function prewriteAsDecoded(release: Release, request: kvrpcpb.PrewriteRequest): 
 }
 
 /** TiKV's reading of `disk_full_opt` for locks and flushes: only `AllowedOnAlmostFull` is honoured. */
-export function onlyAlmostFull(asked: kvrpcpb.DiskFullOpt): kvrpcpb.DiskFullOpt {
-  return asked === AllowedOnAlmostFull ? asked : NotAllowedOnFull;
+export function onlyAlmostFull(requested: kvrpcpb.DiskFullOpt): kvrpcpb.DiskFullOpt {
+  return requested === AllowedOnAlmostFull ? requested : NotAllowedOnFull;
 }
 
 function mustNotExist(op: kvrpcpb.Op): boolean {

@@ -32,7 +32,7 @@ function pd({ empty = false, apiVersion = 1 as 1 | 2 } = {}) {
     maxReplicas: 3,
     now: () => now,
   });
-  state.members.settle();
+  state.members.updateLeader();
   if (!empty) {
     bootstrap(state);
   }
@@ -52,7 +52,7 @@ function pd({ empty = false, apiVersion = 1 as 1 | 2 } = {}) {
     pass: (ms: number) => {
       now += ms;
     },
-    ask: async (
+    call: async (
       method: string,
       url: string,
       { body = '', member = 0, headers = {} } = {},
@@ -62,8 +62,8 @@ function pd({ empty = false, apiVersion = 1 as 1 | 2 } = {}) {
         throw new Error(`no member ${member}`);
       }
       const signal = new AbortController().signal;
-      const answer = await api({ method, url, headers, body: Buffer.from(body), signal });
-      return { ...answer, text: typeof answer.body === 'string' ? answer.body : '' };
+      const response = await api({ method, url, headers, body: Buffer.from(body), signal });
+      return { ...response, text: typeof response.body === 'string' ? response.body : '' };
     },
   };
 }
@@ -80,11 +80,11 @@ const region4 =
   '"approximate_size":1,"approximate_keys":1000,"approximate_kv_size":0,"approximate_columnar_kv_size":0}';
 
 test('checkers are paused for the given seconds, or until they are resumed', async () => {
-  const { ask, pass } = pd();
+  const { call, pass } = pd();
   const path = '/pd/api/v1/checker/merge';
-  const paused = async (): Promise<unknown> => JSON.parse((await ask('GET', path)).text);
+  const paused = async (): Promise<unknown> => JSON.parse((await call('GET', path)).text);
   const pause = async (body: string): Promise<[number, unknown]> => {
-    const { status, text } = await ask('POST', path, { body });
+    const { status, text } = await call('POST', path, { body });
     return [status, JSON.parse(text)];
   };
   expect(await paused()).toEqual({ paused: false });
@@ -102,14 +102,14 @@ test('checkers are paused for the given seconds, or until they are resumed', asy
   ] as const) {
     expect(await pause(body)).toEqual([400, problem]);
   }
-  const stranger = '/pd/api/v1/checker/x';
-  expect((await ask('GET', stranger)).status).toBe(500);
-  expect((await ask('POST', stranger, { body: '{"delay":1}' })).text).toContain('checker not found');
+  const unknownChecker = '/pd/api/v1/checker/x';
+  expect((await call('GET', unknownChecker)).status).toBe(500);
+  expect((await call('POST', unknownChecker, { body: '{"delay":1}' })).text).toContain('checker not found');
 });
 
 describe('response formats', () => {
   test('members: exact 64-bit ids, two spaces, a newline at the end', async () => {
-    const { text, status, headers } = await pd().ask('GET', '/pd/api/v1/members');
+    const { text, status, headers } = await pd().call('GET', '/pd/api/v1/members');
     expect(status).toBe(200);
     expect(headers).toMatchObject({
       'Content-Type': v1Type,
@@ -168,43 +168,43 @@ describe('response formats', () => {
         '"start_ts":"2026-11-21T10:21:01Z","last_heartbeat_ts":"2026-11-21T10:21:56.732Z","uptime":"55.732s"}}',
     ],
   ])('GET %s', async (url, expected) => {
-    const { text, status, headers } = await pd().ask('GET', url);
+    const { text, status, headers } = await pd().call('GET', url);
     expect([status, headers?.['Content-Type']]).toEqual([200, v1Type]);
     sameJson(text, expected);
   });
 
   test('regions are sent as compact JSON with a binary content type', async () => {
-    const { ask } = pd();
-    const one = await ask('GET', '/pd/api/v1/region/id/4');
+    const { call } = pd();
+    const one = await call('GET', '/pd/api/v1/region/id/4');
     expect([one.text, one.headers?.['Content-Type']]).toEqual([region4, octetsType]);
-    expect((await ask('GET', '/pd/api/v1/region/key/a%00%ff')).text).toBe(region4);
-    expect((await ask('GET', '/pd/api/v1/region/key/6100FF?format=hex')).text).toBe(region4);
-    expect((await ask('GET', '/pd/api/v1/region/key/%6d')).text).toContain('"id":7,"start_key":"6D","end_key":""');
-    expect((await ask('GET', '/pd/api/v1/regions/key?key=a&end_key=b')).text).toBe(
+    expect((await call('GET', '/pd/api/v1/region/key/a%00%ff')).text).toBe(region4);
+    expect((await call('GET', '/pd/api/v1/region/key/6100FF?format=hex')).text).toBe(region4);
+    expect((await call('GET', '/pd/api/v1/region/key/%6d')).text).toContain('"id":7,"start_key":"6D","end_key":""');
+    expect((await call('GET', '/pd/api/v1/regions/key?key=a&end_key=b')).text).toBe(
       `{"count":1,"regions":[${region4}]}`,
     );
-    expect((await ask('GET', '/pd/api/v1/regions/key?key=&limit=1')).text).toBe(`{"count":1,"regions":[${region4}]}`);
-    expect((await ask('GET', '/pd/api/v1/regions?limit=1')).text).toContain('{"count":2,');
-    expect((await ask('GET', '/pd/api/v1/regions/store/2')).text).toContain('{"count":2,');
-    expect((await ask('GET', '/pd/api/v1/regions/store/9')).text).toBe('{"count":0,"regions":[]}');
+    expect((await call('GET', '/pd/api/v1/regions/key?key=&limit=1')).text).toBe(`{"count":1,"regions":[${region4}]}`);
+    expect((await call('GET', '/pd/api/v1/regions?limit=1')).text).toContain('{"count":2,');
+    expect((await call('GET', '/pd/api/v1/regions/store/2')).text).toContain('{"count":2,');
+    expect((await call('GET', '/pd/api/v1/regions/store/9')).text).toBe('{"count":0,"regions":[]}');
   });
 
   test('down, pending and non-voting peers are shown', async () => {
-    const { state, ask } = pd();
+    const { state, call } = pd();
     const learner = { ...peer(6n, 2n), role: 1 as const };
     const change = { downPeers: [learner], pendingPeers: [learner], approximateSize: 5n << 20n };
     state.regionHeartbeat(
       report(region({ id: 4n, end: key(0x6d), confVer: 2n, peers: [peer(5n, 1n), learner] }), change),
     );
-    const { text } = await ask('GET', '/pd/api/v1/region/id/4');
+    const { text } = await call('GET', '/pd/api/v1/region/id/4');
     const shown = '{"role_name":"Learner","id":6,"store_id":2,"role":1,"is_learner":true}';
     expect(text).toContain(`"down_peers":[{"peer":${shown},"down_seconds":0}],"pending_peers":[${shown}]`);
     expect(text).toContain('"approximate_size":5');
   });
 
   test('a silent store is disconnected after 20 s and down after 30 min', async () => {
-    const { ask, pass } = pd();
-    const state = async () => /"state_name": "(\w+)"/.exec((await ask('GET', '/pd/api/v1/store/2')).text)?.[1];
+    const { call, pass } = pd();
+    const state = async () => /"state_name": "(\w+)"/.exec((await call('GET', '/pd/api/v1/store/2')).text)?.[1];
     const states = [await state()];
     for (const ms of [20_000, 1, 30 * 60_000]) {
       pass(ms);
@@ -214,16 +214,16 @@ describe('response formats', () => {
   });
 
   test('stores are filtered by state', async () => {
-    const { ask } = pd();
-    expect((await ask('GET', '/pd/api/v1/stores')).text).toContain('"count": 2');
-    expect((await ask('GET', '/pd/api/v1/stores?state=0&state=1')).text).toContain('"count": 2');
-    sameJson((await ask('GET', '/pd/api/v1/stores?state=2')).text, '{"count":0,"stores":[]}');
+    const { call } = pd();
+    expect((await call('GET', '/pd/api/v1/stores')).text).toContain('"count": 2');
+    expect((await call('GET', '/pd/api/v1/stores?state=0&state=1')).text).toContain('"count": 2');
+    sameJson((await call('GET', '/pd/api/v1/stores?state=2')).text, '{"count":0,"stores":[]}');
   });
 
   test('min-resolved-ts by scope: returns what stores reported, and unknown for stores that lead no region', async () => {
-    const { ask, state } = pd();
+    const { call, state } = pd();
     const ts = (text: string, name: string) => BigInt(new RegExp(`"${name}": (\\d+)`).exec(text)?.[1] ?? '-1');
-    const get = async (rest = '') => (await ask('GET', `/pd/api/v1/min-resolved-ts${rest}`)).text;
+    const get = async (rest = '') => (await call('GET', `/pd/api/v1/min-resolved-ts${rest}`)).text;
     const unknown = 2n ** 64n - 1n;
     expect(new Set(state.regions.all().map(({ leader }) => leader?.storeId))).toEqual(new Set([1n]));
     // A store that has not reported counts as 0, for the whole cluster too.
@@ -244,40 +244,40 @@ describe('response formats', () => {
   });
 
   test("etcd's routes at the root", async () => {
-    const { ask, state } = pd();
-    expect((await ask('GET', '/version')).text).toBe('{"etcdserver":"3.5.15","etcdcluster":"3.5.0"}');
-    expect((await ask('GET', '/health')).text).toBe('{"health":"true","reason":""}');
-    expect((await ask('GET', '/metrics')).text).toContain('\npd_cluster_regions 2\n');
+    const { call, state } = pd();
+    expect((await call('GET', '/version')).text).toBe('{"etcdserver":"3.5.15","etcdcluster":"3.5.0"}');
+    expect((await call('GET', '/health')).text).toBe('{"health":"true","reason":""}');
+    expect((await call('GET', '/metrics')).text).toContain('\npd_cluster_regions 2\n');
     state.meta.put(Buffer.from('k'), Buffer.from('v'));
-    const { text } = await ask('POST', '/v3/kv/range', { body: '{"key":"aw=="}' });
+    const { text } = await call('POST', '/v3/kv/range', { body: '{"key":"aw=="}' });
     expect(text).toContain(
       '"kvs":[{"key":"aw==","create_revision":"3","mod_revision":"3","version":"1","value":"dg=="}],"count":"1"',
     );
-    expect((await ask('POST', '/v3/kv/range', { body: 'x' })).status).toBe(400);
+    expect((await call('POST', '/v3/kv/range', { body: 'x' })).status).toBe(400);
   });
 });
 
 describe('keyspaces', () => {
   test('are created, looked up, listed in pages and updated', async () => {
-    const { ask } = pd();
+    const { call } = pd();
     const body = '{"name":"ks1","config":{"gc_management_type":"keyspace_level"}}';
-    const made = await ask('POST', '/pd/api/v2/keyspaces', { body });
+    const made = await call('POST', '/pd/api/v2/keyspaces', { body });
     expect([made.status, made.headers?.['Content-Type']]).toEqual([200, v2Type]);
     expect(made.text).toBe(
       '{\n    "id": 1,\n    "name": "ks1",\n    "state": "ENABLED",\n    "created_at": 1795256516,\n    "state_changed_at": 1795256516,\n    "config": {\n        "gc_management_type": "keyspace_level"\n    }\n}',
     );
-    expect((await ask('GET', '/pd/api/v2/keyspaces/ks1')).text).toBe(made.text);
-    expect((await ask('GET', '/pd/api/v2/keyspaces/id/1')).text).toBe(made.text);
-    const page = (await ask('GET', '/pd/api/v2/keyspaces?limit=1')).text;
+    expect((await call('GET', '/pd/api/v2/keyspaces/ks1')).text).toBe(made.text);
+    expect((await call('GET', '/pd/api/v2/keyspaces/id/1')).text).toBe(made.text);
+    const page = (await call('GET', '/pd/api/v2/keyspaces?limit=1')).text;
     expect(page).toContain('"next_page_token": "1"');
     expect(page).toContain('"name": "DEFAULT"');
-    const next = (await ask('GET', '/pd/api/v2/keyspaces?limit=1&page_token=1')).text;
+    const next = (await call('GET', '/pd/api/v2/keyspaces?limit=1&page_token=1')).text;
     expect(next).toContain('"name": "ks1"');
     expect(next).toContain('"next_page_token": ""');
-    expect((await ask('PUT', '/pd/api/v2/keyspaces/ks1/state', { body: '{"state":"disabled"}' })).text).toContain(
+    expect((await call('PUT', '/pd/api/v2/keyspaces/ks1/state', { body: '{"state":"disabled"}' })).text).toContain(
       '"state": "DISABLED"',
     );
-    const patched = await ask('PATCH', '/pd/api/v2/keyspaces/ks1/config', {
+    const patched = await call('PATCH', '/pd/api/v2/keyspaces/ks1/config', {
       body: '{"config":{"a":"b","gc_management_type":null}}',
     });
     expect(patched.text).toContain('"config": {\n        "a": "b"\n    }');
@@ -345,12 +345,12 @@ describe('errors', () => {
     ['GET', '/pd/api/v1/ping', '', 200, undefined, ''],
     ['GET', '/pd/api/v2/ready', '', 200, undefined, ''],
   ])('%s %s %s', async (method, url, body, status, type, text) => {
-    const answer = await pd().ask(method, url, { body });
-    expect([answer.status, answer.headers?.['Content-Type'], answer.text]).toEqual([status, type, text]);
+    const response = await pd().call(method, url, { body });
+    expect([response.status, response.headers?.['Content-Type'], response.text]).toEqual([status, type, text]);
   });
 
   test('a malformed store id has a separate error format', async () => {
-    const { status, headers, text } = await pd().ask('GET', '/pd/api/v1/store/abc');
+    const { status, headers, text } = await pd().call('GET', '/pd/api/v1/store/abc');
     expect([status, headers?.['Tidb-Error-Code']]).toEqual([400, 'input']);
     sameJson(text, '{"code":"input","msg":"strconv.ParseUint: parsing \\"abc\\": invalid syntax","data":{}}');
   });
@@ -358,7 +358,7 @@ describe('errors', () => {
   test.each(['/pd/api/v1/stores', '/pd/api/v1/regions', '/pd/api/v1/min-resolved-ts', '/pd/api/v1/store/1'])(
     'before bootstrap, %s reports that the cluster is not bootstrapped',
     async (url) => {
-      const { status, text } = await pd({ empty: true }).ask('GET', url);
+      const { status, text } = await pd({ empty: true }).call('GET', url);
       expect([status, text]).toEqual([
         500,
         '"[PD:cluster:ErrNotBootstrapped]TiKV cluster not bootstrapped, please start TiKV first"\n',
@@ -369,24 +369,24 @@ describe('errors', () => {
 
 describe('followers', () => {
   test('respond on behalf of the leader', async () => {
-    const { ask } = pd();
-    expect((await ask('GET', '/pd/api/v1/region/id/4', { member: 1 })).text).toBe(region4);
+    const { call } = pd();
+    expect((await call('GET', '/pd/api/v1/region/id/4', { member: 1 })).text).toBe(region4);
   });
 
   test('wait three seconds for a leader and then fail, but serve local routes immediately', async () => {
-    const { ask, state, clock } = pd();
+    const { call, state, clock } = pd();
     state.members.setLeaderless(true);
-    expect((await ask('GET', '/pd/api/v1/health')).status).toBe(200);
-    expect((await ask('GET', '/pd/api/v1/stores', { headers: { 'pd-allow-follower-handle': 'true' } })).status).toBe(
+    expect((await call('GET', '/pd/api/v1/health')).status).toBe(200);
+    expect((await call('GET', '/pd/api/v1/stores', { headers: { 'pd-allow-follower-handle': 'true' } })).status).toBe(
       200,
     );
-    const refused = ask('GET', '/pd/api/v1/stores');
+    const failing = call('GET', '/pd/api/v1/stores');
     await clock.advance(3100);
-    expect(await refused).toMatchObject({
+    expect(await failing).toMatchObject({
       status: 503,
       text: '[PD:apiutil:ErrRedirectNoLeader]redirect finds no leader\n',
     });
-    const served = ask('GET', '/pd/api/v1/stores');
+    const served = call('GET', '/pd/api/v1/stores');
     await clock.advance(1000);
     state.members.setLeaderless(false);
     await clock.advance(100);

@@ -35,8 +35,8 @@ type HttpApiContext = Pick<MemberContext, 'state' | 'member' | 'clock' | 'operat
  * follower responds directly.
  */
 export function createHttpApi({ state, member, clock, operator }: HttpApiContext): HttpHandler {
-  const splitAt = async (borders: readonly Uint8Array[]): Promise<void> => {
-    await operator.splitRegions(borders, { deadline: clock.monotonic() + splitWaitMs });
+  const splitAt = async (boundaries: readonly Uint8Array[]): Promise<void> => {
+    await operator.splitRegions(boundaries, { deadline: clock.monotonic() + splitWaitMs });
   };
   const routes = state.release.managesKeyspaces ? [...commonRoutes, ...keyspaceRoutes] : commonRoutes;
   return async (request) => {

@@ -3,7 +3,7 @@ import type { HttpResponse, JsonValue } from '@tikv-client/transport';
 import { parseError, parseUint64 } from './go-format.js';
 import { v2 } from './http-answer.js';
 import type { HttpCall, Route } from './route-table.js';
-import { keyspaceStates, keyspaceBorders } from '../state/keyspaces.js';
+import { keyspaceStates, keyspaceBoundaries } from '../state/keyspaces.js';
 import type { KeyspaceRecord } from '../state/keyspaces.js';
 import { PdStateError } from '../state/pd-error.js';
 
@@ -19,7 +19,7 @@ function keyspaceJson(keyspace: KeyspaceRecord): JsonValue {
 }
 
 /** Responds with the keyspace that `body` returns. Like PD, reports every error as a 500 with its text. */
-function answer(body: () => KeyspaceRecord): HttpResponse {
+function respondWith(body: () => KeyspaceRecord): HttpResponse {
   try {
     return v2(200, keyspaceJson(body()));
   } catch (error) {
@@ -87,9 +87,9 @@ function create(call: HttpCall) {
     const filled = Object.fromEntries(Object.entries(items).map(([key, value]) => [key, value ?? '']));
     const { keyspaces } = call.state;
     let created: KeyspaceRecord | undefined;
-    const response = answer(() => (created = keyspaces.create(name ?? '', filled, call.state.unixSeconds())));
+    const response = respondWith(() => (created = keyspaces.create(name ?? '', filled, call.state.unixSeconds())));
     if (created !== undefined && call.state.apiVersion === 2)
-      await call.splitAt(keyspaceBorders(created.id, call.state.release));
+      await call.splitAt(keyspaceBoundaries(created.id, call.state.release));
     return response;
   });
 }
@@ -116,7 +116,7 @@ function nameOf({ params }: HttpCall): string {
 }
 
 function byName(call: HttpCall) {
-  const found = answer(() => call.state.keyspaces.byName(nameOf(call)));
+  const found = respondWith(() => call.state.keyspaces.byName(nameOf(call)));
   if (found.status === 200 && call.query.text('force_refresh_group_id') === 'true') {
     return v2(500, 'keyspace group manager is not initialized');
   }
@@ -125,7 +125,7 @@ function byName(call: HttpCall) {
 
 function byId({ state, params }: HttpCall) {
   const id = parseUint64(params['id'] ?? '');
-  return id === undefined ? v2(500, 'invalid keyspace id') : answer(() => state.keyspaces.byId(Number(id)));
+  return id === undefined ? v2(500, 'invalid keyspace id') : respondWith(() => state.keyspaces.byId(Number(id)));
 }
 
 function setState(call: HttpCall) {
@@ -136,7 +136,7 @@ function setState(call: HttpCall) {
       return v2(400, {});
     }
     const { keyspaces } = call.state;
-    return answer(() => keyspaces.setState(keyspaces.byName(nameOf(call)).id, state, call.state.unixSeconds()));
+    return respondWith(() => keyspaces.setState(keyspaces.byName(nameOf(call)).id, state, call.state.unixSeconds()));
   });
 }
 
@@ -148,7 +148,7 @@ function patchConfig(call: HttpCall) {
     }
     const fixed = unchangeable(patch);
     const { keyspaces } = call.state;
-    return answer(() => {
+    return respondWith(() => {
       if (fixed !== undefined) {
         throw new PdStateError('keyspace:ErrUnsupportedOperationInKeyspace', fixed);
       }

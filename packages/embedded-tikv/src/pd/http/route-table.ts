@@ -8,7 +8,7 @@ export interface HttpCall {
   /** The member that received the request. */
   readonly member: PdMember;
   /** Splits regions at these keys. Resolves when that has finished or timed out. */
-  readonly splitAt: (borders: readonly Uint8Array[]) => Promise<void>;
+  readonly splitAt: (boundaries: readonly Uint8Array[]) => Promise<void>;
   readonly request: HttpRequest;
   /** Values of the `{name}` parts of the path, still percent-encoded. */
   readonly params: Readonly<Record<string, string>>;

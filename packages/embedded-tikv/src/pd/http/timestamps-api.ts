@@ -45,7 +45,7 @@ function minResolvedTs({ state, query }: HttpCall) {
     }
     stores.set(id, ofStore(id));
   }
-  const minimum = [...stores.values()].reduce((least, ts) => (ts < least ? ts : least), unknownResolvedTs);
+  const minimum = [...stores.values()].reduce((min, ts) => (ts < min ? ts : min), unknownResolvedTs);
   return v1(200, body(minimum, stores));
 }
 
@@ -65,7 +65,7 @@ function safePoints({ state }: HttpCall) {
   const minimum = rows
     .filter((row) => row.expiredAt > state.unixSeconds())
     .reduce<bigint | undefined>(
-      (least, row) => (least === undefined || row.safePoint < least ? row.safePoint : least),
+      (min, row) => (min === undefined || row.safePoint < min ? row.safePoint : min),
       undefined,
     );
   return v1(200, {

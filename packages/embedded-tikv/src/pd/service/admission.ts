@@ -21,7 +21,7 @@ function header(metadata: Metadata, name: string): string {
 }
 
 /** The member that must respond: the one named by `pd-forwarded-host`, or else the one that received the call. */
-function answering(context: MemberContext, metadata: Metadata): PdMember {
+function servingMember(context: MemberContext, metadata: Metadata): PdMember {
   const host = header(metadata, 'pd-forwarded-host').replace(/^https?:\/\//, '');
   if (host === '' || host === context.member.address) {
     return context.member;
@@ -36,7 +36,7 @@ function answering(context: MemberContext, metadata: Metadata): PdMember {
 
 /** Whether the member that received the call, or the one it forwards to, is the leader. */
 export function servedByLeader(context: MemberContext, metadata: Metadata): boolean {
-  return context.state.members.isLeader(answering(context, metadata));
+  return context.state.members.isLeader(servingMember(context, metadata));
 }
 
 /**

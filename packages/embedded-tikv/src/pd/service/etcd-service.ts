@@ -13,7 +13,7 @@ const noBytes = new Uint8Array(0);
 /** Operations in one transaction, as in etcd. */
 const maxTxnOps = 128;
 
-function refused(message: string): StatusError {
+function requestError(message: string): StatusError {
   return new StatusError(StatusCode.INVALID_ARGUMENT, `etcdserver: ${message}`);
 }
 
@@ -81,7 +81,7 @@ class EtcdKv {
     }
     const known = this.#meta.range(request.key, noBytes).kvs[0];
     if (request.ignoreValue && known === undefined) {
-      throw refused('key not found');
+      throw requestError('key not found');
     }
     const previous = this.#meta.put(
       request.key,
@@ -100,7 +100,7 @@ class EtcdKv {
   txn(request: etcdserverpb.TxnRequest): etcdserverpb.TxnResponse {
     const { compare, success, failure } = request;
     if (Math.max(compare.length, success.length, failure.length) > maxTxnOps) {
-      throw refused('too many operations in txn request');
+      throw requestError('too many operations in txn request');
     }
     // Validate all operations before applying any.
     for (const op of [...success, ...failure]) {
@@ -175,7 +175,7 @@ function orderAgainst(
 
 function checkKey(key: Uint8Array): void {
   if (key.length === 0) {
-    throw refused('key is not provided');
+    throw requestError('key is not provided');
   }
 }
 
@@ -190,7 +190,7 @@ function checkOp({ request }: etcdserverpb.RequestOp): void {
     case 'requestTxn':
       return [...request.requestTxn.success, ...request.requestTxn.failure].forEach(checkOp);
     case undefined:
-      throw refused('request is empty');
+      throw requestError('request is empty');
   }
 }
 

@@ -140,7 +140,7 @@ function stateCalls(context: MemberContext): Record<string, UnaryHandler> {
 /** Handlers for the legacy methods, which predate GC states. */
 function olderCalls(context: MemberContext): Record<string, UnaryHandler> {
   const { gc, legacySafePoints, release, now } = context.state;
-  const secondsLeft = (least: ServiceSafePoint) => least.expiredAt - BigInt(Math.floor(now() / 1000));
+  const secondsLeft = (minimum: ServiceSafePoint) => minimum.expiredAt - BigInt(Math.floor(now() / 1000));
   return {
     [pdMethods.GetGCSafePoint.path]: unaryMethod(context, leaderOnly, pdMethods.GetGCSafePoint, (_, { header }) => {
       orStatus(() => legacySafePoints?.checkGcSafePoint());
@@ -158,16 +158,16 @@ function olderCalls(context: MemberContext): Record<string, UnaryHandler> {
       pdMethods.UpdateServiceGCSafePoint,
       (request, { header }) => {
         const service = Buffer.from(request.serviceId).toString();
-        const least = orStatus(() =>
+        const minimum = orStatus(() =>
           legacySafePoints === undefined
             ? gc.updateServiceSafePoint(nullKeyspaceId, service, request.safePoint, request.TTL, now())
             : legacySafePoints.update(service, request.safePoint, request.TTL, context.state.unixSeconds()),
         );
         return {
           header,
-          serviceId: Buffer.from(least.serviceId),
-          TTL: secondsLeft(least),
-          minSafePoint: least.safePoint,
+          serviceId: Buffer.from(minimum.serviceId),
+          TTL: secondsLeft(minimum),
+          minSafePoint: minimum.safePoint,
         };
       },
     ),
@@ -192,14 +192,14 @@ function olderCalls(context: MemberContext): Record<string, UnaryHandler> {
       pdMethods.UpdateServiceSafePointV2,
       (request, { header }) => {
         const service = Buffer.from(request.serviceId).toString();
-        const least = orStatus(() =>
+        const minimum = orStatus(() =>
           gc.updateServiceSafePoint(keyspaceOf(request), service, request.safePoint, request.ttl, now()),
         );
         return {
           header,
-          serviceId: Buffer.from(least.serviceId),
-          ttl: secondsLeft(least),
-          minSafePoint: least.safePoint,
+          serviceId: Buffer.from(minimum.serviceId),
+          ttl: secondsLeft(minimum),
+          minSafePoint: minimum.safePoint,
         };
       },
     ),

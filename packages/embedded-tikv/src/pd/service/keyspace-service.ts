@@ -73,8 +73,8 @@ export function keyspaceHandlers(context: MemberContext): Handlers {
           failStream(stream, () => {
             const request = decodeRequest(keyspaceMethods.WatchKeyspaces.request, bytes);
             admit(context, 'leader', request.header?.clusterId ?? 0n, call.metadata);
-            const answer = { header: okHeader(state.clusterId), keyspaces: keyspaces.list(0, 0).map(metaOf) };
-            stream.send(keyspaceMethods.WatchKeyspaces.response.encode(answer));
+            const response = { header: okHeader(state.clusterId), keyspaces: keyspaces.list(0, 0).map(metaOf) };
+            stream.send(keyspaceMethods.WatchKeyspaces.response.encode(response));
           });
         },
       }),

@@ -79,8 +79,8 @@ function watch(context: MemberContext, header: () => meta_storagepb.ResponseHead
           const request = decodeRequest(metaStorageMethods.Watch.request, bytes);
           stop();
           const opened = meta.watch(request.key, request.rangeEnd, request.startRevision, (events) => {
-            const answer = { header: header(), compactRevision: 0n, events: events.map(eventOf) };
-            stream.send(metaStorageMethods.Watch.response.encode(answer));
+            const response = { header: header(), compactRevision: 0n, events: events.map(eventOf) };
+            stream.send(metaStorageMethods.Watch.response.encode(response));
           });
           if (typeof opened === 'function') {
             stop = opened;
@@ -88,8 +88,8 @@ function watch(context: MemberContext, header: () => meta_storagepb.ResponseHead
           }
           const message = `required watch revision: ${request.startRevision} is smaller than current compact/min revision ${opened.compacted}.`;
           const error = { type: meta_storagepb.ErrorType.DATA_COMPACTED, message };
-          const answer = { header: { ...header(), error }, compactRevision: opened.compacted, events: [] };
-          stream.send(metaStorageMethods.Watch.response.encode(answer));
+          const response = { header: { ...header(), error }, compactRevision: opened.compacted, events: [] };
+          stream.send(metaStorageMethods.Watch.response.encode(response));
           stream.end({ code: StatusCode.UNKNOWN, message: 'etcdserver: mvcc: required revision has been compacted' });
         });
       },

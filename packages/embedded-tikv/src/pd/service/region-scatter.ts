@@ -30,9 +30,9 @@ export function scatter(context: MemberContext, regionIds: readonly bigint[]): b
 
 function moveLeader({ state, operator }: MemberContext, { region, leader }: RegionReport): void {
   const led = new Map(region.peers.map((peer) => [peer.storeId, state.leaderCount(peer.storeId)]));
-  const most = led.get(leader?.storeId ?? 0n) ?? 0;
+  const current = led.get(leader?.storeId ?? 0n) ?? 0;
   for (const [storeId, count] of [...led].sort((a, b) => a[1] - b[1])) {
-    if (count + 1 >= most) {
+    if (count + 1 >= current) {
       return;
     }
     if (operator.transferLeader(region.id, storeId)) {

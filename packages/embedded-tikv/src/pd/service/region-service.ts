@@ -59,14 +59,14 @@ function nonEmpty(reports: RegionReport[], { follower }: PdCall): RegionReport[]
 function checkRanges(ranges: readonly pdpb.KeyRange[]): void {
   let previous: pdpb.KeyRange | undefined;
   for (const range of ranges) {
-    const refused =
+    const problem =
       previous !== undefined && Buffer.compare(range.startKey, previous.endKey) < 0
         ? 'invalid key range, ranges overlapped'
         : range.endKey.length > 0 && Buffer.compare(range.startKey, range.endKey) > 0
           ? 'invalid key range, start key > end key'
           : undefined;
-    if (refused !== undefined) {
-      throw new HeaderError(pdpb.ErrorType.UNKNOWN, refused);
+    if (problem !== undefined) {
+      throw new HeaderError(pdpb.ErrorType.UNKNOWN, problem);
     }
     previous = range;
   }
@@ -125,16 +125,16 @@ function queryRegion({ state }: MemberContext): StreamHandler {
         if (clusterId !== state.clusterId) {
           throw clusterMismatch(state, clusterId);
         }
-        const refused = !state.bootstrapped
+        const problem = !state.bootstrapped
           ? notBootstrapped()
           : state.members.leader === undefined
             ? regionNotFound()
             : undefined;
-        const answer =
-          refused === undefined
+        const response =
+          problem === undefined
             ? queryRegions(state.regions, request, okHeader(state.clusterId))
-            : { header: errorHeader(state.clusterId, refused), keyIdMap: [], prevKeyIdMap: [], regionsById: new Map() };
-        stream.send(pdMethods.QueryRegion.response.encode(answer));
+            : { header: errorHeader(state.clusterId, problem), keyIdMap: [], prevKeyIdMap: [], regionsById: new Map() };
+        stream.send(pdMethods.QueryRegion.response.encode(response));
       });
     },
     onHalfClose() {

@@ -35,7 +35,7 @@ export function resourceManagerHandlers(context: MemberContext): Handlers {
       })),
       [methods.GetResourceGroup.path]: method(methods.GetResourceGroup, ({ keyspaceId, resourceGroupName }) => ({
         error: undefined,
-        group: resourceGroups.demand(keyspaceOf(keyspaceId), resourceGroupName),
+        group: resourceGroups.getOrThrow(keyspaceOf(keyspaceId), resourceGroupName),
       })),
       [methods.AddResourceGroup.path]: method(methods.AddResourceGroup, ({ group }) => {
         if (group !== undefined) resourceGroups.add(group);
@@ -57,9 +57,9 @@ export function resourceManagerHandlers(context: MemberContext): Handlers {
             if (!servedByLeader(context, call.metadata)) {
               throw notLeader();
             }
-            const asked = decodeRequest(methods.AcquireTokenBuckets.request, bytes);
-            const client = { id: asked.clientUniqueId, periodMs: Number(asked.targetRequestPeriodMs) };
-            const responses = asked.requests.flatMap(
+            const decoded = decodeRequest(methods.AcquireTokenBuckets.request, bytes);
+            const client = { id: decoded.clientUniqueId, periodMs: Number(decoded.targetRequestPeriodMs) };
+            const responses = decoded.requests.flatMap(
               (request) => resourceGroups.acquire(request, client, state.now()) ?? [],
             );
             stream.send(methods.AcquireTokenBuckets.response.encode({ error: undefined, responses }));

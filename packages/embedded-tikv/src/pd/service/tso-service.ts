@@ -10,17 +10,17 @@ import type { PdState } from '../state/pd-state.js';
 import type { Timestamp } from '../state/timestamp-oracle.js';
 import { composeTimestamp } from '../state/timestamp-oracle.js';
 
-function refused(reason: string): StatusError {
+function requestError(reason: string): StatusError {
   return new StatusError(StatusCode.UNKNOWN, `[PD:tso:ErrGenerateTimestamp]generate timestamp failed, ${reason}`);
 }
 
 function generate(state: PdState, count: number): Timestamp {
   if (count === 0) {
-    throw refused('tso count should be positive');
+    throw requestError('tso count should be positive');
   }
   const last = state.oracle.next(count);
   if (last === undefined) {
-    throw refused(`tso count ${count} does not fit into one physical tick`);
+    throw requestError(`tso count ${count} does not fit into one physical tick`);
   }
   return last;
 }
@@ -41,7 +41,7 @@ function tso(context: MemberContext): StreamHandler {
           throw clusterMismatch(state, clusterId);
         }
         if (!servedByLeader(context, call.metadata)) {
-          throw refused('requested pd is not leader of cluster');
+          throw requestError('requested pd is not leader of cluster');
         }
         const timestamp = wire(generate(state, request.count));
         stream.send(pdMethods.Tso.response.encode({ header, count: request.count, timestamp }));

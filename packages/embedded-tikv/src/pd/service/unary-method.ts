@@ -38,9 +38,9 @@ export const leaderEarly: MethodRules = { servedBy: 'leader', needsCluster: fals
 
 /** A response that has only a header. */
 function withHeader<Res extends WithResponseHeader>(response: Codec<Res>, header: pdpb.ResponseHeader): Res {
-  const answer = response.decode(new Uint8Array(0));
-  answer.header = header;
-  return answer;
+  const message = response.decode(new Uint8Array(0));
+  message.header = header;
+  return message;
 }
 
 /** Builds a unary handler that decodes, admits, runs and encodes. PD's own errors go into the response header. */
@@ -59,7 +59,7 @@ export function unaryMethod<Req extends WithRequestHeader, Res extends WithRespo
     }
     return response.encode(withHeader(response, bad));
   };
-  const finish = (answer: Res) => response.encode(answer);
+  const finish = (message: Res) => response.encode(message);
   return (bytes, call) => {
     const decoded = decodeRequest(request, bytes);
     const follower = admit(context, rules.servedBy, decoded.header?.clusterId ?? 0n, call.metadata);
@@ -67,8 +67,8 @@ export function unaryMethod<Req extends WithRequestHeader, Res extends WithRespo
       return failed(notBootstrapped());
     }
     try {
-      const answer = run(decoded, { header, follower, call });
-      return answer instanceof Promise ? answer.then(finish, failed) : finish(answer);
+      const message = run(decoded, { header, follower, call });
+      return message instanceof Promise ? message.then(finish, failed) : finish(message);
     } catch (thrown) {
       return failed(thrown);
     }

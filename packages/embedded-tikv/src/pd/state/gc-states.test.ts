@@ -52,8 +52,8 @@ describe('GcStates', () => {
         expect([move.after, move.blocker?.id]).toEqual([reached, blocker]);
         const older = states();
         protect(older);
-        const told = older.updateServiceSafePoint(nullKeyspaceId, 'gc_worker', target, forever, nowMs);
-        expect([told.safePoint, told.serviceId]).toEqual([reached, blocker ?? 'gc_worker']);
+        const minimum = older.updateServiceSafePoint(nullKeyspaceId, 'gc_worker', target, forever, nowMs);
+        expect([minimum.safePoint, minimum.serviceId]).toEqual([reached, blocker ?? 'gc_worker']);
       }
     },
   );

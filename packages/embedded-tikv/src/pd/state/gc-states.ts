@@ -200,7 +200,7 @@ export class GcStates {
     const points = own.map(({ id }) => collect(id, target));
     collect(
       nullKeyspaceId,
-      points.reduce((least, point) => (point < least ? point : least), target),
+      points.reduce((min, point) => (point < min ? point : min), target),
     );
   }
 
@@ -245,7 +245,7 @@ export class GcStates {
       throw invalidArgument('barrierID', id);
     }
     const furthest = [...this.#scopes.values()].reduce(
-      (most, scope) => (scope.txnSafePoint > most ? scope.txnSafePoint : most),
+      (max, scope) => (scope.txnSafePoint > max ? scope.txnSafePoint : max),
       0n,
     );
     if (ts < furthest) {

@@ -30,7 +30,7 @@ const stateTransitions: Readonly<Record<KeyspaceStateName, readonly KeyspaceStat
 };
 
 /** The encoded keys at which PD splits regions for a keyspace. */
-export function keyspaceBorders(id: number, release: Release): Uint8Array[] {
+export function keyspaceBoundaries(id: number, release: Release): Uint8Array[] {
   return release.keyspaceSplits.flatMap((mode) => {
     const prefix = keyspacePrefix(mode, id);
     return [encodeBytes(prefix), encodeBytes(keyspaceEnd(prefix))];

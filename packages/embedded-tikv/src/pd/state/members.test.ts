@@ -12,14 +12,14 @@ function table(count: number) {
   const members_ = new MemberTable(members, () => {
     changes += 1;
   });
-  members_.settle();
+  members_.updateLeader();
   const run = (index: number, running: boolean) => {
     const member = members[index];
     if (member === undefined) {
       throw new Error('no such member');
     }
     member.running = running;
-    members_.settle();
+    members_.updateLeader();
   };
   return { members: members_, run, changes: () => changes };
 }

@@ -44,7 +44,7 @@ export class MemberTable {
 
   setLeaderless(leaderless: boolean): void {
     this.#leaderless = leaderless;
-    this.settle();
+    this.updateLeader();
   }
 
   /** Moves leadership to the named member, or else to the next running one. Returns whether it moved. */
@@ -61,7 +61,7 @@ export class MemberTable {
   }
 
   /** Call after members start or stop. Replaces a stopped leader if a quorum is still running. */
-  settle(): void {
+  updateLeader(): void {
     if (!this.#hasMajority()) {
       this.#leader = undefined;
     } else if (this.#leader?.running !== true) {

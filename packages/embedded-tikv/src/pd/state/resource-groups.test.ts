@@ -17,7 +17,7 @@ function group(name: string, fillRate: bigint, more: object = {}): resource_mana
   });
 }
 
-function asking(name: string, value: number, more: object = {}): resource_manager.TokenBucketRequest {
+function tokenRequest(name: string, value: number, more: object = {}): resource_manager.TokenBucketRequest {
   return resource_manager.TokenBucketRequest.fromPartial({
     resourceGroupName: name,
     request: { $case: 'ruItems', ruItems: { requestRU: [{ value }] } },
@@ -54,17 +54,17 @@ describe('ResourceGroups', () => {
   test('main knows a keyspace only once it has a group; releases have plain errors and no keyspaces', () => {
     const inKeyspace = group('web', 1n, { keyspaceId: { keyspace: { $case: 'value', value: 3 } } });
     const main = new ResourceGroups(new MetaKv(), releases.main);
-    for (const call of [() => main.modify(inKeyspace), () => main.demand(3, 'web'), () => main.delete(3, 'web')]) {
+    for (const call of [() => main.modify(inKeyspace), () => main.getOrThrow(3, 'web'), () => main.delete(3, 'web')]) {
       expect(call).toThrow('ErrKeyspaceNotExists');
     }
     main.list(3);
-    expect(() => main.demand(3, 'web')).toThrow('ErrGroupNotExists');
+    expect(() => main.getOrThrow(3, 'web')).toThrow('ErrGroupNotExists');
     const released = new ResourceGroups(new MetaKv(), releases['8.5']);
-    expect(() => released.demand(3, 'web')).toThrow(/^resource group not found$/);
+    expect(() => released.getOrThrow(3, 'web')).toThrow(/^resource group not found$/);
     expect(() => released.modify(inKeyspace)).toThrow('ErrGroupNotExists');
     expect(() => released.delete(3, 'web')).not.toThrow();
     released.add(inKeyspace);
-    expect(released.demand(nullKeyspaceId, 'web').keyspaceId).toBeUndefined();
+    expect(released.getOrThrow(nullKeyspaceId, 'web').keyspaceId).toBeUndefined();
   });
 
   test('releases treat a moderated burst as unlimited', () => {
@@ -72,7 +72,7 @@ describe('ResourceGroups', () => {
     const limits = [releases['8.5'], releases.main].map((release) => {
       const groups = new ResourceGroups(new MetaKv(), release);
       groups.add(moderated);
-      const granted = groups.acquire(asking('web', 1e6), { id: 1n, periodMs }, 0)?.grantedRUTokens[0];
+      const granted = groups.acquire(tokenRequest('web', 1e6), { id: 1n, periodMs }, 0)?.grantedRUTokens[0];
       return granted?.grantedTokens?.tokens === 1e6 ? 'unlimited' : 'limited';
     });
     expect(limits).toEqual(['unlimited', 'limited']);
@@ -85,11 +85,11 @@ describe('ResourceGroups', () => {
       rRU: 2,
       readCrossAzTrafficBytes: 5n,
     });
-    const granted = groups.acquire(asking('default', 12, { consumptionSinceLastRequest }), client, 0);
+    const granted = groups.acquire(tokenRequest('default', 12, { consumptionSinceLastRequest }), client, 0);
     expect(granted?.grantedRUTokens[0]?.grantedTokens?.tokens).toBe(12);
-    const background = asking('default', 12, { consumptionSinceLastRequest, isBackground: true });
+    const background = tokenRequest('default', 12, { consumptionSinceLastRequest, isBackground: true });
     expect(groups.acquire(background, client, 0)).toBeUndefined();
-    expect(groups.acquire(asking('nobody', 1), client, 0)).toBeUndefined();
+    expect(groups.acquire(tokenRequest('nobody', 1), client, 0)).toBeUndefined();
     expect(groups.get(nullKeyspaceId, 'default')?.RUStats).toMatchObject({ rRU: 4, readCrossAzTrafficBytes: 10n });
   });
 });

@@ -12,7 +12,7 @@ export const nullKeyspaceId = 0xffff_ffff;
 const defaultGroupName = 'default';
 const unlimited = 2_147_483_647n;
 const highestPriority = 16;
-const longestName = 32;
+const maxNameLength = 32;
 const controllerConfigPath = 'resource_group/controller';
 
 interface Group {
@@ -55,11 +55,11 @@ export class ResourceGroups {
   }
 
   /** As `get`, but throws PD's error if the group does not exist. */
-  demand(keyspaceId: number, name: string): resource_manager.ResourceGroup {
+  getOrThrow(keyspaceId: number, name: string): resource_manager.ResourceGroup {
     if (!this.#release.hasResourceGroupErrorCodes && this.#find(keyspaceId, name) === undefined) {
       throw new ResourceGroupError('resource group not found');
     }
-    return shown(this.#demand(keyspaceId, name));
+    return shown(this.#findOrThrow(keyspaceId, name));
   }
 
   /** Adds a group, replacing any with the same name. */
@@ -77,7 +77,7 @@ export class ResourceGroups {
   modify(settings: resource_manager.ResourceGroup): void {
     check(settings);
     const keyspaceId = keyspaceOf(settings.keyspaceId);
-    const group = this.#demand(keyspaceId, settings.name);
+    const group = this.#findOrThrow(keyspaceId, settings.name);
     if (settings.rUSettings === undefined) {
       throw new ResourceGroupError('invalid resource group settings, RU mode should set RU settings');
     }
@@ -91,7 +91,7 @@ export class ResourceGroups {
       throw new ResourceGroupError('[PD:resourcemanager:ErrDeleteReservedGroup]cannot delete reserved group');
     }
     // Releases report success for a group that does not exist.
-    if (this.#release.hasResourceGroupErrorCodes) this.#demand(keyspaceId, name);
+    if (this.#release.hasResourceGroupErrorCodes) this.#findOrThrow(keyspaceId, name);
     const path = this.#pathOf(keyspaceId, name);
     this.#groups.delete(path);
     this.#meta.delete(Buffer.from(path), new Uint8Array(0));
@@ -145,7 +145,7 @@ export class ResourceGroups {
     return group;
   }
 
-  #demand(keyspaceId: number, name: string): Group {
+  #findOrThrow(keyspaceId: number, name: string): Group {
     const group = this.#find(keyspaceId, name);
     if (group !== undefined) return group;
     // The resource manager knows a keyspace only once it has a group, whether or not the keyspace exists.
@@ -199,7 +199,7 @@ export function keyspaceOf(id: resource_manager.KeyspaceIDValue | undefined): nu
 function check({ name, priority, mode }: resource_manager.ResourceGroup): void {
   const invalid = (what: string): ResourceGroupError =>
     new ResourceGroupError(`[PD:resourcemanager:ErrInvalidGroup]invalid group settings, please check ${what}`);
-  if (name.length === 0 || name.length > longestName) throw invalid('the group name');
+  if (name.length === 0 || name.length > maxNameLength) throw invalid('the group name');
   if (priority > highestPriority) throw invalid('the group priority');
   if (mode !== resource_manager.GroupMode.RUMode) throw invalid('the group mode');
 }

@@ -12,7 +12,7 @@ export interface TokenGrant {
 interface Slot {
   /** Negative if the client has borrowed against future refills. */
   tokens: number;
-  askedAt: number;
+  requestedAt: number;
   /** Whether the client's last request needed tokens. Only active clients share the fill rate. */
   isActive: boolean;
 }
@@ -55,27 +55,27 @@ export class TokenSlots {
     slot.isActive = wanted > 0;
     const sharers = Math.max(1, [...this.#slots.values()].filter(({ isActive }) => isActive).length);
     const rate = (Number(this.#settings.fillRate) + (burstLimit === -2n ? moderatedExtra : 0)) / sharers;
-    const most = burstLimit === -2n ? rate : Number(burstLimit) / sharers;
-    if (now > slot.askedAt) {
-      const saved = slot.tokens + (rate * (now - slot.askedAt)) / 1000;
-      slot.tokens = most > 0 ? Math.min(saved, most) : saved;
-      slot.askedAt = now;
+    const maxTokens = burstLimit === -2n ? rate : Number(burstLimit) / sharers;
+    if (now > slot.requestedAt) {
+      const saved = slot.tokens + (rate * (now - slot.requestedAt)) / 1000;
+      slot.tokens = maxTokens > 0 ? Math.min(saved, maxTokens) : saved;
+      slot.requestedAt = now;
     }
-    const limit = most > 0 ? BigInt(Math.floor(most)) : burstLimit;
+    const limit = maxTokens > 0 ? BigInt(Math.floor(maxTokens)) : burstLimit;
     if (wanted <= 0) return { tokens: 0, trickleMs: 0, burstLimit: limit };
-    return { ...lend(slot, wanted, rate, periodMs, most > 0 && most <= rate ? 1 : 2), burstLimit: limit };
+    return { ...lend(slot, wanted, rate, periodMs, maxTokens > 0 && maxTokens <= rate ? 1 : 2), burstLimit: limit };
   }
 
   #open(clientId: bigint, now: number): Slot {
     const tokens = this.#isOpen || this.#settings.burstLimit === 0n ? 0 : openingTokens;
     this.#isOpen = true;
-    const slot = { tokens, askedAt: now, isActive: true };
+    const slot = { tokens, requestedAt: now, isActive: true };
     this.#slots.set(clientId, slot);
     return slot;
   }
 
   #forget(now: number): void {
-    for (const [id, { askedAt }] of this.#slots) if (now - askedAt >= forgetAfterMs) this.#slots.delete(id);
+    for (const [id, { requestedAt }] of this.#slots) if (now - requestedAt >= forgetAfterMs) this.#slots.delete(id);
   }
 }
 
@@ -109,8 +109,8 @@ function lend(
     spentMs += borrowed / perMs;
   }
   // A client that is deep in debt still gets half the fill rate, so that it never stalls.
-  const least = Math.min(wanted, (rate * periodMs) / 2000);
-  const tokens = Math.max(wanted - missing, least);
+  const minTokens = Math.min(wanted, (rate * periodMs) / 2000);
+  const tokens = Math.max(wanted - missing, minTokens);
   debt += tokens - (wanted - missing);
   slot.tokens = -debt;
   return { tokens, trickleMs: saved > 0 ? Math.min(periodMs, Math.round(spentMs)) : periodMs };

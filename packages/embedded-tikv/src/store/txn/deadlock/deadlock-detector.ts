@@ -45,7 +45,7 @@ export class DeadlockDetector {
   detect(edge: WaitEdge): kvrpcpb.Deadlock | undefined {
     const chain = this.#pathBetween(edge.holder, edge.waiter);
     if (chain === undefined) {
-      this.#note(edge);
+      this.#record(edge);
       return undefined;
     }
     const closing = chain.at(-1) ?? edge;
@@ -71,7 +71,7 @@ export class DeadlockDetector {
     this.#size = 0;
   }
 
-  #note(edge: WaitEdge): void {
+  #record(edge: WaitEdge): void {
     const known = this.#edges.get(edge.waiter) ?? [];
     const same = known.find((one) => one.holder === edge.holder && Buffer.compare(one.key, edge.key) === 0);
     if (same !== undefined) {

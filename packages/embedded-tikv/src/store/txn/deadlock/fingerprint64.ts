@@ -1,4 +1,4 @@
-/**
+/*
  * FarmHash's stable 64-bit fingerprint, which identifies keys in TiKV's deadlock reports. Arithmetic is modulo 2^64.
  */
 const k0 = 0xc3a5c85c97cb3127n;

@@ -15,7 +15,7 @@ export interface MemoryLockLimits {
   readonly maxStoreBytes: number;
 }
 
-interface Tenure {
+interface TermLocks {
   readonly term: number;
   readonly table: MemoryLockTable;
 }
@@ -26,7 +26,7 @@ const firstTerm = 6;
 /** The in-memory pessimistic locks of the leaders on one store. A leader's locks are lost when its term ends. */
 export class MemoryLocks {
   readonly #limits: MemoryLockLimits;
-  readonly #tenures = new Map<bigint, Tenure>();
+  readonly #byRegion = new Map<bigint, TermLocks>();
   readonly #budget = { used: 0 };
 
   constructor(limits: MemoryLockLimits) {
@@ -56,7 +56,7 @@ export class MemoryLocks {
     if (this.#budget.used + bytes > this.#limits.maxStoreBytes) return false;
     if (table === undefined) {
       table = new MemoryLockTable(this.#budget);
-      this.#tenures.set(peer.region.id, { term: peer.replica.term, table });
+      this.#byRegion.set(peer.region.id, { term: peer.replica.term, table });
     }
     for (const { key, lock } of locks) table.put(key, lock);
     return true;
@@ -110,34 +110,34 @@ export class MemoryLocks {
       const child = children.find(({ region }) => containsKey(region, key));
       if (child === undefined) continue;
       table.remove(entry);
-      let tenure = this.#tenures.get(child.region.id);
-      if (tenure === undefined) {
+      let termLocks = this.#byRegion.get(child.region.id);
+      if (termLocks === undefined) {
         // Valid only in the first term. By a later term, another leader may have granted the key to another
         // transaction.
-        tenure = { term: firstTerm, table: new MemoryLockTable(this.#budget) };
-        this.#tenures.set(child.region.id, tenure);
+        termLocks = { term: firstTerm, table: new MemoryLockTable(this.#budget) };
+        this.#byRegion.set(child.region.id, termLocks);
       }
-      tenure.table.add(entry);
+      termLocks.table.add(entry);
     }
   }
 
   /** Drops the peer's locks if it is no longer the leader of their term. */
   roleChanged(peer: RegionPeer): void {
-    const tenure = this.#tenures.get(peer.region.id);
-    if (tenure === undefined || tenure.term > peer.replica.term) return;
-    if (peer.replica.isLeader && tenure.term === peer.replica.term) return;
-    tenure.table.clear();
-    this.#tenures.delete(peer.region.id);
+    const termLocks = this.#byRegion.get(peer.region.id);
+    if (termLocks === undefined || termLocks.term > peer.replica.term) return;
+    if (peer.replica.isLeader && termLocks.term === peer.replica.term) return;
+    termLocks.table.clear();
+    this.#byRegion.delete(peer.region.id);
   }
 
   clear(): void {
-    for (const { table } of this.#tenures.values()) table.clear();
-    this.#tenures.clear();
+    for (const { table } of this.#byRegion.values()) table.clear();
+    this.#byRegion.clear();
   }
 
   #current(peer: RegionPeer): MemoryLockTable | undefined {
-    const tenure = this.#tenures.get(peer.region.id);
-    return tenure?.term === peer.replica.term && peer.replica.isLeader ? tenure.table : undefined;
+    const termLocks = this.#byRegion.get(peer.region.id);
+    return termLocks?.term === peer.replica.term && peer.replica.isLeader ? termLocks.table : undefined;
   }
 }
 

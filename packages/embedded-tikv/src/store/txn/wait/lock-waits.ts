@@ -87,8 +87,8 @@ export class LockWaits {
 
   /** The monotonic deadline of a request that may wait `timeoutMs`. 0 means the store's maximum. */
   deadlineOf(timeoutMs: bigint): number {
-    const { timeoutMs: longest } = this.#options;
-    const wanted = timeoutMs <= 0n || timeoutMs > BigInt(longest) ? longest : Number(timeoutMs);
+    const { timeoutMs: maxMs } = this.#options;
+    const wanted = timeoutMs <= 0n || timeoutMs > BigInt(maxMs) ? maxMs : Number(timeoutMs);
     return this.#clock.monotonic() + wanted;
   }
 
