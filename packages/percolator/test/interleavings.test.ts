@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { reader, resolve, transaction } from './model/actors.js';
 import type { Actor, Call } from './model/actors.js';
-import { settled } from './model/transaction-plan.js';
+import { normalized } from './model/transaction-plan.js';
 import type { TransactionPlan } from './model/transaction-plan.js';
 import { Store } from './model/store.js';
 
-/**
+/*
  * Clients whose calls are randomly interleaved and duplicated, and whose responses may be lost. Some clients crash.
  * Every result that a client has received must remain true (see `Store`).
  */
@@ -21,7 +21,7 @@ const plan: fc.Arbitrary<TransactionPlan> = fc
     primaryLast: fc.boolean(),
     sharing: fc.constantFrom(true, true, true, false),
   })
-  .map(settled);
+  .map(normalized);
 
 const turn = fc.record({
   kind: fc.constantFrom(
@@ -80,7 +80,7 @@ class Run {
       const locks = this.store.locks();
       if (locks.length === 0) break;
       this.#clients.length = 0;
-      this.start(healer(this.store, locks));
+      this.start(resolveAll(this.store, locks));
       const [client] = this.#clients;
       while (client!.pending !== undefined) this.#go(client!, false);
     }
@@ -99,7 +99,7 @@ class Run {
 }
 
 /** Tries every lock, because a transaction's status is unavailable while others hold shared locks on its primary. */
-function* healer(store: Store, locks: readonly Parameters<typeof resolve>[1][]): Actor {
+function* resolveAll(store: Store, locks: readonly Parameters<typeof resolve>[1][]): Actor {
   for (const lock of locks) yield* resolve(store, lock, store.newTs());
 }
 

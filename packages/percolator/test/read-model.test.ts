@@ -11,7 +11,7 @@ import type { WriteKind } from '../src/mvcc/write-record.js';
 import { batchGet, get } from '../src/read/get.js';
 import { scan } from '../src/read/scan.js';
 
-/**
+/*
  * Compares reads with a model that searches a list of versions and locks linearly. Few timestamps are used, so that
  * they collide.
  */

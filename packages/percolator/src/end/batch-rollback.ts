@@ -27,8 +27,8 @@ export function rollBackKeys(
 ): kvrpcpb.KeyError | undefined {
   for (const raw of keys) {
     const key = new MvccKey(raw);
-    const obstacle = rollBackKey(reader, writer, key, { startTs, currentTs: 0n, protect: false });
-    if (obstacle?.kind === 'committed') return keyErrors.committed(startTs, obstacle.commitTs, raw);
+    const failure = rollBackKey(reader, writer, key, { startTs, currentTs: 0n, protect: false });
+    if (failure?.kind === 'committed') return keyErrors.committed(startTs, failure.commitTs, raw);
   }
   return undefined;
 }

@@ -34,7 +34,7 @@ export function checkSecondaryLocks(
     if (isOwn) writer.unlock(key, startTs, 0n);
     const known = reader.commitRecord(key, startTs);
     if (isOwn && !lock.lockedWithConflict && known.state !== 'none') {
-      writer.notePanic(
+      writer.recordPanic(
         `txn record found but not expected: transaction ${startTs} has a pessimistic lock on a key where it has ended`,
       );
     }

@@ -20,7 +20,7 @@ const { Action } = kvrpcpb;
 class Status {
   readonly request: kvrpcpb.CheckTxnStatusRequest;
   readonly key: MvccKey;
-  readonly met: LockRecord | undefined;
+  readonly lockRecord: LockRecord | undefined;
   /** The transaction's own lock on the key. */
   readonly lock: Lock | undefined;
   readonly foreignLock: Lock | undefined;
@@ -32,9 +32,9 @@ class Status {
     this.request = request;
     this.key = new MvccKey(request.primaryKey);
     this.reader = new MvccReader(view);
-    this.met = this.reader.lock(this.key);
-    this.lock = ownLockOf(this.met, request.lockTs)?.lock;
-    this.foreignLock = foreignLockOf(this.met, request.lockTs);
+    this.lockRecord = this.reader.lock(this.key);
+    this.lock = ownLockOf(this.lockRecord, request.lockTs)?.lock;
+    this.foreignLock = foreignLockOf(this.lockRecord, request.lockTs);
   }
 
   get record(): CommitRecord {
@@ -44,7 +44,7 @@ class Status {
 
 interface Row<State> {
   readonly when: (state: State) => boolean;
-  readonly answer: (state: State) => Partial<kvrpcpb.CheckTxnStatusResponse>;
+  readonly respond: (state: State) => Partial<kvrpcpb.CheckTxnStatusResponse>;
 }
 
 interface Locked {
@@ -60,7 +60,7 @@ const lockedRows: readonly Row<Locked>[] = [
     // statement.
     when: (state) =>
       isOtherPrimary(state) && state.lock.kind === 'pessimistic' && !state.request.resolvingPessimisticLock,
-    answer: ({ status, request }) => {
+    respond: ({ status, request }) => {
       const reply = decide(unlockedRows, status);
       if (reply.error === undefined) status.writer.unlock(status.key, request.lockTs, 0n);
       return reply;
@@ -68,18 +68,18 @@ const lockedRows: readonly Row<Locked>[] = [
   },
   {
     when: isOtherPrimary,
-    answer: ({ status, lock }) => ({ error: keyErrors.primaryMismatch(lockInfoOf(status.key.raw, lock)) }),
+    respond: ({ status, lock }) => ({ error: keyErrors.primaryMismatch(lockInfoOf(status.key.raw, lock)) }),
   },
   {
     // An async commit is committed once all its locks are written, so only the secondary locks can decide its outcome.
     when: ({ lock, request }) => lock.useAsyncCommit && !request.forceSyncCommit,
-    answer: ({ lock }) => alive(lock, Action.NoAction),
+    respond: ({ lock }) => alive(lock, Action.NoAction),
   },
   {
     // A late lock request left this lock after the transaction had finished.
     when: ({ status, lock }) =>
       lock.lockedWithConflict && lock.kind === 'pessimistic' && status.record.state !== 'none',
-    answer: ({ status, request }) => {
+    respond: ({ status, request }) => {
       status.writer.unlock(status.key, request.lockTs, 0n);
       return decide(unlockedRows, status);
     },
@@ -88,7 +88,7 @@ const lockedRows: readonly Row<Locked>[] = [
     // The primary may still change, so only this lock is known to be dead, not the transaction.
     when: ({ lock, request }) =>
       isExpired(lock, request.currentTs) && lock.kind === 'pessimistic' && request.resolvingPessimisticLock,
-    answer: ({ status, request }) => {
+    respond: ({ status, request }) => {
       status.writer.unlock(status.key, request.lockTs, 0n);
       return { action: Action.TTLExpirePessimisticRollback };
     },
@@ -96,15 +96,15 @@ const lockedRows: readonly Row<Locked>[] = [
   {
     // A correct client never leaves a lock over its own commit. The commit remains valid.
     when: ({ status, lock, request }) => isExpired(lock, request.currentTs) && status.record.state === 'committed',
-    answer: ({ status, request }) => {
-      status.writer.notePanic(lockOverCommit(request.lockTs));
+    respond: ({ status, request }) => {
+      status.writer.recordPanic(lockOverCommit(request.lockTs));
       status.writer.unlock(status.key, request.lockTs, 0n);
       return decide(unlockedRows, status);
     },
   },
   {
     when: ({ lock, request }) => isExpired(lock, request.currentTs),
-    answer: ({ status: { reader, writer, key }, lock }) => {
+    respond: ({ status: { reader, writer, key }, lock }) => {
       rollBackLock(reader, writer, key, { lock, bundle: undefined }, { collapse: true });
       return { action: Action.TTLExpireRollback };
     },
@@ -112,7 +112,7 @@ const lockedRows: readonly Row<Locked>[] = [
   {
     when: ({ lock, request: { callerStartTs } }) =>
       lock.minCommitTs !== 0n && callerStartTs !== maxTs && callerStartTs >= lock.minCommitTs,
-    answer: ({ status, lock, request: { callerStartTs, currentTs } }) => {
+    respond: ({ status, lock, request: { callerStartTs, currentTs } }) => {
       const next = callerStartTs + 1n;
       const pushed = { ...lock, minCommitTs: next > currentTs ? next : currentTs };
       status.writer.putLock(status.key, pushed);
@@ -123,29 +123,29 @@ const lockedRows: readonly Row<Locked>[] = [
     // The reader may ignore the lock, because the transaction can only commit after the read.
     when: ({ lock, request: { callerStartTs } }) =>
       callerStartTs === maxTs || (callerStartTs !== 0n && lock.minCommitTs > callerStartTs),
-    answer: ({ lock }) => alive(lock, Action.MinCommitTSPushed),
+    respond: ({ lock }) => alive(lock, Action.MinCommitTSPushed),
   },
-  { when: () => true, answer: ({ lock }) => alive(lock, Action.NoAction) },
+  { when: () => true, respond: ({ lock }) => alive(lock, Action.NoAction) },
 ];
 
 /** Rules for a key that has no lock of the transaction, or only a stale one. */
 const unlockedRows: readonly Row<Status>[] = [
   {
     when: ({ record }) => record.state === 'committed',
-    answer: ({ record }) => ({ commitVersion: record.state === 'committed' ? record.commitTs : 0n }),
+    respond: ({ record }) => ({ commitVersion: record.state === 'committed' ? record.commitTs : 0n }),
   },
-  { when: ({ record }) => record.state === 'rolledBack', answer: () => ({}) },
+  { when: ({ record }) => record.state === 'rolledBack', respond: () => ({}) },
   {
     when: ({ request }) => !request.rollbackIfNotExist,
-    answer: ({ request: { lockTs, primaryKey } }) => ({ error: keyErrors.txnNotFound(lockTs, primaryKey) }),
+    respond: ({ request: { lockTs, primaryKey } }) => ({ error: keyErrors.txnNotFound(lockTs, primaryKey) }),
   },
   {
     when: ({ request }) => request.resolvingPessimisticLock,
-    answer: () => ({ action: Action.LockNotExistDoNothing }),
+    respond: () => ({ action: Action.LockNotExistDoNothing }),
   },
   {
     when: () => true,
-    answer: ({ reader, writer, key, record, foreignLock, request: { lockTs } }) => {
+    respond: ({ reader, writer, key, record, foreignLock, request: { lockTs } }) => {
       const overlapped = record.state === 'none' ? record.overlapped : undefined;
       rollBackMissing(reader, writer, key, lockTs, { overlapped, foreignLock, protect: true, collapse: false });
       return { action: Action.LockNotExistRollback };
@@ -162,7 +162,7 @@ export function checkTxnStatus(
   request: kvrpcpb.CheckTxnStatusRequest,
 ): ActionResult<kvrpcpb.CheckTxnStatusResponse> {
   const status = new Status(view, request);
-  const told = tell(status);
+  const fields = evaluate(status);
   const reply: kvrpcpb.CheckTxnStatusResponse = {
     regionError: undefined,
     error: undefined,
@@ -171,20 +171,20 @@ export function checkTxnStatus(
     action: Action.NoAction,
     lockInfo: undefined,
     execDetailsV2: undefined,
-    ...told,
+    ...fields,
   };
   return reply.error === undefined ? status.writer.result(reply) : unchanged(reply);
 }
 
-function tell(status: Status): Partial<kvrpcpb.CheckTxnStatusResponse> {
-  const { met, lock, key, request } = status;
+function evaluate(status: Status): Partial<kvrpcpb.CheckTxnStatusResponse> {
+  const { lockRecord, lock, key, request } = status;
   // A key with shared locks cannot be any transaction's primary.
-  if (met?.kind === 'shared') return { error: keyErrors.primaryMismatch(lockInfoOf(key.raw, met)) };
+  if (lockRecord?.kind === 'shared') return { error: keyErrors.primaryMismatch(lockInfoOf(key.raw, lockRecord)) };
   return lock === undefined ? decide(unlockedRows, status) : decide(lockedRows, { status, lock, request });
 }
 
 function decide<State>(rows: readonly Row<State>[], state: State): Partial<kvrpcpb.CheckTxnStatusResponse> {
-  return rows.find(({ when }) => when(state))!.answer(state);
+  return rows.find(({ when }) => when(state))!.respond(state);
 }
 
 function isOtherPrimary({ status, lock, request }: Locked): boolean {

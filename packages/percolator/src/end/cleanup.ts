@@ -15,9 +15,9 @@ import { rollBackKey } from './roll-back-key.js';
 export function cleanup(view: MvccView, request: kvrpcpb.CleanupRequest): ActionResult<kvrpcpb.CleanupResponse> {
   const { key, startVersion: startTs, currentTs } = request;
   const writer = new MvccWriter();
-  const obstacle = rollBackKey(new MvccReader(view), writer, new MvccKey(key), { startTs, currentTs, protect: true });
+  const failure = rollBackKey(new MvccReader(view), writer, new MvccKey(key), { startTs, currentTs, protect: true });
   const done: kvrpcpb.CleanupResponse = { regionError: undefined, error: undefined, commitVersion: 0n };
-  if (obstacle?.kind === 'committed') return writer.discard({ ...done, commitVersion: obstacle.commitTs });
-  if (obstacle !== undefined) return unchanged({ ...done, error: keyErrors.locked(lockInfoOf(key, obstacle.lock)) });
+  if (failure?.kind === 'committed') return writer.discard({ ...done, commitVersion: failure.commitTs });
+  if (failure !== undefined) return unchanged({ ...done, error: keyErrors.locked(lockInfoOf(key, failure.lock)) });
   return writer.result(done);
 }

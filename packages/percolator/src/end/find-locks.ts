@@ -25,7 +25,7 @@ export interface FoundLocks {
 /** Selects the locks that a search returns. */
 export type AcceptLock = (lock: Lock, key: Uint8Array) => boolean;
 
-interface MetLock {
+interface LockEntry {
   readonly encoded: Uint8Array;
   readonly record: LockRecord;
 }
@@ -35,12 +35,12 @@ interface MetLock {
  * ignores in-memory locks. Bounds are encoded.
  */
 export function findLocks({ reader }: MvccView, range: EngineRange, accept: AcceptLock, limit: number): FoundLocks {
-  return gather({ reader }, range, accept, limit);
+  return collectLocks({ reader }, range, accept, limit);
 }
 
 /** Like `findLocks`, including in-memory locks. */
 export function findAllLocks(view: MvccView, range: EngineRange, accept: AcceptLock, limit: number): FoundLocks {
-  return gather(view, range, accept, limit);
+  return collectLocks(view, range, accept, limit);
 }
 
 /**
@@ -54,7 +54,7 @@ export function findPessimisticLocks(
   forUpdateTs: bigint,
   limit: number,
 ): FoundLocks {
-  return gather(view, range, (lock) => isPessimisticLockOf(lock, startTs, forUpdateTs), limit);
+  return collectLocks(view, range, (lock) => isPessimisticLockOf(lock, startTs, forUpdateTs), limit);
 }
 
 /** Whether this is a pessimistic lock of the transaction, taken at or before `forUpdateTs`. */
@@ -62,7 +62,7 @@ export function isPessimisticLockOf(lock: Lock, startTs: bigint, forUpdateTs: bi
   return lock.kind === 'pessimistic' && lock.startTs === startTs && lock.forUpdateTs <= forUpdateTs;
 }
 
-function gather(view: MvccView, range: EngineRange, accept: AcceptLock, limit: number): FoundLocks {
+function collectLocks(view: MvccView, range: EngineRange, accept: AcceptLock, limit: number): FoundLocks {
   const locks: FoundLock[] = [];
   let next: Uint8Array | undefined;
   walkLocks(view, range, ({ encoded, record }) => {
@@ -82,15 +82,15 @@ function gather(view: MvccView, range: EngineRange, accept: AcceptLock, limit: n
 }
 
 /** Visits locks in key order. An in-memory lock hides a stored lock on the same key. */
-function walkLocks({ reader, memoryLocks }: MvccView, range: EngineRange, visit: (met: MetLock) => boolean): void {
+function walkLocks({ reader, memoryLocks }: MvccView, range: EngineRange, visit: (entry: LockEntry) => boolean): void {
   const inMemory = memoryLocks === undefined ? [] : memoryLocksIn(memoryLocks, range);
   let at = 0;
   let goOn = true;
   const visitMemoryUpTo = (encoded: Uint8Array | undefined): void => {
     for (; goOn && at < inMemory.length; at += 1) {
-      const met = inMemory[at]!;
-      if (encoded !== undefined && compareBytes(met.encoded, encoded) > 0) return;
-      goOn = visit(met);
+      const entry = inMemory[at]!;
+      if (encoded !== undefined && compareBytes(entry.encoded, encoded) > 0) return;
+      goOn = visit(entry);
     }
   };
   reader.iterate({ ...range, family: 'lock' }, (encoded, bytes) => {
@@ -104,14 +104,14 @@ function walkLocks({ reader, memoryLocks }: MvccView, range: EngineRange, visit:
 }
 
 /** Filters all in-memory locks by encoded key, because a region's bounds may not be decodable. */
-function memoryLocksIn(memoryLocks: LockView, { start, end }: EngineRange): MetLock[] {
+function memoryLocksIn(memoryLocks: LockView, { start, end }: EngineRange): LockEntry[] {
   const open = new Uint8Array(0);
-  const met: MetLock[] = [];
+  const entry: LockEntry[] = [];
   for (const [key, lock] of memoryLocks.range(open, open)) {
     const encoded = encodeBytes(key);
     if (start !== undefined && compareBytes(encoded, start) < 0) continue;
     if (end !== undefined && end.length > 0 && compareBytes(encoded, end) >= 0) break;
-    met.push({ encoded, record: lock });
+    entry.push({ encoded, record: lock });
   }
-  return met;
+  return entry;
 }

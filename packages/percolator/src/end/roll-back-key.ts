@@ -7,7 +7,7 @@ import { foreignLockOf, ownLockOf } from '../mvcc/shared-locks.js';
 import { isExpired } from './expiry.js';
 
 /** Why a key could not be rolled back. */
-export type RollbackObstacle =
+export type RollbackFailure =
   | { readonly kind: 'committed'; readonly commitTs: bigint }
   | { readonly kind: 'alive'; readonly lock: LockRecord };
 
@@ -25,7 +25,7 @@ export function rollBackKey(
   writer: MvccWriter,
   key: MvccKey,
   { startTs, currentTs, protect }: RollBackKey,
-): RollbackObstacle | undefined {
+): RollbackFailure | undefined {
   const record = reader.lock(key);
   const own = ownLockOf(record, startTs);
   if (own !== undefined && currentTs !== 0n && !isExpired(own.lock, currentTs)) {
@@ -34,7 +34,7 @@ export function rollBackKey(
   // A late lock request may have left a lock over the transaction's own commit. The commit remains valid.
   const known = reader.commitRecord(key, startTs);
   if (known.state === 'committed') {
-    if (own !== undefined) writer.notePanic(lockOverCommit(startTs));
+    if (own !== undefined) writer.recordPanic(lockOverCommit(startTs));
     return { kind: 'committed', commitTs: known.commitTs };
   }
   if (own !== undefined) rollBackLock(reader, writer, key, own, { collapse: !protect });

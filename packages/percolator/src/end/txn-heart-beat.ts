@@ -29,13 +29,13 @@ export function txnHeartBeat(
   if (bundle !== undefined) {
     return unchanged({ ...reply, error: keyErrors.primaryMismatch(lockInfoOf(primaryLock, bundle)), lockTtl: 0n });
   }
-  const beaten = beat(lock, request);
+  const extended = extendLock(lock, request);
   const writer = new MvccWriter();
-  if (beaten.ttlMs !== lock.ttlMs || beaten.minCommitTs !== lock.minCommitTs) writer.putLock(key, beaten);
-  return writer.result({ ...reply, lockTtl: beaten.ttlMs });
+  if (extended.ttlMs !== lock.ttlMs || extended.minCommitTs !== lock.minCommitTs) writer.putLock(key, extended);
+  return writer.result({ ...reply, lockTtl: extended.ttlMs });
 }
 
-function beat(lock: Lock, { adviseLockTtl, minCommitTs }: kvrpcpb.TxnHeartBeatRequest): Lock {
+function extendLock(lock: Lock, { adviseLockTtl, minCommitTs }: kvrpcpb.TxnHeartBeatRequest): Lock {
   const mayPush = !lock.useAsyncCommit && lock.generation > 0n;
   return {
     ...lock,

@@ -86,8 +86,8 @@ test('raw data in the write column family is skipped', () => {
   const rollback = { kind: 'rollback' as const, startTs: 5n, protectedRollback: false, overlappedRollback: false };
   const record = encodeWriteRecord({ ...rollback, shortValue: undefined, txnSource: 0n });
   const key = keys[0]!;
-  const strangers = ['', 'k', 'ab12345678', '0123456789abcdefg', '0123456789abcdef0123456789'];
-  for (const stranger of strangers) seed.put(Buffer.from(stranger), record.slice(), 'write');
+  const rawKeys = ['', 'k', 'ab12345678', '0123456789abcdefg', '0123456789abcdef0123456789'];
+  for (const rawKey of rawKeys) seed.put(Buffer.from(rawKey), record.slice(), 'write');
   seed.put(key.version(7n), Uint8Array.of(3), 'write');
   seed.put(key.version(5n), record, 'write');
   engine.write(seed);

@@ -147,7 +147,12 @@ describe('§2.2, §2.6: locks in a store’s memory', () => {
       latest,
       true,
     ],
-    ['of a two-phase commit on its primary, read at the newest version', { useAsyncCommit: false, primary: k }, latest, false],
+    [
+      'of a two-phase commit on its primary, read at the newest version',
+      { useAsyncCommit: false, primary: k },
+      latest,
+      false,
+    ],
     ['of the same, read at a replica', { useAsyncCommit: false, primary: k }, { ...latest, replicaRead: true }, true],
     ['of the same, on a secondary', { useAsyncCommit: false }, latest, true],
   ])('a lock %s', (_, fields, how, blocks) => {

@@ -25,7 +25,7 @@ export interface Conflict {
 
 const none: KeyError = kvrpcpb.KeyError.fromPartial({});
 
-/** `abort` and `retryable` carry the debug text of TiKV's error values, in which clients search for the error names. */
+/* `abort` and `retryable` carry the debug text of TiKV's error values, in which clients search for the error names. */
 const bytes = (value: Uint8Array): string => `[${value.join(', ')}]`;
 const ts = (value: bigint): string => `TimeStamp(${value})`;
 const inTxn = (text: string): string => `Error(Txn(Error(${text})))`;

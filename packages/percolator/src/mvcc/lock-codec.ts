@@ -1,7 +1,7 @@
 import type { Lock, LockKind, LockRecord, SharedLocks } from './lock.js';
 import { readUint64, uint64Size, writeUint64 } from './uint64.js';
 
-/**
+/*
  * An encoded lock is two bytes of kind and flags, the start timestamp, the TTL, the other non-zero numbers, the
  * length-prefixed primary and lists, and finally the short value. `useOnePc` is not stored. Shared locks are the flags,
  * followed by each lock with a length prefix.

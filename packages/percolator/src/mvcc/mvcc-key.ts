@@ -25,7 +25,7 @@ export class MvccKey {
 
   /** A bound that sorts after every version of this key and before the next user key. */
   end(): Uint8Array {
-    return behindKey(this.encoded);
+    return afterKey(this.encoded);
   }
 }
 
@@ -61,7 +61,7 @@ export function rawKeyOf(encoded: Uint8Array): Uint8Array {
 }
 
 /** A bound that sorts after every version of an encoded user key and before the next user key. */
-export function behindKey(encoded: Uint8Array): Uint8Array {
+export function afterKey(encoded: Uint8Array): Uint8Array {
   // A copy: `slice` of a Buffer would be a view.
   const next = new Uint8Array(encoded);
   // The final marker byte is never 0xff, and no encoded key is a prefix of another.

@@ -24,7 +24,7 @@ export class MvccWriter {
   #panic: string | undefined;
 
   /** Records that a real TiKV panics at this point of the action. */
-  notePanic(cause: string): void {
+  recordPanic(cause: string): void {
     this.#panic ??= cause;
   }
 

@@ -20,14 +20,14 @@ export interface ReadScope {
 export type LockVerdict = 'ignored' | 'readThrough' | 'blocks';
 
 /** Determines a lock's effect on a read. `key` is not encoded. */
-export function judgeLock(lock: Lock, key: Uint8Array, scope: ReadScope): LockVerdict {
+export function classifyLock(lock: Lock, key: Uint8Array, scope: ReadScope): LockVerdict {
   if (!blocks(lock, key, scope)) return 'ignored';
   return scope.access.includes(lock.startTs) ? 'readThrough' : 'blocks';
 }
 
 /** Returns the error for a read that a lock blocks, or `undefined` if the lock does not block it. */
 export function readConflict(lock: Lock, key: Uint8Array, scope: ReadScope): kvrpcpb.KeyError | undefined {
-  return judgeLock(lock, key, scope) === 'blocks' ? lockError(lock, key, scope) : undefined;
+  return classifyLock(lock, key, scope) === 'blocks' ? lockError(lock, key, scope) : undefined;
 }
 
 /** The error of a read that a lock blocks, which depends on the isolation level. */

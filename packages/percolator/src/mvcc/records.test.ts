@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decodeLock, decodeLockRecord, encodeLock, encodeLockRecord, startTsOfWritingLock } from './lock-codec.js';
 import type { Lock, LockKind } from './lock.js';
-import { behindKey, MvccKey, rawKeyOf, versionOwner, versionTs } from './mvcc-key.js';
+import { afterKey, MvccKey, rawKeyOf, versionOwner, versionTs } from './mvcc-key.js';
 import { decodeWriteRecord, encodeWriteRecord } from './write-record.js';
 import type { WriteKind, WriteRecord } from './write-record.js';
 
@@ -129,10 +129,10 @@ describe('version keys', () => {
     );
   });
 
-  test('behindKey does not modify its argument, even if it is a Buffer', () => {
+  test('afterKey does not modify its argument, even if it is a Buffer', () => {
     const encoded = Buffer.from(new MvccKey(Buffer.from('k')).encoded);
     const before = Buffer.from(encoded);
-    expect(Buffer.compare(behindKey(encoded), before)).toBe(1);
+    expect(Buffer.compare(afterKey(encoded), before)).toBe(1);
     expect(encoded.equals(before)).toBe(true);
   });
 });

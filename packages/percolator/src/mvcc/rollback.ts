@@ -30,7 +30,7 @@ export function rollBackLock(
   if (known.state === 'none') {
     if (lock.kind === 'put' && lock.shortValue === undefined) writer.deleteValue(key, startTs);
     const protect = lock.generation > 0n || equalBytes(key.raw, lock.primary);
-    if (protect && bundle !== undefined) writer.notePanic('a shared lock is rolled back on its own primary key');
+    if (protect && bundle !== undefined) writer.recordPanic('a shared lock is rolled back on its own primary key');
     putRollback(writer, key, startTs, known.overlapped, protect);
     if (collapse) collapseRollback(reader, writer, key, startTs);
   }

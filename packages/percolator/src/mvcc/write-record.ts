@@ -19,7 +19,7 @@ export interface WriteRecord {
   readonly txnSource: bigint;
 }
 
-/**
+/*
  * An encoded record is one byte of kind and flags, the start timestamp, an optional transaction source, and the short
  * value. Reads access single fields without decoding the rest.
  */

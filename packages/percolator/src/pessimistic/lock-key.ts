@@ -18,7 +18,7 @@ export interface KeyLocked {
   readonly conflictTs: bigint | undefined;
 }
 
-export interface KeyRefused {
+export interface KeyRejected {
   readonly kind: 'refused';
   readonly error: kvrpcpb.KeyError;
   readonly wait: LockWait | undefined;
@@ -46,26 +46,26 @@ export function lockKey(
   reader: MvccReader,
   writer: MvccWriter,
   key: MvccKey,
-  asked: LockKey,
-): KeyLocked | KeyRefused | KeyClosed {
-  const { startVersion: startTs, lockOnlyIfExists, returnValues } = asked.request;
-  if (lockOnlyIfExists && !returnValues) return refused(keyErrors.lockIfExistsFailed(startTs, key.raw));
+  options: LockKey,
+): KeyLocked | KeyRejected | KeyClosed {
+  const { startVersion: startTs, lockOnlyIfExists, returnValues } = options.request;
+  if (lockOnlyIfExists && !returnValues) return rejected(keyErrors.lockIfExistsFailed(startTs, key.raw));
   const lock = reader.lock(key);
-  if (lock === undefined) return lockFree(reader, writer, key, asked, undefined);
+  if (lock === undefined) return lockFree(reader, writer, key, options, undefined);
   if (lock.kind === 'shared') {
-    return asked.shared ? join(reader, writer, key, lock, asked) : lockClosed(key, lock, asked);
+    return options.shared ? join(reader, writer, key, lock, options) : lockClosed(key, lock, options);
   }
   // A shared request is also blocked by its own exclusive lock, because a transaction cannot hold both.
-  if (lock.startTs !== startTs || asked.shared) return blocked(key, lock);
-  if (lock.kind !== 'pessimistic') return refused(keyErrors.lockTypeNotMatch(startTs, key.raw, false));
-  return lockAgain(reader, writer, key, lock, asked);
+  if (lock.startTs !== startTs || options.shared) return blocked(key, lock);
+  if (lock.kind !== 'pessimistic') return rejected(keyErrors.lockTypeNotMatch(startTs, key.raw, false));
+  return lockAgain(reader, writer, key, lock, options);
 }
 
 /**
  * An exclusive request on a shared key. It first closes the key to new holders, and then waits for the current ones.
  */
-function lockClosed(key: MvccKey, bundle: SharedLocks, { resumed }: LockKey): KeyRefused | KeyClosed {
-  if (resumed) return refused(keyErrors.locked(lockInfoOf(key.raw, bundle)));
+function lockClosed(key: MvccKey, bundle: SharedLocks, { resumed }: LockKey): KeyRejected | KeyClosed {
+  if (resumed) return rejected(keyErrors.locked(lockInfoOf(key.raw, bundle)));
   if (bundle.shrinkOnly) return blocked(key, bundle);
   return { kind: 'closed', bundle: { ...bundle, shrinkOnly: true } };
 }
@@ -76,16 +76,16 @@ function join(
   writer: MvccWriter,
   key: MvccKey,
   bundle: SharedLocks,
-  asked: LockKey,
-): KeyLocked | KeyRefused {
-  const { startVersion, forUpdateTs } = asked.request;
+  options: LockKey,
+): KeyLocked | KeyRejected {
+  const { startVersion, forUpdateTs } = options.request;
   const own = bundle.locks.find(({ startTs }) => startTs === startVersion);
   if (own === undefined) {
-    return bundle.shrinkOnly ? blocked(key, bundle) : lockFree(reader, writer, key, asked, bundle);
+    return bundle.shrinkOnly ? blocked(key, bundle) : lockFree(reader, writer, key, options, bundle);
   }
   // TiKV does not read the key again for a repeated request, so it reports the key as absent.
   if (forUpdateTs > own.forUpdateTs) {
-    writer.acquireShared(key, newLock(asked.request, forUpdateTs, own.lockedWithConflict), bundle);
+    writer.acquireShared(key, newLock(options.request, forUpdateTs, own.lockedWithConflict), bundle);
   }
   return { kind: 'granted', value: undefined, exists: false, conflictTs: undefined };
 }
@@ -100,12 +100,12 @@ function lockAgain(
   key: MvccKey,
   lock: Lock,
   { request, force, shouldNotExist }: LockKey,
-): KeyLocked | KeyRefused {
+): KeyLocked | KeyRejected {
   const { forUpdateTs } = request;
   const conflictTs = force && forUpdateTs < lock.forUpdateTs ? lock.forUpdateTs : undefined;
   const data = reader.newestData(key, conflictTs ?? forUpdateTs);
   if (shouldNotExist && data?.record.kind === 'put') {
-    return refused(data.commitTs > forUpdateTs ? retry(request, key, data) : keyErrors.alreadyExist(key.raw));
+    return rejected(data.commitTs > forUpdateTs ? retry(request, key, data) : keyErrors.alreadyExist(key.raw));
   }
   if (forUpdateTs > lock.forUpdateTs) writer.acquire(key, newLock(request, forUpdateTs, lock.lockedWithConflict));
   return granted(reader, key, data, conflictTs, request);
@@ -117,24 +117,24 @@ function lockFree(
   key: MvccKey,
   { request, force, shouldNotExist, shared }: LockKey,
   bundle: SharedLocks | undefined,
-): KeyLocked | KeyRefused {
+): KeyLocked | KeyRejected {
   const { startVersion: startTs, forUpdateTs, lockOnlyIfExists } = request;
   const newest = reader.newestWrite(key);
   const conflict = newest !== undefined && newest.commitTs > forUpdateTs ? newest : undefined;
-  if (conflict !== undefined && !force) return refused(retry(request, key, conflict));
+  if (conflict !== undefined && !force) return rejected(retry(request, key, conflict));
   if (newest !== undefined && isRolledBack(reader, key, startTs, newest)) {
-    return refused(keyErrors.pessimisticLockRolledBack(startTs, key.raw));
+    return rejected(keyErrors.pessimisticLockRolledBack(startTs, key.raw));
   }
   const data = isData(newest) ? newest : newest && reader.newestData(key);
   const exists = data?.record.kind === 'put';
   if (shouldNotExist && exists) {
-    return refused(conflict === undefined ? keyErrors.alreadyExist(key.raw) : retry(request, key, conflict));
+    return rejected(conflict === undefined ? keyErrors.alreadyExist(key.raw) : retry(request, key, conflict));
   }
   const lock = newLock(request, conflict?.commitTs ?? forUpdateTs, conflict !== undefined);
   // A shared lock is taken whether or not the key exists.
   if (shared) writer.acquireShared(key, lock, bundle);
   else if (!lockOnlyIfExists || exists) writer.acquire(key, lock);
-  else if (conflict !== undefined) return refused(retry(request, key, conflict));
+  else if (conflict !== undefined) return rejected(retry(request, key, conflict));
   return granted(reader, key, data, conflict?.commitTs, request);
 }
 
@@ -175,8 +175,8 @@ function granted(
   { returnValues }: kvrpcpb.PessimisticLockRequest,
 ): KeyLocked {
   const exists = data?.record.kind === 'put';
-  const isValueAsked = returnValues || conflictTs !== undefined;
-  const value = exists && isValueAsked ? reader.valueOf(key, data.record) : undefined;
+  const needsValue = returnValues || conflictTs !== undefined;
+  const value = exists && needsValue ? reader.valueOf(key, data.record) : undefined;
   return { kind: 'granted', value, exists, conflictTs };
 }
 
@@ -189,10 +189,10 @@ function retry(
   return keyErrors.conflict({ startTs, conflictTs, conflictCommitTs, key, primary, reason: 'PessimisticRetry' });
 }
 
-function blocked({ raw: key }: MvccKey, lock: LockRecord): KeyRefused {
-  return refused(keyErrors.locked(lockInfoOf(key, lock)), { key, lock });
+function blocked({ raw: key }: MvccKey, lock: LockRecord): KeyRejected {
+  return rejected(keyErrors.locked(lockInfoOf(key, lock)), { key, lock });
 }
 
-function refused(error: kvrpcpb.KeyError, wait?: LockWait): KeyRefused {
+function rejected(error: kvrpcpb.KeyError, wait?: LockWait): KeyRejected {
   return { kind: 'refused', error, wait };
 }

@@ -12,7 +12,7 @@ export function isForceLock({ wakeUpMode }: kvrpcpb.PessimisticLockRequest): boo
 }
 
 /** The response to a lock request that failed as a whole. It has no results, even in force mode. */
-export function requestRefusal(error: kvrpcpb.KeyError): kvrpcpb.PessimisticLockResponse {
+export function requestRejection(error: kvrpcpb.KeyError): kvrpcpb.PessimisticLockResponse {
   return { ...empty, errors: [error] };
 }
 

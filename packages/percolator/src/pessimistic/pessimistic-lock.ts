@@ -8,7 +8,7 @@ import type { MvccView } from '../mvcc/mvcc-view.js';
 import { MvccWriter, unchanged } from '../mvcc/mvcc-writer.js';
 import { lockKey } from './lock-key.js';
 import type { KeyLocked } from './lock-key.js';
-import { isForceLock, lockGranted, lockRefusal, requestRefusal, wokenConflict } from './lock-reply.js';
+import { isForceLock, lockGranted, lockRefusal, requestRejection, wokenConflict } from './lock-reply.js';
 
 /** The store's state for a pessimistic lock request that has waited. */
 export interface PessimisticLockState {
@@ -30,12 +30,12 @@ export function pessimisticLock(
 ): ActionResult<kvrpcpb.PessimisticLockResponse> {
   const force = isForceLock(request);
   if (wokenBy !== undefined && !force) return unchanged(lockRefusal(request, wokenConflict(request, wokenBy)));
-  const malformed = refusalOf(request, force);
-  if (malformed !== undefined) return unchanged(requestRefusal(keyErrors.other(malformed)));
+  const malformed = validationError(request, force);
+  if (malformed !== undefined) return unchanged(requestRejection(keyErrors.other(malformed)));
   const hasWaited = resumed || wokenBy !== undefined;
   // Only a wait, past or possible, fails the key. Any other error fails the request as a whole.
-  const refusal = (error: kvrpcpb.KeyError, wait?: LockWait): kvrpcpb.PessimisticLockResponse =>
-    hasWaited || wait !== undefined ? lockRefusal(request, error) : requestRefusal(error);
+  const rejection = (error: kvrpcpb.KeyError, wait?: LockWait): kvrpcpb.PessimisticLockResponse =>
+    hasWaited || wait !== undefined ? lockRefusal(request, error) : requestRejection(error);
   const reader = new MvccReader(view);
   const writer = new MvccWriter();
   const locked: KeyLocked[] = [];
@@ -51,15 +51,15 @@ export function pessimisticLock(
     if (outcome.kind === 'closed') {
       const closing = new MvccWriter();
       closing.putShared(key, outcome.bundle);
-      return closing.result(refusal(keyErrors.locked(lockInfoOf(raw, outcome.bundle))));
+      return closing.result(rejection(keyErrors.locked(lockInfoOf(raw, outcome.bundle))));
     }
-    if (outcome.kind === 'refused') return unchanged(refusal(outcome.error, outcome.wait), outcome.wait);
+    if (outcome.kind === 'refused') return unchanged(rejection(outcome.error, outcome.wait), outcome.wait);
     locked.push(outcome);
   }
   return writer.result(lockGranted(request, locked));
 }
 
-function refusalOf({ mutations }: kvrpcpb.PessimisticLockRequest, force: boolean): string | undefined {
+function validationError({ mutations }: kvrpcpb.PessimisticLockRequest, force: boolean): string | undefined {
   if (force && mutations.length > 1) {
     return 'multiple keys in a single request with allowed_lock_with_conflict set is not allowed';
   }

@@ -5,7 +5,7 @@ import type { MvccReader, VersionedWrite } from '../mvcc/mvcc-reader.js';
 import { checkConstraint } from './constraint-check.js';
 import { skipsConstraint } from './prewrite-rules.js';
 import type { PrewriteMutation, PrewriteRules } from './prewrite-rules.js';
-import { Refusal } from './refusal.js';
+import { Rejection } from './refusal.js';
 
 /** The result of loading a key's newest record. `newest` is undefined if the key has none. */
 export interface LoadedRecord {
@@ -21,7 +21,7 @@ export function checkAssertion(
   item: PrewriteMutation,
   rules: PrewriteRules,
   loaded: LoadedRecord | undefined,
-): Refusal | undefined {
+): Rejection | undefined {
   const { assertion } = item.mutation;
   const { assertionLevel, startTs } = rules;
   if (assertion === kvrpcpb.Assertion.None || assertionLevel === kvrpcpb.AssertionLevel.Off) return undefined;
@@ -31,11 +31,11 @@ export function checkAssertion(
   if (exists === (assertion === kvrpcpb.Assertion.Exist)) return undefined;
   if (skipsConstraint(rules, item.check)) {
     const constraint = checkConstraint(reader, key, item, rules);
-    if (constraint instanceof Refusal) return constraint;
+    if (constraint instanceof Rejection) return constraint;
   }
   const existingStartTs = data?.record.startTs ?? 0n;
   const existingCommitTs = data?.commitTs ?? 0n;
-  return new Refusal(
+  return new Rejection(
     'assertion',
     keyErrors.assertionFailed({ startTs, key: key.raw, assertion, existingStartTs, existingCommitTs }),
   );

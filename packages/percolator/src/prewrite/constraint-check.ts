@@ -5,7 +5,7 @@ import type { MvccKey } from '../mvcc/mvcc-key.js';
 import type { MvccReader, VersionedWrite } from '../mvcc/mvcc-reader.js';
 import { maxTs } from '../mvcc/uint64.js';
 import type { PrewriteMutation, PrewriteRules } from './prewrite-rules.js';
-import { Refusal } from './refusal.js';
+import { Rejection } from './refusal.js';
 
 /** Checks a key's newest record, of any kind, for conflicts. Returns the record for the assertion check to reuse. */
 export function checkConstraint(
@@ -13,14 +13,14 @@ export function checkConstraint(
   key: MvccKey,
   { mutation, check }: PrewriteMutation,
   rules: PrewriteRules,
-): Refusal | { readonly newest: VersionedWrite | undefined } {
-  let outcome: Refusal | { readonly newest: VersionedWrite | undefined } = { newest: undefined };
+): Rejection | { readonly newest: VersionedWrite | undefined } {
+  let outcome: Rejection | { readonly newest: VersionedWrite | undefined } = { newest: undefined };
   reader.walkWrites(key, maxTs, (write) => {
-    const verdict = judgeRecord(key, write, check === 'constraint', rules);
+    const verdict = checkRecord(key, write, check === 'constraint', rules);
     if (verdict === 'skip') return true;
     if (verdict !== 'fine') outcome = verdict;
     else if (mustNotExist(mutation.op) && exists(reader, key, write)) {
-      outcome = new Refusal('other', keyErrors.alreadyExist(key.raw));
+      outcome = new Rejection('other', keyErrors.alreadyExist(key.raw));
     } else outcome = { newest: write };
     return false;
   });
@@ -31,14 +31,14 @@ export function mustNotExist(op: kvrpcpb.Op): boolean {
   return op === kvrpcpb.Op.Insert || op === kvrpcpb.Op.CheckNotExists;
 }
 
-function judgeRecord(
+function checkRecord(
   key: MvccKey,
   { commitTs, record }: VersionedWrite,
   asOptimistic: boolean,
   { startTs, forUpdateTs, pessimistic, primary }: PrewriteRules,
-): Refusal | 'fine' | 'skip' {
-  const conflict = (reason: ConflictReason): Refusal =>
-    new Refusal(
+): Rejection | 'fine' | 'skip' {
+  const conflict = (reason: ConflictReason): Rejection =>
+    new Rejection(
       'conflict',
       keyErrors.conflict({
         startTs,
@@ -57,7 +57,7 @@ function judgeRecord(
   if (commitTs <= forUpdateTs) return 'fine';
   // Another transaction can write a rollback record even while the key is locked. It does not change the data.
   if (record.kind === 'rollback') return 'skip';
-  return new Refusal('lockNotFound', keyErrors.pessimisticLockNotFound(startTs, key.raw, 'NonLockKeyConflict'));
+  return new Rejection('lockNotFound', keyErrors.pessimisticLockNotFound(startTs, key.raw, 'NonLockKeyConflict'));
 }
 
 /** Whether the key has a value, given its newest record. */

@@ -8,7 +8,7 @@ import { ownLockOf } from '../mvcc/shared-locks.js';
 import { checkAssertion } from './assertion-check.js';
 import { mustNotExist } from './constraint-check.js';
 import type { PrewriteMutation, PrewriteRules } from './prewrite-rules.js';
-import { Refusal } from './refusal.js';
+import { Rejection } from './refusal.js';
 
 export type LockCheck =
   /** Nothing locks the key. */
@@ -26,7 +26,7 @@ export function checkLock(
   key: MvccKey,
   item: PrewriteMutation,
   rules: PrewriteRules,
-): Refusal | LockCheck {
+): Rejection | LockCheck {
   const record = reader.lock(key);
   const isShared = item.mutation.op === kvrpcpb.Op.SharedLock;
   if (record === undefined) {
@@ -35,27 +35,32 @@ export function checkLock(
     return isShared ? lockNotFound(rules, key, 'LockMissingAmendFail') : amend(reader, key, item, rules);
   }
   if (record.kind !== 'shared') {
-    if (isShared) return new Refusal('locked', keyErrors.locked(lockInfoOf(key.raw, record)));
+    if (isShared) return new Rejection('locked', keyErrors.locked(lockInfoOf(key.raw, record)));
     return checkSingleLock(key, item, rules, record);
   }
   const own = ownLockOf(record, rules.startTs);
   if (own === undefined) {
     if (isShared) return lockNotFound(rules, key, 'LockMissingAmendFail');
-    return new Refusal('locked', keyErrors.locked(lockInfoOf(key.raw, record)));
+    return new Rejection('locked', keyErrors.locked(lockInfoOf(key.raw, record)));
   }
-  if (!isShared) return new Refusal('other', keyErrors.other('use Op::SharedLock to prewrite on a shared lock'));
+  if (!isShared) return new Rejection('other', keyErrors.other('use Op::SharedLock to prewrite on a shared lock'));
   const found = checkSingleLock(key, item, rules, own.lock);
-  return !(found instanceof Refusal) && found.state === 'pessimistic' ? { ...found, bundle: record } : found;
+  return !(found instanceof Rejection) && found.state === 'pessimistic' ? { ...found, bundle: record } : found;
 }
 
-function checkSingleLock(key: MvccKey, item: PrewriteMutation, rules: PrewriteRules, lock: Lock): Refusal | LockCheck {
+function checkSingleLock(
+  key: MvccKey,
+  item: PrewriteMutation,
+  rules: PrewriteRules,
+  lock: Lock,
+): Rejection | LockCheck {
   const { startTs, pessimistic, generation } = rules;
   if (lock.startTs !== startTs) {
     if (item.check === 'lock') return lockNotFound(rules, key, 'LockTsMismatch');
-    return new Refusal('locked', keyErrors.locked(foreignLockInfo(key, lock, pessimistic)));
+    return new Rejection('locked', keyErrors.locked(foreignLockInfo(key, lock, pessimistic)));
   }
   if (lock.kind === 'pessimistic') {
-    if (!pessimistic) return new Refusal('other', keyErrors.lockTypeNotMatch(startTs, key.raw, true));
+    if (!pessimistic) return new Rejection('other', keyErrors.lockTypeNotMatch(startTs, key.raw, true));
     const expected = item.expectedForUpdateTs;
     if (expected !== undefined && lock.forUpdateTs !== expected) {
       return lockNotFound(rules, key, 'LockForUpdateTsMismatch');
@@ -64,7 +69,7 @@ function checkSingleLock(key: MvccKey, item: PrewriteMutation, rules: PrewriteRu
   }
   if (lock.generation === 0n || lock.generation >= generation) return { state: 'done', lock };
   if (mustNotExist(item.mutation.op) && lock.kind === 'put') {
-    return new Refusal('other', keyErrors.alreadyExist(key.raw));
+    return new Rejection('other', keyErrors.alreadyExist(key.raw));
   }
   return { state: 'flushed', lock };
 }
@@ -78,7 +83,7 @@ function foreignLockInfo(key: MvccKey, lock: Lock, pessimistic: boolean): kvrpcp
 /**
  * An in-memory lock can be lost. It is amended (treated as held) if the key has no write since the transaction started.
  */
-function amend(reader: MvccReader, key: MvccKey, item: PrewriteMutation, rules: PrewriteRules): Refusal | LockCheck {
+function amend(reader: MvccReader, key: MvccKey, item: PrewriteMutation, rules: PrewriteRules): Rejection | LockCheck {
   const newest = reader.newestWrite(key);
   if (newest !== undefined && newest.commitTs >= rules.startTs) {
     return lockNotFound(rules, key, 'LockMissingAmendFail');
@@ -90,6 +95,6 @@ function lockNotFound(
   { startTs }: PrewriteRules,
   key: MvccKey,
   reason: 'LockTsMismatch' | 'LockForUpdateTsMismatch' | 'LockMissingAmendFail',
-): Refusal {
-  return new Refusal('lockNotFound', keyErrors.pessimisticLockNotFound(startTs, key.raw, reason));
+): Rejection {
+  return new Rejection('lockNotFound', keyErrors.pessimisticLockNotFound(startTs, key.raw, reason));
 }

@@ -11,7 +11,7 @@ import { checkLock } from './lock-check.js';
 import type { LockCheck } from './lock-check.js';
 import { skipsConstraint } from './prewrite-rules.js';
 import type { PrewriteMutation, PrewriteRules } from './prewrite-rules.js';
-import { Refusal } from './refusal.js';
+import { Rejection } from './refusal.js';
 
 export type KeyOutcome =
   /**
@@ -44,20 +44,20 @@ export function prewriteKey(
   key: MvccKey,
   item: PrewriteMutation,
   rules: PrewriteRules,
-): Refusal | KeyOutcome {
+): Rejection | KeyOutcome {
   const { op } = item.mutation;
   const kind = kinds.get(op);
   if (kind === undefined && op !== kvrpcpb.Op.CheckNotExists) {
-    return new Refusal('other', keyErrors.other(`mutation type ${op} cannot be prewritten`));
+    return new Rejection('other', keyErrors.other(`mutation type ${op} cannot be prewritten`));
   }
   if (rules.pessimistic && op === kvrpcpb.Op.CheckNotExists) {
-    return new Refusal('other', keyErrors.other('cannot handle checkNotExists in pessimistic prewrite'));
+    return new Rejection('other', keyErrors.other('cannot handle checkNotExists in pessimistic prewrite'));
   }
   const found = checkLock(reader, key, item, rules);
-  if (found instanceof Refusal) return found;
+  if (found instanceof Rejection) return found;
   if (found.state === 'done') return found;
-  const refusal = checkRecords(reader, key, item, rules, found);
-  if (refusal !== undefined) return refusal;
+  const rejection = checkRecords(reader, key, item, rules, found);
+  if (rejection !== undefined) return rejection;
   if (kind === undefined) return { state: 'checked' };
   const bundle = found.state === 'pessimistic' ? found.bundle : undefined;
   return makeLock(item, rules, kind, found.state === 'free' ? undefined : found.lock, bundle);
@@ -69,11 +69,11 @@ function checkRecords(
   item: PrewriteMutation,
   rules: PrewriteRules,
   found: LockCheck,
-): Refusal | undefined {
+): Rejection | undefined {
   let loaded: LoadedRecord | undefined;
   if (!skipsConstraint(rules, item.check)) {
     const constraint = checkConstraint(reader, key, item, rules);
-    if (constraint instanceof Refusal) return constraint;
+    if (constraint instanceof Rejection) return constraint;
     loaded = constraint;
   }
   const isAmended = found.state === 'pessimistic' && found.lock === undefined;

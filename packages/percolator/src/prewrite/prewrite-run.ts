@@ -9,7 +9,7 @@ import type { MvccWriter } from '../mvcc/mvcc-writer.js';
 import { max, prewriteKey } from './prewrite-key.js';
 import type { KeyOutcome } from './prewrite-key.js';
 import type { PrewriteMutation, PrewriteRules } from './prewrite-rules.js';
-import { Refusal } from './refusal.js';
+import { Rejection } from './refusal.js';
 
 /** The commit protocol that the request selects, and the bounds on its commit timestamp. */
 export interface CommitPlan {
@@ -61,7 +61,7 @@ export class PrewriteRun {
     for (const item of items) {
       const key = new MvccKey(item.mutation.key);
       const outcome = prewriteKey(this.#reader, key, item, this.#rules);
-      if (outcome instanceof Refusal) {
+      if (outcome instanceof Rejection) {
         const { cause, error } = outcome;
         const committed = outcome.mayBeCommitted(this.#rules.startTs) ? this.#committed(key) : undefined;
         if (committed !== undefined) return committed;
@@ -102,8 +102,8 @@ export class PrewriteRun {
       return undefined;
     }
     const { maxTs, maxCommitTs, secondaries, tryOnePc } = this.#plan;
-    const least = max(lock.minCommitTs, max(max(maxTs, startTs), forUpdateTs) + 1n);
-    if (maxCommitTs !== 0n && least > maxCommitTs) {
+    const keyMinCommitTs = max(lock.minCommitTs, max(max(maxTs, startTs), forUpdateTs) + 1n);
+    if (maxCommitTs !== 0n && keyMinCommitTs > maxCommitTs) {
       const committed = this.#committed(key);
       if (committed !== undefined) return committed;
       this.#isTwoPhase = true;
@@ -111,10 +111,10 @@ export class PrewriteRun {
       return undefined;
     }
     if (bundle !== undefined) return { state: 'refused', errors: [keyErrors.other(shortCommitOf(this.#plan))] };
-    this.#raise(least);
+    this.#raise(keyMinCommitTs);
     const planned: Lock = {
       ...lock,
-      minCommitTs: least,
+      minCommitTs: keyMinCommitTs,
       useAsyncCommit: secondaries !== undefined,
       secondaries: secondaries !== undefined && equalBytes(key.raw, lock.primary) ? secondaries : [],
       useOnePc: tryOnePc,

@@ -5,14 +5,14 @@ import type { kvrpcpb } from '@tikv-client/kvproto';
  * - `assertion`: the first such error is kept, and the remaining mutations are still checked
  * - `conflict`, `lockNotFound`, `other`: the request fails immediately
  */
-export type RefusalCause = 'locked' | 'conflict' | 'lockNotFound' | 'assertion' | 'other';
+export type RejectionCause = 'locked' | 'conflict' | 'lockNotFound' | 'assertion' | 'other';
 
 /** Why a mutation cannot be prewritten. */
-export class Refusal {
-  readonly cause: RefusalCause;
+export class Rejection {
+  readonly cause: RejectionCause;
   readonly error: kvrpcpb.KeyError;
 
-  constructor(cause: RefusalCause, error: kvrpcpb.KeyError) {
+  constructor(cause: RejectionCause, error: kvrpcpb.KeyError) {
     this.cause = cause;
     this.error = error;
   }

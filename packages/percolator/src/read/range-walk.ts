@@ -1,5 +1,5 @@
 import type { SyncEngineReader } from '@tikv-client/engine';
-import { behindKey, isVersionOf, versionOwner } from '../mvcc/mvcc-key.js';
+import { afterKey, isVersionOf, versionOwner } from '../mvcc/mvcc-key.js';
 import { maxTs, uint64Size, writeUint64 } from '../mvcc/uint64.js';
 import { kindOfRecord } from '../mvcc/write-record.js';
 
@@ -44,22 +44,22 @@ function walkUp(reader: SyncEngineReader, walk: Walk, visit: (found: Found) => b
   while (more) {
     more = false;
     let owner: Uint8Array | undefined;
-    let settled = false;
+    let isDecided = false;
     let steps = 0;
     reader.iterate({ start: from, end, family: 'write' }, (at, record) => {
       if (owner === undefined || !isVersionOf(at, owner)) {
         owner = versionOwner(at);
-        settled = false;
+        isDecided = false;
         steps = 0;
-      } else if ((steps += 1) > stepsBeforeSeek && (settled || !isAtOrBelow(at, bound))) {
-        from = settled ? behindKey(owner) : Buffer.concat([owner, bound]);
+      } else if ((steps += 1) > stepsBeforeSeek && (isDecided || !isAtOrBelow(at, bound))) {
+        from = isDecided ? afterKey(owner) : Buffer.concat([owner, bound]);
         more = true;
         return false;
       }
-      if (settled) return true;
+      if (isDecided) return true;
       if (!isAtOrBelow(at, bound)) return forbidNewer ? visit({ encoded: owner, record: undefined, newer: at }) : true;
       const kind = kindOfRecord(record);
-      settled = kind === 'put' || kind === 'delete';
+      isDecided = kind === 'put' || kind === 'delete';
       return kind === 'put' ? visit({ encoded: owner, record, newer: undefined }) : true;
     });
   }

@@ -3,7 +3,7 @@ import { keyErrors } from '../mvcc/key-errors.js';
 import { versionTs } from '../mvcc/mvcc-key.js';
 import type { MvccKey } from '../mvcc/mvcc-key.js';
 import type { MvccReader } from '../mvcc/mvcc-reader.js';
-import { judgeLock, lockError } from '../mvcc/read-conflict.js';
+import { classifyLock, lockError } from '../mvcc/read-conflict.js';
 import type { ReadScope } from '../mvcc/read-conflict.js';
 import { maxTs } from '../mvcc/uint64.js';
 
@@ -23,7 +23,7 @@ export function readPoint(reader: MvccReader, key: MvccKey, scope: ReadScope): P
   if (isolation !== kvrpcpb.IsolationLevel.RC) {
     const lock = reader.storedLock(key);
     if (lock !== undefined) {
-      const verdict = judgeLock(lock, key.raw, scope);
+      const verdict = classifyLock(lock, key.raw, scope);
       if (verdict === 'blocks') return { error: lockError(lock, key.raw, scope) };
       if (verdict === 'readThrough') return lock.kind === 'put' ? { value: reader.valueOf(key, lock) } : absent;
     }

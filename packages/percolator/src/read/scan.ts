@@ -3,10 +3,10 @@ import type { SyncEngineReader } from '@tikv-client/engine';
 import { kvrpcpb } from '@tikv-client/kvproto';
 import { decodeLock, isSharedLocks } from '../mvcc/lock-codec.js';
 import type { Lock } from '../mvcc/lock.js';
-import { behindKey, MvccKey, rawKeyOf } from '../mvcc/mvcc-key.js';
+import { afterKey, MvccKey, rawKeyOf } from '../mvcc/mvcc-key.js';
 import { MvccReader } from '../mvcc/mvcc-reader.js';
 import type { MvccView } from '../mvcc/mvcc-view.js';
-import { judgeLock, lockError } from '../mvcc/read-conflict.js';
+import { classifyLock, lockError } from '../mvcc/read-conflict.js';
 import type { ReadScope } from '../mvcc/read-conflict.js';
 import { errorPair } from './get.js';
 import { walkVersions } from './range-walk.js';
@@ -14,7 +14,7 @@ import type { EncodedRange, Found } from './range-walk.js';
 import { newerVersionError } from './read-point.js';
 import { readScopeOf } from './read-request.js';
 
-interface MetLock {
+interface LockEntry {
   readonly encoded: Uint8Array;
   readonly key: Uint8Array;
   readonly lock: Lock;
@@ -41,7 +41,7 @@ export function scan(view: MvccView, request: kvrpcpb.ScanRequest): kvrpcpb.Scan
   while (collected.pairs.length < limit) {
     const missing = limit - collected.pairs.length;
     const found = findVersions(reader, rest, scope, reverse, Math.min(missing * Math.max(1, sampleStep), maxChunk));
-    const { covered, left } = cutBehind(rest, found, reverse);
+    const { covered, left } = splitAfter(rest, found, reverse);
     const locks = findLocks(reader, covered, scope, reverse, missing);
     const error = collected.add(found.items, locks, reverse);
     if (error !== undefined) return { regionError: undefined, pairs: [errorPair(error)], error };
@@ -62,21 +62,21 @@ function findVersions(
   range: EncodedRange,
   { version, isolation }: ReadScope,
   reverse: boolean,
-  most: number,
+  maxItems: number,
 ): FoundVersions {
   const items: Found[] = [];
   let isAll = true;
   const forbidNewer = isolation === kvrpcpb.IsolationLevel.RCCheckTS;
   walkVersions(reader, { ...range, version, reverse, forbidNewer }, (found) => {
     items.push(found);
-    isAll = items.length < most && found.newer === undefined;
+    isAll = items.length < maxItems && found.newer === undefined;
     return isAll;
   });
   return { items, isAll };
 }
 
 /** Splits the range into the part that the found versions cover and the remainder. */
-function cutBehind(
+function splitAfter(
   range: EncodedRange,
   { items, isAll }: FoundVersions,
   reverse: boolean,
@@ -84,7 +84,7 @@ function cutBehind(
   const last = items.at(-1)?.encoded;
   if (isAll || last === undefined) return { covered: range, left: undefined };
   if (reverse) return { covered: { start: last, end: range.end }, left: { start: range.start, end: last } };
-  const next = behindKey(last);
+  const next = afterKey(last);
   return { covered: { start: range.start, end: next }, left: { start: next, end: range.end } };
 }
 
@@ -94,21 +94,21 @@ function findLocks(
   range: EncodedRange,
   scope: ReadScope,
   reverse: boolean,
-  mostBlocking: number,
-): MetLock[] {
-  const locks: MetLock[] = [];
+  maxBlocking: number,
+): LockEntry[] {
+  const locks: LockEntry[] = [];
   if (scope.isolation === kvrpcpb.IsolationLevel.RC) return locks;
   let blocking = 0;
   reader.iterate({ ...range, family: 'lock', reverse }, (encoded, bytes) => {
     if (isSharedLocks(bytes)) return true;
     const lock = decodeLock(bytes);
     const key = rawKeyOf(encoded);
-    const verdict = judgeLock(lock, key, scope);
+    const verdict = classifyLock(lock, key, scope);
     if (verdict === 'ignored') return true;
     const blocks = verdict === 'blocks';
     locks.push({ encoded, key, lock, blocks });
     if (blocks) blocking += 1;
-    return blocking < mostBlocking;
+    return blocking < maxBlocking;
   });
   return locks;
 }
@@ -130,7 +130,7 @@ class ScanPairs {
   /**
    * Both lists are in scan order, and a lock hides its key's version. Returns an error that aborts the scan, if any.
    */
-  add(found: readonly Found[], locks: readonly MetLock[], reverse: boolean): kvrpcpb.KeyError | undefined {
+  add(found: readonly Found[], locks: readonly LockEntry[], reverse: boolean): kvrpcpb.KeyError | undefined {
     let at = 0;
     for (const item of found) {
       for (; at < locks.length; at += 1) {
@@ -159,7 +159,7 @@ class ScanPairs {
     this.#addPair(key.raw, value);
   }
 
-  #addLock({ encoded, key, lock, blocks }: MetLock): kvrpcpb.KeyError | undefined {
+  #addLock({ encoded, key, lock, blocks }: LockEntry): kvrpcpb.KeyError | undefined {
     if (blocks) {
       const error = lockError(lock, key, this.#scope);
       if (error.locked === undefined) return error;

@@ -136,8 +136,8 @@ export const endCommands: CommandTable = {
       kvrpcpb.CheckSecondaryLocksRequest.fromPartial({ keys, startVersion }),
     );
     const { error, locks, commitTs } = result.reply;
-    const settled = commitTs === 0n ? 'rolled back' : `committed=${commitTs}`;
-    const lines = locks.length === 0 ? [outcome(error, settled)] : locks.map(lockInfoText);
+    const verdict = commitTs === 0n ? 'rolled back' : `committed=${commitTs}`;
+    const lines = locks.length === 0 ? [outcome(error, verdict)] : locks.map(lockInfoText);
     return [...lines, ...world.apply(result)];
   },
 };

@@ -51,9 +51,8 @@ export const pessimisticCommands: CommandTable = {
   // [op=shared] [resumed=true] [woken_by=5@7]: the lock that start_ts 5 held on the first key is gone, committed at 7
   'pessimistic-lock': (world, args) => {
     const request = lockRequest(args);
-    const asksForData = request.returnValues || request.checkExistence;
-    if (asksForData || request.mutations.some(({ assertion }) => assertion !== 0))
-      world.raiseMaxTs(request.forUpdateTs);
+    const readsData = request.returnValues || request.checkExistence;
+    if (readsData || request.mutations.some(({ assertion }) => assertion !== 0)) world.raiseMaxTs(request.forUpdateTs);
     const woken = args.text('woken_by')?.split('@').map(BigInt);
     const key = request.mutations[0]!.key;
     const wokenBy = woken === undefined ? undefined : { key, startTs: woken[0]!, commitTs: woken[1]! };

@@ -2,7 +2,7 @@ import { kvrpcpb } from '@tikv-client/kvproto';
 import type { Store } from './store.js';
 import type { TransactionPlan } from './transaction-plan.js';
 
-/**
+/*
  * Clients that follow the protocol. Anything may happen between two calls, and a call may be executed again at any
  * time.
  */
@@ -60,19 +60,19 @@ export function* resolve(store: Store, lock: kvrpcpb.LockInfo, callerTs: bigint)
       const { commitVersion: commitTs } = status;
       if (isPessimistic) yield* call(() => store.pessimisticRollback([lock.key], startTs, lock.lockForUpdateTs));
       else yield* call(() => store.resolveLock([lock.key], startTs, commitTs));
-      if (commitTs !== 0n) store.settle(startTs, commitTs);
-      else if (!isPessimistic || status.action === Action.NoAction) store.settle(startTs, 0n);
+      if (commitTs !== 0n) store.recordOutcome(startTs, commitTs);
+      else if (!isPessimistic || status.action === Action.NoAction) store.recordOutcome(startTs, 0n);
       return commitTs === 0n || commitTs > callerTs;
     }
     const primary = status.lockInfo!;
-    const isOver = physical(startTs) + status.lockTtl < physical(currentTs);
-    if (!primary.useAsyncCommit || forceSyncCommit || !isOver) return status.action === Action.MinCommitTSPushed;
+    const isExpired = physical(startTs) + status.lockTtl < physical(currentTs);
+    if (!primary.useAsyncCommit || forceSyncCommit || !isExpired) return status.action === Action.MinCommitTSPushed;
     const checked = yield* call(() => store.checkSecondaryLocks(primary.secondaries, startTs));
-    const isSettled = checked.locks.length < primary.secondaries.length;
-    if (!isSettled && checked.locks.some(({ useAsyncCommit }) => !useAsyncCommit)) continue;
+    const isDecided = checked.locks.length < primary.secondaries.length;
+    if (!isDecided && checked.locks.some(({ useAsyncCommit }) => !useAsyncCommit)) continue;
     const all = [primary, ...checked.locks].map(({ minCommitTs }) => minCommitTs);
-    const commitTs = isSettled ? checked.commitTs : all.reduce((a, b) => (a > b ? a : b));
-    store.settle(startTs, commitTs);
+    const commitTs = isDecided ? checked.commitTs : all.reduce((a, b) => (a > b ? a : b));
+    store.recordOutcome(startTs, commitTs);
     yield* call(() => store.resolveLock([primaryLock, ...primary.secondaries], startTs, commitTs));
     return commitTs === 0n || commitTs > callerTs;
   }
@@ -81,9 +81,9 @@ export function* resolve(store: Store, lock: kvrpcpb.LockInfo, callerTs: bigint)
 
 /** Resolves each holder of a shared lock separately. */
 function* resolveShared(store: Store, locks: readonly kvrpcpb.LockInfo[], callerTs: bigint): Part<boolean> {
-  let areOver = true;
-  for (const lock of locks) areOver = (yield* resolve(store, lock, callerTs)) && areOver;
-  return areOver;
+  let allResolved = true;
+  for (const lock of locks) allResolved = (yield* resolve(store, lock, callerTs)) && allResolved;
+  return allResolved;
 }
 
 export function* transaction(store: Store, plan: TransactionPlan): Actor {
@@ -95,7 +95,7 @@ export function* transaction(store: Store, plan: TransactionPlan): Actor {
       const forUpdateTs = yield* lock(store, plan, startTs, key);
       if (forUpdateTs === undefined) {
         // The transaction has prewritten nothing, and never will.
-        store.settle(startTs, 0n);
+        store.recordOutcome(startTs, 0n);
         const newest = store.newTs();
         yield* call(() => store.pessimisticRollback([...held.keys()].map(bytes), startTs, newest));
         return;
@@ -125,7 +125,7 @@ function* lock(store: Store, plan: TransactionPlan, startTs: bigint, key: string
 interface Prewritten {
   /** 0 if the transaction uses two-phase commit. */
   readonly commitTs: bigint;
-  readonly isOver: boolean;
+  readonly isExpired: boolean;
 }
 
 function* prewriteAll(
@@ -141,11 +141,11 @@ function* prewriteAll(
   for (const keys of batches) {
     const reply = yield* prewriteBatch(store, plan, startTs, held, keys);
     if (reply === undefined) return undefined;
-    if (reply.onePcCommitTs !== 0n) return { commitTs: reply.onePcCommitTs, isOver: true };
+    if (reply.onePcCommitTs !== 0n) return { commitTs: reply.onePcCommitTs, isExpired: true };
     if (reply.minCommitTs === 0n) isAsync = false;
     if (reply.minCommitTs > commitTs) commitTs = reply.minCommitTs;
   }
-  return { commitTs: isAsync ? commitTs : 0n, isOver: false };
+  return { commitTs: isAsync ? commitTs : 0n, isExpired: false };
 }
 
 function* prewriteBatch(
@@ -171,15 +171,15 @@ function* rollBack(store: Store, plan: TransactionPlan, startTs: bigint): Part<v
     const { error } = yield* call(() => store.batchRollback([key], startTs));
     if (error === undefined) {
       // A rolled-back key can never be prewritten, so the transaction cannot commit.
-      if (key === plan.keys[0]) store.settle(startTs, 0n);
+      if (key === plan.keys[0]) store.recordOutcome(startTs, 0n);
     } else if (!error.abort.includes('Committed')) throw new Error(`rollback of ${key}: ${error.abort}`);
   }
 }
 
 function* commitAll(store: Store, plan: TransactionPlan, startTs: bigint, prewritten: Prewritten): Part<void> {
   let { commitTs } = prewritten;
-  if (commitTs !== 0n) store.settle(startTs, commitTs);
-  if (prewritten.isOver) return;
+  if (commitTs !== 0n) store.recordOutcome(startTs, commitTs);
+  if (prewritten.isExpired) return;
   const [primary, ...secondaries] = plan.keys;
   if (commitTs === 0n) {
     for (;;) {
@@ -191,11 +191,11 @@ function* commitAll(store: Store, plan: TransactionPlan, startTs: bigint, prewri
       }
       if (error.commitTsExpired === undefined) {
         // Another client has rolled it back.
-        store.settle(startTs, 0n);
+        store.recordOutcome(startTs, 0n);
         return;
       }
     }
-    store.settle(startTs, commitTs);
+    store.recordOutcome(startTs, commitTs);
   } else secondaries.push(primary!);
   for (const key of secondaries) {
     const at = commitTs;

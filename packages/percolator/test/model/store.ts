@@ -36,7 +36,7 @@ export class Store {
   sharedByMany = 0;
   readonly #plans = new Map<bigint, readonly string[]>();
   /** The commit timestamp, or 0 for a rollback, of each transaction whose outcome has been reported to a client. */
-  readonly #told = new Map<bigint, bigint>();
+  readonly #reported = new Map<bigint, bigint>();
   /** Commit timestamps by key and start_ts. */
   readonly #committed = new Map<string, bigint>();
   #nowMs = 1n;
@@ -55,12 +55,12 @@ export class Store {
     this.#plans.set(startTs, keys);
   }
 
-  settle(startTs: bigint, commitTs: bigint): void {
-    const told = this.#told.get(startTs);
-    if (told !== undefined && told !== commitTs) {
-      throw new Error(`${startTs} was said to have ended at ${told}, now at ${commitTs}`);
+  recordOutcome(startTs: bigint, commitTs: bigint): void {
+    const reported = this.#reported.get(startTs);
+    if (reported !== undefined && reported !== commitTs) {
+      throw new Error(`${startTs} was said to have ended at ${reported}, now at ${commitTs}`);
     }
-    this.#told.set(startTs, commitTs);
+    this.#reported.set(startTs, commitTs);
   }
 
   get(key: string, version: bigint, bypass: bigint[]): kvrpcpb.GetResponse {
@@ -101,7 +101,7 @@ export class Store {
         : [],
     });
     const { maxTs } = this.world;
-    const knownCommitted = (this.#told.get(startTs) ?? 0n) > 0n;
+    const knownCommitted = (this.#reported.get(startTs) ?? 0n) > 0n;
     return this.#apply(prewrite(this.world.view, request, { maxTs, maxTsSynced: true, knownCommitted }));
   }
 
@@ -199,9 +199,9 @@ export class Store {
     for (const [startTs, keys] of this.#plans) {
       const ends = keys.map((key) => this.#committed.get(`${key}@${startTs}`));
       if (new Set(ends).size > 1) throw new Error(`${startTs} is committed in part: ${keys.join()} at ${ends.join()}`);
-      const told = this.#told.get(startTs);
-      if (told !== undefined && told !== (ends[0] ?? 0n))
-        throw new Error(`${startTs} ended at ${ends[0]}, told ${told}`);
+      const reported = this.#reported.get(startTs);
+      if (reported !== undefined && reported !== (ends[0] ?? 0n))
+        throw new Error(`${startTs} ended at ${ends[0]}, told ${reported}`);
     }
     for (const { key, ts, value } of this.reads) {
       const found = new MvccReader(this.world.view).value(new MvccKey(Buffer.from(key)), ts);
@@ -230,7 +230,8 @@ export class Store {
     for (const { commitTs, record } of writes) {
       if (record.kind === 'rollback') continue;
       const { startTs } = record;
-      if (this.#told.get(startTs) === 0n) throw new Error(`${startTs} was rolled back, and is committed on ${name}`);
+      if (this.#reported.get(startTs) === 0n)
+        throw new Error(`${startTs} was rolled back, and is committed on ${name}`);
       const isRolledBack = writes.some(
         (other) => other.commitTs === startTs && (other.record.kind === 'rollback' || other.record.overlappedRollback),
       );

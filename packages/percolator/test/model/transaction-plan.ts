@@ -13,7 +13,7 @@ export interface TransactionPlan {
 }
 
 /** Makes a plan consistent: shared locks require a pessimistic two-phase commit without forced locks. */
-export function settled(plan: TransactionPlan): TransactionPlan {
+export function normalized(plan: TransactionPlan): TransactionPlan {
   const sharing = plan.sharing && plan.pessimistic && plan.keys.length > 1;
   return sharing ? { ...plan, style: 'twoPhase', force: false } : { ...plan, sharing };
 }
