@@ -5,7 +5,7 @@ import type { HotCodec } from '../hot/hot-codec.js';
 import type { ReverseWriter } from '../hot/reverse-writer.js';
 import { writeRegionError } from './region-error.js';
 
-/**
+/*
  * Codecs for reads of many pairs. The caller owns the keys and values of a response, so they are copied directly during
  * decoding, without creating a view for each.
  */

@@ -4,7 +4,7 @@ import type { ReverseWriter } from '../hot/reverse-writer.js';
 import { writeContext } from './context.js';
 import { writeRegionError } from './region-error.js';
 
-/** Codecs for prewrite and commit, the RPCs with which transactions write. */
+/* Codecs for prewrite and commit, the RPCs with which transactions write. */
 
 export const prewriteRequest: HotCodec<kvrpcpb.PrewriteRequest> = {
   write(message, writer) {

@@ -116,9 +116,9 @@ export class ReverseWriter {
 
   /** Writes a repeated field of short byte strings. The tag must fit in one byte. */
   manyBytes(tag: number, values: readonly Uint8Array[]): void {
-    let most = 0;
-    for (let index = 0; index < values.length; index++) most += values[index]!.length + 6;
-    this.reserve(most);
+    let maxBytes = 0;
+    for (let index = 0; index < values.length; index++) maxBytes += values[index]!.length + 6;
+    this.reserve(maxBytes);
     const buffer = this.buffer;
     let from = this.start;
     for (let index = values.length - 1; index >= 0; index--) {
