@@ -140,11 +140,11 @@ const cases: readonly Case[] = [
       await engine.write(new WriteBatch().deleteRange(bytes(''), bytes(''), 'other'));
       same(await engine.countKeys({}, 'other'), 0, 'other emptied');
       same(await engine.countKeys(), 1, 'default kept');
-      await refused(async () =>
+      await assertRejects(async () =>
         engine.write(new WriteBatch().put(bytes('x'), bytes('1')).put(bytes('y'), bytes('1'), 'none')),
       );
       same(await engine.get(bytes('x')), undefined, 'keys of a rejected batch');
-      await refused(async () => engine.get(bytes('x'), 'none'));
+      await assertRejects(async () => engine.get(bytes('x'), 'none'));
     },
   ],
   [
@@ -162,7 +162,7 @@ const cases: readonly Case[] = [
       same(await rows(engine, {}), 'a=2 b=2', 'engine');
       snapshot.close();
       snapshot.close();
-      await refused(async () => snapshot.get(bytes('a')));
+      await assertRejects(async () => snapshot.get(bytes('a')));
       same(await rows(engine, {}), 'a=2 b=2', 'engine after the snapshot is closed');
     },
   ],
@@ -180,8 +180,8 @@ const cases: readonly Case[] = [
       same((await engine.getMany(keys, 'other')).map(text).join(' '), '(none) o (none) (none) o', 'other family');
       same((await engine.getMany([])).length, 0, 'no keys');
       snapshot.close();
-      await refused(async () => snapshot.getMany(keys));
-      await refused(async () => engine.getMany(keys, 'none'));
+      await assertRejects(async () => snapshot.getMany(keys));
+      await assertRejects(async () => engine.getMany(keys, 'none'));
     },
   ],
   [
@@ -226,11 +226,11 @@ const cases: readonly Case[] = [
     async (engine) => {
       await engine.close();
       await engine.close();
-      await refused(async () => engine.get(bytes('a')));
-      await refused(async () => engine.getMany([bytes('a')]));
-      await refused(async () => engine.write(new WriteBatch().put(bytes('a'), bytes('1'))));
-      await refused(async () => engine.flush());
-      await refused(async () => engine.reclaim());
+      await assertRejects(async () => engine.get(bytes('a')));
+      await assertRejects(async () => engine.getMany([bytes('a')]));
+      await assertRejects(async () => engine.write(new WriteBatch().put(bytes('a'), bytes('1'))));
+      await assertRejects(async () => engine.flush());
+      await assertRejects(async () => engine.reclaim());
     },
   ],
 ];
@@ -304,7 +304,7 @@ function same(actual: unknown, expected: unknown, what: string): void {
   if (actual !== expected) throw new Error(`${what}: expected ${String(expected)}, got ${String(actual)}`);
 }
 
-async function refused(action: () => Promise<unknown>): Promise<void> {
+async function assertRejects(action: () => Promise<unknown>): Promise<void> {
   const outcome = await action().then(
     () => 'done',
     () => 'refused',

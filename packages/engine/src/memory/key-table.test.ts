@@ -108,13 +108,13 @@ test('one delete repacks few chunks, however large the table is', () => {
   const keys = Array.from({ length: 100_000 }, (_, index) => String(index).padStart(6, '0'));
   for (const key of keys) table.set(key, value);
   const repack = vi.spyOn(PackedValues.prototype, 'repack');
-  let most = 0;
+  let maxRepacks = 0;
   for (let index = 0; index < keys.length; index += 2) {
     const before = repack.mock.calls.length;
     table.delete(keys[index]!);
-    most = Math.max(most, repack.mock.calls.length - before);
+    maxRepacks = Math.max(maxRepacks, repack.mock.calls.length - before);
   }
   repack.mockRestore();
   expect(table.size).toBe(50_000);
-  expect(most).toBeLessThan(10);
+  expect(maxRepacks).toBeLessThan(10);
 });

@@ -42,7 +42,7 @@ export class KeyTable {
   constructor(from?: KeyTable, packsValues = false) {
     this.#packsValues = packsValues;
     if (from === undefined) return;
-    from.#settle();
+    from.#mergeRecent();
     from.#token = {};
     this.#chunks = from.#chunks.slice();
     this.#firsts = from.#firsts.slice();
@@ -50,7 +50,7 @@ export class KeyTable {
   }
 
   get size(): number {
-    this.#settle();
+    this.#mergeRecent();
     return this.#size;
   }
 
@@ -71,16 +71,16 @@ export class KeyTable {
   }
 
   set(key: string, value: Uint8Array): void {
-    this.#note(key, value);
+    this.#record(key, value);
   }
 
   delete(key: string): void {
-    this.#note(key, undefined);
+    this.#record(key, undefined);
   }
 
   /** Deletes the keys in `[start, end)`. */
   deleteRange(start: string, end: string): void {
-    this.#settle();
+    this.#mergeRecent();
     if (start >= end) return;
     const from = Math.max(0, floorIndex(this.#firsts, start));
     const to = lowerBound(this.#firsts, end, from);
@@ -99,7 +99,7 @@ export class KeyTable {
 
   /** Visits the keys in `[start, end)` in ascending order, until `visit` returns false. */
   forRange(start: string, end: string, visit: Visit): void {
-    this.#settle();
+    this.#mergeRecent();
     const chunks = this.#chunks;
     for (let i = Math.max(0, floorIndex(this.#firsts, start)); i < chunks.length; i += 1) {
       const { keys, values, packed } = chunks[i]!;
@@ -111,7 +111,7 @@ export class KeyTable {
 
   /** Visits the keys in `[start, end)` in descending order, until `visit` returns false. */
   forRangeReversed(start: string, end: string, visit: Visit): void {
-    this.#settle();
+    this.#mergeRecent();
     const chunks = this.#chunks;
     for (let i = lowerBound(this.#firsts, end, 0) - 1; i >= 0; i -= 1) {
       const { keys, values, packed } = chunks[i]!;
@@ -122,7 +122,7 @@ export class KeyTable {
   }
 
   count(start: string, end: string): number {
-    this.#settle();
+    this.#mergeRecent();
     if (start >= end) return 0;
     let count = 0;
     const to = lowerBound(this.#firsts, end, 0);
@@ -133,21 +133,21 @@ export class KeyTable {
     return count;
   }
 
-  #note(key: string, value: Uint8Array | undefined): void {
+  #record(key: string, value: Uint8Array | undefined): void {
     this.#recent.set(key, value);
     // Packing copies values, so a long merge would stall the event loop. Frequent merges also let V8 free the originals
     // while they are young.
     const isDue = this.#packsValues
       ? ++this.#recentWrites >= minRecent
       : this.#recent.size >= Math.max(minRecent, Math.min(maxRecent, this.#size >> 3));
-    if (isDue) this.#settle();
+    if (isDue) this.#mergeRecent();
   }
 
   /**
    * Merges recent writes into the chunks, last chunk first, so that splitting or removing one shifts no unprocessed
    * chunk.
    */
-  #settle(): void {
+  #mergeRecent(): void {
     if (this.#recent.size === 0) return;
     const run = [...this.#recent.keys()].sort();
     if (this.#chunks.length === 0)

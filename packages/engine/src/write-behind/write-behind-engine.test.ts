@@ -10,7 +10,7 @@ import { WriteBehindEngine } from './write-behind-engine.js';
 const families = ['default', 'other'];
 
 /** A clock whose timers the test fires manually. */
-class HandClock {
+class ManualClock {
   readonly #timers = new Set<() => void>();
 
   setTimer(_ms: number, fn: () => void): { cancel(): void } {
@@ -86,7 +86,7 @@ async function later(): Promise<void> {
 
 const below = new WeakMap<OrderedEngine, LateEngine>();
 const behind = (engine = new LateEngine()): WriteBehindEngine => {
-  const made = new WriteBehindEngine(engine, { clock: new HandClock(), operations: 3 });
+  const made = new WriteBehindEngine(engine, { clock: new ManualClock(), operations: 3 });
   below.set(made, engine);
   return made;
 };
@@ -99,7 +99,7 @@ const bytes = (text: string): Uint8Array => Buffer.from(text);
 describe('WriteBehindEngine', () => {
   test('writes are acknowledged and readable immediately, and reach the engine in one batch', async () => {
     const engine = new LateEngine();
-    const clock = new HandClock();
+    const clock = new ManualClock();
     const faster = new WriteBehindEngine(engine, { clock });
     for (const value of ['1', '2', '3']) {
       expect(
@@ -118,11 +118,11 @@ describe('WriteBehindEngine', () => {
 
   test('a writer that is faster than the engine gets backpressure', async () => {
     const faster = behind();
-    const answers = Array.from({ length: 20 }, (_, at) =>
+    const results = Array.from({ length: 20 }, (_, at) =>
       faster.write(new WriteBatch().put(bytes(`${at}`), bytes('x'))),
     );
-    expect(answers.filter((answer) => answer === undefined).length).toBeLessThan(15);
-    for (const answer of answers) await answer;
+    expect(results.filter((result) => result === undefined).length).toBeLessThan(15);
+    for (const result of results) await result;
     await faster.close();
   });
 
@@ -152,7 +152,7 @@ describe('WriteBehindEngine', () => {
     await fc.assert(
       fc.asyncProperty(fc.array(step, { maxLength: 40 }), async (steps) => {
         const model = createMemoryEngine({ families });
-        const clock = new HandClock();
+        const clock = new ManualClock();
         const faster = new WriteBehindEngine(new LateEngine(), { clock, operations: 5 });
         const pending: Promise<void>[] = [];
         const same = async (found: Promise<unknown>, expected: unknown) => expect(await found).toEqual(expected);

@@ -26,7 +26,7 @@ export interface WriteBehindOptions {
 /** A layer is written once it reaches this many bytes. */
 const layerBytes = 4 * 1024 * 1024;
 /** Backpressure: writes wait for the disk once this many layers are queued. */
-const mostLayers = 4;
+const maxLayers = 4;
 
 /** One operation on the underlying engine. Steps run in order, one at a time. */
 interface Step {
@@ -76,7 +76,7 @@ export class WriteBehindEngine implements OrderedEngine {
   }
 
   getMany(keys: readonly Uint8Array[], family = 'default'): Awaitable<(Uint8Array | undefined)[]> {
-    this.#refuseWhenClosed();
+    this.#assertOpen();
     const found = keys.map((key) => this.#find(keyToString(key), family));
     const missing = keys.filter((_key, place) => found[place] === undefined);
     if (missing.length === keys.length) return this.#engine.getMany(keys, family);
@@ -85,22 +85,22 @@ export class WriteBehindEngine implements OrderedEngine {
   }
 
   async iterate(options: IterateOptions, visit: PairVisitor): Promise<void> {
-    await this.#settle();
+    await this.#drain();
     await this.#engine.iterate(options, visit);
   }
 
   async countKeys(range?: EngineRange, family?: string): Promise<number> {
-    await this.#settle();
+    await this.#drain();
     return this.#engine.countKeys(range, family);
   }
 
   async approximateSize(range?: EngineRange, family?: string): Promise<number> {
-    await this.#settle();
+    await this.#drain();
     return this.#engine.approximateSize(range, family);
   }
 
   snapshot(): EngineSnapshot {
-    this.#refuseWhenClosed();
+    this.#assertOpen();
     if (this.#open.size === 0 && this.#steps.length === 0) return this.#engine.snapshot();
     return new LateSnapshot(
       new Promise((resolve, reject) => {
@@ -113,7 +113,7 @@ export class WriteBehindEngine implements OrderedEngine {
   }
 
   write(batch: WriteBatch, { durable = false }: WriteOptions = {}): Awaitable<void> {
-    this.#refuseWhenClosed();
+    this.#assertOpen();
     if (this.#failure !== undefined) throw this.#failure.error;
     const { operations } = batch;
     const { families } = this.#engine;
@@ -123,18 +123,18 @@ export class WriteBehindEngine implements OrderedEngine {
       if (this.#open.size >= this.#operations || this.#open.bytes >= layerBytes) this.#seal();
       else if (this.#open.size > 0) this.#timer ??= this.#clock.setTimer(this.#intervalMs, () => this.#seal());
       if (durable) return this.flush();
-      return this.#steps.length >= mostLayers ? this.#settle() : undefined;
+      return this.#steps.length >= maxLayers ? this.#drain() : undefined;
     }
     return this.#writeThrough(batch, durable);
   }
 
   async flush(): Promise<void> {
-    await this.#settle();
+    await this.#drain();
     await this.#engine.flush();
   }
 
   async reclaim(): Promise<void> {
-    await this.#settle();
+    await this.#drain();
     await this.#engine.reclaim();
   }
 
@@ -229,13 +229,13 @@ export class WriteBehindEngine implements OrderedEngine {
   }
 
   /** Resolves when all earlier writes have reached the underlying engine. */
-  async #settle(): Promise<void> {
-    this.#refuseWhenClosed();
+  async #drain(): Promise<void> {
+    this.#assertOpen();
     this.#seal();
     await this.#writing;
   }
 
-  #refuseWhenClosed(): void {
+  #assertOpen(): void {
     if (this.#closing !== undefined) throw new Error('the engine is closed');
   }
 }
