@@ -59,7 +59,7 @@ export class RocksDbEngine implements OrderedEngine {
   }
 
   async getMany(keys: readonly Uint8Array[], family = 'default'): Promise<(Uint8Array | undefined)[]> {
-    this.#refuseWhenClosed();
+    this.#assertOpen();
     return this.#reads.read(keys.map((key) => this.#families.keyOf(family, key)));
   }
 
@@ -76,7 +76,7 @@ export class RocksDbEngine implements OrderedEngine {
   }
 
   snapshot(): EngineSnapshot {
-    this.#refuseWhenClosed();
+    this.#assertOpen();
     return new RocksDbSnapshot(this.#db.snapshot(), this.#families, this.#rowSize);
   }
 
@@ -85,7 +85,7 @@ export class RocksDbEngine implements OrderedEngine {
    * into one.
    */
   async write({ operations }: WriteBatch, { durable = false }: WriteOptions = {}): Promise<void> {
-    this.#refuseWhenClosed();
+    this.#assertOpen();
     if (this.#failure !== undefined) throw this.#failure;
     // Validate all operations first, so that an invalid one cannot leave the batch partly written.
     for (const { family } of operations) this.#families.check(family);
@@ -99,7 +99,7 @@ export class RocksDbEngine implements OrderedEngine {
   }
 
   async flush(): Promise<void> {
-    this.#refuseWhenClosed();
+    this.#assertOpen();
     await this.#writing;
     await this.#log.sync();
   }
@@ -109,7 +109,7 @@ export class RocksDbEngine implements OrderedEngine {
    * @throws Error with code `ENOSPC`, before any change, if the disk cannot hold the new tables beside the old ones
    */
   async reclaim(): Promise<void> {
-    this.#refuseWhenClosed();
+    this.#assertOpen();
     await this.#checkRoom();
     await this.#writing;
     await this.#db.compact();
@@ -175,7 +175,7 @@ export class RocksDbEngine implements OrderedEngine {
     }
   }
 
-  #refuseWhenClosed(): void {
+  #assertOpen(): void {
     if (this.#closing !== undefined) throw new Error('the engine is closed');
   }
 }

@@ -25,7 +25,7 @@ export class RocksDbSnapshot implements EngineSnapshot {
   }
 
   async getMany(keys: readonly Uint8Array[], family = 'default'): Promise<(Uint8Array | undefined)[]> {
-    this.#refuseWhenClosed();
+    this.#assertOpen();
     return readKeys(
       this.#session,
       keys.map((key) => this.#families.keyOf(family, key)),
@@ -33,7 +33,7 @@ export class RocksDbSnapshot implements EngineSnapshot {
   }
 
   async iterate({ family = 'default', reverse = false, ...range }: IterateOptions, visit: PairVisitor): Promise<void> {
-    this.#refuseWhenClosed();
+    this.#assertOpen();
     const bounds = this.#families.rangeOf(family, range);
     if (bounds === undefined) return;
     await readRows(
@@ -45,7 +45,7 @@ export class RocksDbSnapshot implements EngineSnapshot {
   }
 
   async countKeys(range: EngineRange = {}, family = 'default'): Promise<number> {
-    this.#refuseWhenClosed();
+    this.#assertOpen();
     const bounds = this.#families.rangeOf(family, range);
     let count = 0;
     if (bounds !== undefined) {
@@ -74,7 +74,7 @@ export class RocksDbSnapshot implements EngineSnapshot {
     void this.#session.close();
   }
 
-  #refuseWhenClosed(): void {
+  #assertOpen(): void {
     if (this.#isClosed) throw new Error('the snapshot is closed');
   }
 }
