@@ -29,9 +29,9 @@ export async function keyspaceApi(
   path: string,
   body: object,
 ): Promise<Record<string, unknown>> {
-  const answer = await fetch(`http://${pd}/pd/api/v2/keyspaces${path}`, { method, body: JSON.stringify(body) });
-  const text = await answer.text();
-  if (!answer.ok) throw new Error(`${answer.status} ${text}`);
+  const response = await fetch(`http://${pd}/pd/api/v2/keyspaces${path}`, { method, body: JSON.stringify(body) });
+  const text = await response.text();
+  if (!response.ok) throw new Error(`${response.status} ${text}`);
   return JSON.parse(text) as Record<string, unknown>;
 }
 
@@ -46,6 +46,6 @@ export async function createKeyspaces(cluster: EmbeddedCluster, ...names: string
 }
 
 /** A keyspace's key in the form of a region boundary. */
-export function border(keyspaceId: number, key: string, mode: 'r' | 'x' = 'r'): Uint8Array {
+export function boundary(keyspaceId: number, key: string, mode: 'r' | 'x' = 'r'): Uint8Array {
   return encodeBytes(Buffer.concat([Buffer.from(mode), Buffer.from([0, 0, keyspaceId]), Buffer.from(key)]));
 }

@@ -4,7 +4,7 @@ import type { TikvClient } from 'tikv-client';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { createCrc64Xz } from '../rawkv/crc64-xz.js';
 import { shown, text } from '../rawkv/raw-setup.js';
-import { border, connectV2, createKeyspaces, keyspaceApi, startV2 } from './keyspaces.js';
+import { boundary, connectV2, createKeyspaces, keyspaceApi, startV2 } from './keyspaces.js';
 
 const crc64 = createCrc64Xz();
 const keys = ['a', 'a\0', 'aaaaaaaa', 'aaaaaaaab', 'b', 'm', 'z', '\u{10ffff}'];
@@ -64,13 +64,19 @@ describe('raw data in keyspaces', () => {
     };
     await ways();
     // Boundaries inside the keyspace, at its ends, and in its neighbours. The client learns of them from region errors.
-    for (const at of [border(id, 'b'), border(id, ''), border(id + 1, ''), border(id + 1, 'b'), border(0, 'b')]) {
+    for (const at of [
+      boundary(id, 'b'),
+      boundary(id, ''),
+      boundary(id + 1, ''),
+      boundary(id + 1, 'b'),
+      boundary(0, 'b'),
+    ]) {
       await cluster.splitRegion(at);
     }
     await ways();
     expect(mine.debugSnapshot().retries.regionErrors).toMatchObject({ epochNotMatch: expect.any(Number) });
-    await cluster.splitRegion(border(id, 'aaaaaaaa'));
-    await cluster.splitRegion(border(id, 'm'));
+    await cluster.splitRegion(boundary(id, 'aaaaaaaa'));
+    await cluster.splitRegion(boundary(id, 'm'));
     const values = await mine.raw.batchGet(keys);
     expect(values.map(text)).toEqual(keys.map((key) => `m:${key}`));
     await mine.raw.batchPut(keys.map((key) => ({ key, value: `again:${key}` })));
@@ -85,7 +91,7 @@ describe('raw data in keyspaces', () => {
     const cluster = await startV2({ stores: 3 });
     const client = await connectV2(cluster);
     await fill(client, 'v');
-    await cluster.splitRegion(border(0, 'm'));
+    await cluster.splitRegion(boundary(0, 'm'));
     for (const { id, storeIds, leaderStoreId } of cluster.regions()) {
       cluster.transferLeader(id, storeIds.find((store) => store !== leaderStoreId) ?? 1n);
     }
@@ -143,7 +149,7 @@ describe('raw data in keyspaces', () => {
 });
 
 describe('keyspaces that cannot be used', () => {
-  async function refusal(pd: readonly string[], options: object): Promise<Error> {
+  async function connectError(pd: readonly string[], options: object): Promise<Error> {
     const failed: unknown = await createTikvClient({ pd, ...options }).then(
       (client) => onTestFinished(() => client.close()),
       (error: unknown) => error,
@@ -157,14 +163,14 @@ describe('keyspaces that cannot be used', () => {
     await createKeyspaces(cluster, 'shop');
     const [pd] = cluster.pdEndpoints;
     const v2 = { apiVersion: 'v2', keyspace: 'shop' };
-    expect((await refusal(cluster.pdEndpoints, { ...v2, keyspace: 'shoq' })).message).toBe(
+    expect((await connectError(cluster.pdEndpoints, { ...v2, keyspace: 'shoq' })).message).toBe(
       "keyspace: 'shoq' does not exist",
     );
     await keyspaceApi(pd, 'PUT', '/shop/state', { state: 'DISABLED' });
-    expect((await refusal(cluster.pdEndpoints, v2)).message).toBe("keyspace: 'shop' is DISABLED");
+    expect((await connectError(cluster.pdEndpoints, v2)).message).toBe("keyspace: 'shop' is DISABLED");
     await keyspaceApi(pd, 'PUT', '/shop/state', { state: 'archived' });
-    expect((await refusal(cluster.pdEndpoints, v2)).message).toBe("keyspace: 'shop' is ARCHIVED");
-    expect((await refusal(cluster.pdEndpoints, { apiVersion: 'v1' })).message).toBe(
+    expect((await connectError(cluster.pdEndpoints, v2)).message).toBe("keyspace: 'shop' is ARCHIVED");
+    expect((await connectError(cluster.pdEndpoints, { apiVersion: 'v1' })).message).toBe(
       "apiVersion: is 'v1', but the cluster runs 'v2'",
     );
     const left = await createTikvClient({ pd: cluster.pdEndpoints });
@@ -178,7 +184,7 @@ describe('keyspaces that cannot be used', () => {
     await expect(client.raw.get('k')).rejects.toThrow(ConfigError);
     await expect(client.raw.scan({})).rejects.toThrow(ConfigError);
     await expect(client.raw.put('k', 'v')).rejects.toThrow(/storage: V1, request: V2/);
-    expect((await refusal(cluster.pdEndpoints, { apiVersion: 'v2' })).message).toBe(
+    expect((await connectError(cluster.pdEndpoints, { apiVersion: 'v2' })).message).toBe(
       "apiVersion: is 'v2', but the cluster runs 'v1'",
     );
   });

@@ -4,7 +4,7 @@ import { ClosedError, ConfigError, createTikvClient, KeyExistsError, WriteConfli
 import type { TikvClient } from 'tikv-client';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { connect, setUpRaw, text } from '../rawkv/raw-setup.js';
-import { border, connectV2, createKeyspaces, keyspaceApi, startV2 } from './keyspaces.js';
+import { boundary, connectV2, createKeyspaces, keyspaceApi, startV2 } from './keyspaces.js';
 
 async function fill(client: TikvClient, mark: string, ...keys: string[]): Promise<void> {
   await client.runTransaction(async (txn) => {
@@ -33,7 +33,7 @@ describe.each<[string, () => Promise<Started>]>([
     async () => {
       const cluster = await startV2({ stores: 3 });
       const [id = 0] = await createKeyspaces(cluster, 'mine');
-      return { cluster, client: await connectV2(cluster, 'mine'), at: (key) => border(id, key, 'x') };
+      return { cluster, client: await connectV2(cluster, 'mine'), at: (key) => boundary(id, key, 'x') };
     },
   ],
   ['v1', async () => ({ ...(await setUpRaw({ stores: 3 })), at: (key) => encodeBytes(Buffer.from(key)) })],

@@ -7,9 +7,9 @@ import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { createGrpcListener } from '@tikv-client/transport';
 import { TappingListener } from '../hostile/tapping-listener.js';
 import type { TikvClient } from 'tikv-client';
-import { refuseStrayRejections } from './no-stray-rejections.js';
+import { failOnStrayRejections } from './no-stray-rejections.js';
 
-refuseStrayRejections();
+failOnStrayRejections();
 
 const tap = new TappingListener(createGrpcListener());
 let cluster: EmbeddedCluster;

@@ -3,9 +3,9 @@ import type { TikvClient } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import { Simulated } from '../hostile/simulated.js';
 import { failure, withTxn } from '../txn/txn-setup.js';
-import { refuseStrayRejections } from './no-stray-rejections.js';
+import { failOnStrayRejections } from './no-stray-rejections.js';
 
-refuseStrayRejections();
+failOnStrayRejections();
 
 const range = { prefix: 'a' };
 

@@ -5,9 +5,9 @@ import { StatusCode } from '@tikv-client/transport';
 import type { Channel, Status } from '@tikv-client/transport';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { Simulated, expectSuccess } from '../hostile/simulated.js';
-import { refuseStrayRejections } from './no-stray-rejections.js';
+import { failOnStrayRejections } from './no-stray-rejections.js';
 
-refuseStrayRejections();
+failOnStrayRejections();
 
 const bytesOf = (text: string): Uint8Array => Buffer.from(text);
 
@@ -101,7 +101,7 @@ describe('the embedded cluster responds to malformed requests and keeps serving'
     const { clock, cluster, network, random, tap } = simulated;
     const addresses = [cluster.pdEndpoints[0] ?? '', cluster.stores[0]?.address ?? ''];
     const tally = { ok: 0, failed: 0 };
-    const unanswered: string[] = [];
+    const withoutResponse: string[] = [];
     let paths = 0;
     for (const address of addresses) {
       const channel = network.open(address);
@@ -118,12 +118,12 @@ describe('the embedded cluster responds to malformed requests and keeps serving'
         for (const status of await simulated.run(Promise.all(calls))) {
           if (status === undefined) tally.ok += 1;
           else tally.failed += 1;
-          if (status?.code === StatusCode.DEADLINE_EXCEEDED) unanswered.push(path);
+          if (status?.code === StatusCode.DEADLINE_EXCEEDED) withoutResponse.push(path);
         }
       }
     }
     expect(paths).toBeGreaterThan(70);
-    expect(unanswered).toEqual([]);
+    expect(withoutResponse).toEqual([]);
     expect(tally.failed).toBeGreaterThan(500);
     expect(tally.ok).toBeGreaterThan(0);
     await expectServing(simulated);

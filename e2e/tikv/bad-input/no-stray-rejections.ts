@@ -2,7 +2,7 @@ import { systemClock } from '@tikv-client/runtime';
 import { afterAll, expect } from 'vitest';
 
 /** Fails the test file on an unhandled rejection or an uncaught exception. */
-export function refuseStrayRejections(): void {
+export function failOnStrayRejections(): void {
   const strays: unknown[] = [];
   const note = (reason: unknown): void => void strays.push(reason);
   process.on('unhandledRejection', note);

@@ -6,15 +6,15 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { connect, startCluster, startProxied, timed } from '../hostile/on-sockets.js';
 import { settingsFrame, startImpostor } from '../hostile/proxied-listener.js';
 import type { Outcome } from '../hostile/simulated.js';
-import { refuseStrayRejections } from './no-stray-rejections.js';
+import { failOnStrayRejections } from './no-stray-rejections.js';
 import type { Socket } from 'node:net';
 
-refuseStrayRejections();
+failOnStrayRejections();
 
 const timeoutMs = 300;
 const slackMs = 400;
 /** Long enough to reach a working server after one or two backoffs. */
-const patientMs = 3000;
+const longTimeoutMs = 3000;
 
 function expectTypedWithin(limitMs: number, { error, tookMs }: Outcome<unknown>, ...codes: string[]): TikvError {
   expect(error).toBeInstanceOf(TikvError);
@@ -138,18 +138,18 @@ describe('the wrong cluster', () => {
     redirect(first.pdEndpoints[0] ?? '', second.pdEndpoints[0] ?? '');
     first.stores.forEach(({ address }, i) => redirect(address, second.stores[i]?.address ?? ''));
     const outcomes = await Promise.all([
-      timed(() => client.pd.getTimestamp({ timeoutMs: patientMs })),
-      timed(() => client.pd.getAllStores({ timeoutMs: patientMs })),
-      timed(() => client.raw.get(Uint8Array.of(255), { timeoutMs: patientMs })),
-      timed(() => client.raw.put(Uint8Array.of(130), 'lost', { timeoutMs: patientMs })),
+      timed(() => client.pd.getTimestamp({ timeoutMs: longTimeoutMs })),
+      timed(() => client.pd.getAllStores({ timeoutMs: longTimeoutMs })),
+      timed(() => client.raw.get(Uint8Array.of(255), { timeoutMs: longTimeoutMs })),
+      timed(() => client.raw.put(Uint8Array.of(130), 'lost', { timeoutMs: longTimeoutMs })),
     ]);
     for (const outcome of outcomes) {
-      const error = expectTypedWithin(patientMs, outcome, 'CLUSTER_MISMATCH') as ClusterMismatchError;
+      const error = expectTypedWithin(longTimeoutMs, outcome, 'CLUSTER_MISMATCH') as ClusterMismatchError;
       expect([error.expected, error.actual]).toEqual([101n, 202n]);
     }
     // If the region is cached, the store itself rejects the request.
-    const known = await timed(() => client.raw.put('a', 'lost', { timeoutMs: patientMs }));
-    expectTypedWithin(patientMs, known, 'CLUSTER_MISMATCH', 'DEADLINE_EXCEEDED', 'SERVER');
+    const known = await timed(() => client.raw.put('a', 'lost', { timeoutMs: longTimeoutMs }));
+    expectTypedWithin(longTimeoutMs, known, 'CLUSTER_MISMATCH', 'DEADLINE_EXCEEDED', 'SERVER');
     expect(second.regions().reduce((sum, { keys }) => sum + keys, 0)).toBe(0);
   });
 });

@@ -136,9 +136,9 @@ async function readSomething(
     }
     case 1: {
       const keys = [vandal.key(), vandal.key(), vandal.key(), vandal.key()];
-      const asked = [...keys, ...keys.slice(1)];
-      const values = await vandal.spoil(from.batchGet(asked.map((key) => vandal.give(key))));
-      expect(values.map((value) => vandal.takeOneOfMany(value))).toEqual(asked.map((key) => model.get(key)));
+      const requested = [...keys, ...keys.slice(1)];
+      const values = await vandal.spoil(from.batchGet(requested.map((key) => vandal.give(key))));
+      expect(values.map((value) => vandal.takeOneOfMany(value))).toEqual(requested.map((key) => model.get(key)));
       break;
     }
     case 2:
@@ -235,9 +235,9 @@ async function transactionStep(client: TikvClient, vandal: Vandal, model: Model)
   const [there] = seen.keys();
   if (there !== undefined && txn.mode === 'optimistic') {
     txn.put(there, seen.get(there) ?? '');
-    const refused = thrownBy(() => txn.insert(vandal.give(there), 'again'));
-    expect(refused).toBeInstanceOf(KeyExistsError);
-    vandal.take((refused as KeyExistsError).key);
+    const rejected = thrownBy(() => txn.insert(vandal.give(there), 'again'));
+    expect(rejected).toBeInstanceOf(KeyExistsError);
+    vandal.take((rejected as KeyExistsError).key);
   }
   await txn.commit();
   model.clear();
@@ -293,30 +293,30 @@ describe('memory has one owner: arguments are overwritten at once, results overw
   test('regions returned by PD, and the keys passed to it', async () => {
     const sim = await Simulated.start();
     const { pd, raw } = await sim.client();
-    for (const border of ['b', 'd', 'f']) await sim.cluster.splitRegion(Buffer.from(border));
+    for (const boundary of ['b', 'd', 'f']) await sim.cluster.splitRegion(Buffer.from(boundary));
     const vandal = new Vandal(1);
-    const bordersOf = (region: RegionInfo | undefined): (string | undefined)[] => {
-      for (const border of region?.buckets?.keys ?? []) vandal.take(border);
+    const boundariesOf = (region: RegionInfo | undefined): (string | undefined)[] => {
+      for (const boundary of region?.buckets?.keys ?? []) vandal.take(boundary);
       return [vandal.take(region?.meta.startKey), vandal.take(region?.meta.endKey)];
     };
     await sim.run(
       (async () => {
-        const asked = (start: string, end: string): PdKeyRange => ({
+        const requested = (start: string, end: string): PdKeyRange => ({
           startKey: vandal.give(start),
           endKey: vandal.give(end),
         });
         for (let round = 0; round < 2; round += 1) {
           const one = await vandal.spoil(pd.getRegion(vandal.give('c'), { needBuckets: true }));
-          expect(bordersOf(one)).toEqual(['b', 'd']);
-          expect(bordersOf(await vandal.spoil(pd.getPrevRegion(vandal.give('e'))))).toEqual(['b', 'd']);
-          expect(bordersOf(await pd.getRegionById(one?.meta.id ?? 0n))).toEqual(['b', 'd']);
+          expect(boundariesOf(one)).toEqual(['b', 'd']);
+          expect(boundariesOf(await vandal.spoil(pd.getPrevRegion(vandal.give('e'))))).toEqual(['b', 'd']);
+          expect(boundariesOf(await pd.getRegionById(one?.meta.id ?? 0n))).toEqual(['b', 'd']);
           const some = await vandal.spoil(pd.scanRegions(vandal.give('c'), vandal.give('e'), 9));
-          expect(some.map(bordersOf)).toEqual([
+          expect(some.map(boundariesOf)).toEqual([
             ['b', 'd'],
             ['d', 'f'],
           ]);
-          const many = await vandal.spoil(pd.batchScanRegions([asked('b', 'c'), asked('d', 'e')], 9));
-          expect(many.map(bordersOf)).toEqual([
+          const many = await vandal.spoil(pd.batchScanRegions([requested('b', 'c'), requested('d', 'e')], 9));
+          expect(many.map(boundariesOf)).toEqual([
             ['b', 'd'],
             ['d', 'f'],
           ]);

@@ -11,9 +11,9 @@ import { connect, startCluster, timed, timedWithin } from '../hostile/on-sockets
 import { TappingListener } from '../hostile/tapping-listener.js';
 import type { Certificates } from '../../../packages/transport/test/certificates.js';
 import { makeCertificates } from '../../../packages/transport/test/certificates.js';
-import { refuseStrayRejections } from './no-stray-rejections.js';
+import { failOnStrayRejections } from './no-stray-rejections.js';
 
-refuseStrayRejections();
+failOnStrayRejections();
 
 let certificates: Certificates;
 beforeAll(async () => {
@@ -53,8 +53,8 @@ describe('TLS between client and cluster', () => {
 
   test('the API version is detected over TLS too', async () => {
     const cluster = await start(certificates.server);
-    const refused = timed(() => connect(cluster, { apiVersion: 'v1ttl', tls: { ca: certificates.ca } }));
-    expect((await refused).error).toMatchObject({ code: 'CONFIG', field: 'apiVersion' });
+    const rejected = timed(() => connect(cluster, { apiVersion: 'v1ttl', tls: { ca: certificates.ca } }));
+    expect((await rejected).error).toMatchObject({ code: 'CONFIG', field: 'apiVersion' });
   });
 });
 

@@ -3,9 +3,9 @@ import type { TikvClient, TikvClientOptions, Transaction } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import { failure, put, values, withTxn } from '../txn/txn-setup.js';
 import type { Started } from '../txn/txn-setup.js';
-import { refuseStrayRejections } from './no-stray-rejections.js';
+import { failOnStrayRejections } from './no-stray-rejections.js';
 
-refuseStrayRejections();
+failOnStrayRejections();
 
 const modes = ['optimistic', 'pessimistic'] as const;
 const notActive = { code: 'INVALID_ARGUMENT', field: 'transaction', limit: 'active' };
@@ -19,7 +19,7 @@ const run = async (
 ): Promise<void> => withTxn(body, { txn }, { tickMs: 100, electionTimeoutMs: 300 });
 
 /** The error of a call, whether thrown or rejected. It must be a typed error. */
-async function refusal(call: () => unknown): Promise<TikvError> {
+async function errorOf(call: () => unknown): Promise<TikvError> {
   const error = await failure((async () => call())());
   expect(error).toBeInstanceOf(TikvError);
   return error as TikvError;
@@ -44,46 +44,50 @@ describe('too large', () => {
     ['insert of an entry', anEntry, (txn) => txn.insert('k', bigValue)],
   ];
 
-  test.each(modes)('%s: rejected by name, with size and limit; the transaction continues without the write', async (mode) =>
-    run(async ({ client, setup, cluster }) => {
-      const txn = await client.begin({ mode });
-      txn.put('a', 'before');
-      setup.sent.length = 0;
-      for (const [name, expected, call] of calls) {
-        expect({ name, error: await refusal(() => call(txn)) }).toMatchObject({ name, error: expected });
-      }
-      expect(setup.sent).toEqual([]);
-      expect([txn.count, txn.size]).toEqual([1, 'abefore'.length]);
-      txn.put('c', 'after');
-      await txn.commit();
-      await client.txn.backgroundIdle();
-      expect(await values(client, 'a', 'c', 'k', 'fine')).toEqual(['before', 'after', undefined, undefined]);
-      expect(cluster.locks()).toEqual([]);
-    }, limits),
+  test.each(modes)(
+    '%s: rejected by name, with size and limit; the transaction continues without the write',
+    async (mode) =>
+      run(async ({ client, setup, cluster }) => {
+        const txn = await client.begin({ mode });
+        txn.put('a', 'before');
+        setup.sent.length = 0;
+        for (const [name, expected, call] of calls) {
+          expect({ name, error: await errorOf(() => call(txn)) }).toMatchObject({ name, error: expected });
+        }
+        expect(setup.sent).toEqual([]);
+        expect([txn.count, txn.size]).toEqual([1, 'abefore'.length]);
+        txn.put('c', 'after');
+        await txn.commit();
+        await client.txn.backgroundIdle();
+        expect(await values(client, 'a', 'c', 'k', 'fine')).toEqual(['before', 'after', undefined, undefined]);
+        expect(cluster.locks()).toEqual([]);
+      }, limits),
   );
 
-  test.each(modes)("%s: a write that exceeds the transaction's limit is rejected, and earlier writes are kept", async (mode) =>
-    run(async ({ client }) => {
-      const txn = await client.begin({ mode });
-      for (const key of ['a', 'b']) txn.put(key, 'x'.repeat(90));
-      const error = { code: 'TOO_LARGE', what: 'transaction', size: 273, limit: 250 };
-      expect(await refusal(() => txn.put('c', 'x'.repeat(90)))).toMatchObject(error);
-      expect(await refusal(() => txn.insert('c', 'x'.repeat(90)))).toMatchObject(error);
-      // Overwriting with a shorter value frees space.
-      txn.put('a', 'x');
-      txn.put('c', 'x'.repeat(90));
-      expect([txn.count, txn.size]).toEqual([3, 184]);
-      await txn.commit();
-      expect((await values(client, 'a', 'b', 'c')).map((value) => value?.length)).toEqual([1, 90, 90]);
-    }, limits),
+  test.each(modes)(
+    "%s: a write that exceeds the transaction's limit is rejected, and earlier writes are kept",
+    async (mode) =>
+      run(async ({ client }) => {
+        const txn = await client.begin({ mode });
+        for (const key of ['a', 'b']) txn.put(key, 'x'.repeat(90));
+        const error = { code: 'TOO_LARGE', what: 'transaction', size: 273, limit: 250 };
+        expect(await errorOf(() => txn.put('c', 'x'.repeat(90)))).toMatchObject(error);
+        expect(await errorOf(() => txn.insert('c', 'x'.repeat(90)))).toMatchObject(error);
+        // Overwriting with a shorter value frees space.
+        txn.put('a', 'x');
+        txn.put('c', 'x'.repeat(90));
+        expect([txn.count, txn.size]).toEqual([3, 184]);
+        await txn.commit();
+        expect((await values(client, 'a', 'b', 'c')).map((value) => value?.length)).toEqual([1, 90, 90]);
+      }, limits),
   );
 
   test('default limits: the longest key and entry are committed, and one more byte is rejected', async () =>
     run(async ({ client }) => {
       const txn = await client.begin();
       const [key, value] = ['k'.repeat(7275), Buffer.alloc(6 * 1024 * 1024 - 1, 'v')];
-      expect(await refusal(() => txn.put(`${key}k`, 'v'))).toMatchObject({ what: 'key', limit: 7275 });
-      expect(await refusal(() => txn.put('kk', value))).toMatchObject({ what: 'entry', limit: 6 * 1024 * 1024 });
+      expect(await errorOf(() => txn.put(`${key}k`, 'v'))).toMatchObject({ what: 'key', limit: 7275 });
+      expect(await errorOf(() => txn.put('kk', value))).toMatchObject({ what: 'entry', limit: 6 * 1024 * 1024 });
       txn.put(key, 'v');
       txn.put('k', value);
       await txn.commit();
@@ -118,7 +122,7 @@ describe('invalid arguments', () => {
     run(async ({ client, cluster }) => {
       const txn = await client.begin({ mode: 'pessimistic' });
       await txn.lockKeys(['a']);
-      const error = await refusal(() => call(txn));
+      const error = await errorOf(() => call(txn));
       expect(error).toMatchObject({ code: 'INVALID_ARGUMENT', field });
       expect((error as { readonly limit?: unknown }).limit).toEqual(expect.stringMatching(/\S/));
       expect(txn.state).toBe('active');
@@ -138,7 +142,7 @@ describe('invalid timestamps', () => {
         async () => client.begin({ startTs: now + hour }),
         async () => client.snapshot({ timestamp: now + hour }),
       ]) {
-        const error = await refusal(call);
+        const error = await errorOf(call);
         expect(error).toMatchObject({ code: 'FUTURE_TIMESTAMP', timestamp: now + hour });
         const { limit } = error as TikvError & { readonly limit: bigint };
         expect(limit).toBeGreaterThan(now);
@@ -149,11 +153,11 @@ describe('invalid timestamps', () => {
   test.each([0n, -1n, 2n ** 63n, 2n ** 64n])('%s is not a valid timestamp', async (timestamp) =>
     run(async ({ client }) => {
       const expected = { code: 'INVALID_ARGUMENT', limit: expect.stringMatching(/1/) as unknown };
-      expect(await refusal(async () => client.snapshot({ timestamp }))).toMatchObject({
+      expect(await errorOf(async () => client.snapshot({ timestamp }))).toMatchObject({
         ...expected,
         field: 'timestamp',
       });
-      expect(await refusal(async () => client.begin({ startTs: timestamp }))).toMatchObject(expected);
+      expect(await errorOf(async () => client.begin({ startTs: timestamp }))).toMatchObject(expected);
     }),
   );
 
@@ -165,14 +169,14 @@ describe('invalid timestamps', () => {
       await setup.sleep(1000);
       const { safePoint } = await other.txn.collectGarbage(other.pd, await other.pd.getTimestamp());
       const tooOld = { code: 'TXN_ABORTED_BY_GC', startTs: open.timestamp, safePoint };
-      expect(await refusal(async () => client.snapshot({ timestamp: open.timestamp }))).toMatchObject(tooOld);
-      expect(await refusal(async () => client.begin({ startTs: open.timestamp }))).toMatchObject(tooOld);
+      expect(await errorOf(async () => client.snapshot({ timestamp: open.timestamp }))).toMatchObject(tooOld);
+      expect(await errorOf(async () => client.begin({ startTs: open.timestamp }))).toMatchObject(tooOld);
       // An open snapshot learns of the safe point later. Until then it reads the remaining versions.
       await setup.sleep(11_000);
       await open.get('a').catch(() => undefined);
       await setup.sleep(100);
-      expect(await refusal(async () => open.get('a'))).toMatchObject(tooOld);
-      expect(await refusal(async () => early.get('a'))).toMatchObject({ ...tooOld, startTs: early.startTs });
+      expect(await errorOf(async () => open.get('a'))).toMatchObject(tooOld);
+      expect(await errorOf(async () => early.get('a'))).toMatchObject({ ...tooOld, startTs: early.startTs });
       await early.rollback();
     }));
 
@@ -182,7 +186,7 @@ describe('invalid timestamps', () => {
         const txn = await client.begin({ mode: 'pessimistic' });
         await txn.lockKeys(['a']);
         await setup.sleep(5001);
-        const error = await refusal(async () => txn.lockKeys(['b']));
+        const error = await errorOf(async () => txn.lockKeys(['b']));
         expect(error).toMatchObject({ field: 'transaction', limit: expect.stringContaining('5000 ms') as unknown });
         await txn.rollback();
         expect(cluster.locks()).toEqual([]);
@@ -192,7 +196,7 @@ describe('invalid timestamps', () => {
 });
 
 describe('a failed lock call', () => {
-  const refused = { code: 'INVALID_ARGUMENT', field: 'key', limit: expect.stringContaining('locked') as unknown };
+  const rejected = { code: 'INVALID_ARGUMENT', field: 'key', limit: expect.stringContaining('locked') as unknown };
 
   test("its key cannot be written without a new lock, and the call's other locks are released", async () =>
     run(async ({ client, other, cluster, setup }) => {
@@ -200,7 +204,7 @@ describe('a failed lock call', () => {
       await holder.lockKeys(['b']);
       const txn = await client.begin({ mode: 'pessimistic' });
       await txn.lockKeys(['a']);
-      const error = await refusal(async () => txn.lockKeys(['a', 'b', 'c'], { noWait: true }));
+      const error = await errorOf(async () => txn.lockKeys(['a', 'b', 'c'], { noWait: true }));
       expect(error).toMatchObject({ code: 'KEY_LOCKED' });
       for (const call of [
         () => txn.put('b', 'x'),
@@ -209,7 +213,7 @@ describe('a failed lock call', () => {
         // This key is not known to be free either, because the whole call failed.
         () => txn.put('c', 'x'),
       ]) {
-        expect(await refusal(call)).toMatchObject(refused);
+        expect(await errorOf(call)).toMatchObject(rejected);
       }
       await client.txn.backgroundIdle();
       const mine = cluster.locks().filter(({ lock }) => lock.startTs === txn.startTs);
@@ -231,7 +235,7 @@ describe('a failed lock call', () => {
       const txn = await client.begin({ mode: 'pessimistic' });
       await txn.lockKeys(['a']);
       for (const key of ['a', 'b', 'c']) txn.put(key, 'x');
-      const error = await refusal(async () => txn.commit({ timeoutMs: 1500 }));
+      const error = await errorOf(async () => txn.commit({ timeoutMs: 1500 }));
       expect(['DEADLINE_EXCEEDED', 'KEY_LOCKED']).toContain(error.code);
       expect(txn.state).toBe('rolledBack');
       await client.txn.backgroundIdle();
@@ -245,10 +249,10 @@ describe('a failed lock call', () => {
       const txn = await client.begin();
       await put(other, { c: 'theirs' });
       for (const key of ['a', 'b', 'c']) txn.put(key, 'mine');
-      expect(await refusal(async () => txn.commit())).toMatchObject({ code: 'KEY_WRITE_CONFLICT' });
+      expect(await errorOf(async () => txn.commit())).toMatchObject({ code: 'KEY_WRITE_CONFLICT' });
       await client.txn.backgroundIdle();
       expect(setup.locks()).toEqual([]);
-      expect(await refusal(() => txn.put('a', 'x'))).toMatchObject(notActive);
+      expect(await errorOf(() => txn.put('a', 'x'))).toMatchObject(notActive);
       expect(await values(client, 'a', 'b', 'c')).toEqual([undefined, undefined, 'theirs']);
     }));
 });
@@ -271,21 +275,21 @@ describe.each(modes)('%s: concurrent misuse of one transaction', (mode) => {
       const txn = await client.begin({ mode });
       for (const key of ['a', 'c']) txn.put(key, 'mine');
       const seen: string[] = [];
-      const refusals: Promise<void>[] = [];
+      const rejections: Promise<void>[] = [];
       const intrude = async (): Promise<void> => {
         for (const [name, call] of intrusions) {
-          expect({ name, error: await refusal(() => call(txn)) }).toMatchObject({ name, error: notActive });
+          expect({ name, error: await errorOf(() => call(txn)) }).toMatchObject({ name, error: notActive });
         }
       };
       setup.onSend = ({ command }) => {
         seen.push(command.name);
-        refusals.push(intrude());
+        rejections.push(intrude());
       };
       const committing = txn.commit();
-      refusals.push(intrude());
+      rejections.push(intrude());
       const { commitTs } = await committing;
       setup.onSend = undefined;
-      await Promise.all(refusals);
+      await Promise.all(rejections);
       expect(new Set(seen)).toEqual(
         new Set([...(mode === 'pessimistic' ? ['KvPessimisticLock'] : []), 'KvPrewrite', 'KvCommit']),
       );
@@ -313,7 +317,7 @@ describe.each(modes)('%s: concurrent misuse of one transaction', (mode) => {
       await txn.lockKeys(['a', 'c']);
       txn.put('a', 'never');
       const first = txn.rollback();
-      expect(await refusal(async () => txn.commit())).toMatchObject(notActive);
+      expect(await errorOf(async () => txn.commit())).toMatchObject(notActive);
       await first;
       await txn.rollback();
       expect(setup.requests('KvPrewrite')).toEqual([]);
@@ -330,7 +334,7 @@ describe('lock calls in flight', () => {
       txn.put('a', 'mine');
       const locking = txn.lockKeys(['c']);
       await setup.sleep(50);
-      expect(await refusal(async () => txn.commit())).toMatchObject({
+      expect(await errorOf(async () => txn.commit())).toMatchObject({
         code: 'INVALID_ARGUMENT',
         field: 'transaction',
         limit: expect.stringContaining('idle when') as unknown,
@@ -348,7 +352,7 @@ describe('lock calls in flight', () => {
       const holder = await other.begin({ mode: 'pessimistic' });
       await holder.lockKeys(['c']);
       const txn = await client.begin({ mode: 'pessimistic' });
-      const locking = refusal(async () => txn.lockKeys(['a', 'b', 'c']));
+      const locking = errorOf(async () => txn.lockKeys(['a', 'b', 'c']));
       await setup.until(() => setup.locks().length === 3);
       await txn.rollback();
       expect(await locking).toMatchObject({ field: 'transaction', limit: 'active' });
@@ -385,7 +389,7 @@ describe('invalid arguments of client methods', () => {
     ['a mode without a text', 'mode', async (client) => client.begin({ mode: wrong(Object.create(null)) })],
   ])('%s', async (_, field, call) =>
     run(async ({ client }) => {
-      expect(await refusal(() => call(client))).toMatchObject({ code: 'INVALID_ARGUMENT', field });
+      expect(await errorOf(() => call(client))).toMatchObject({ code: 'INVALID_ARGUMENT', field });
     }),
   );
 });

@@ -41,12 +41,12 @@ const pdCalls: Readonly<Record<string, (pd: TikvClient['pd'], options: never) =>
 describe('a misspelt name is rejected, not ignored', () => {
   test('in the options of PD calls', async () => {
     const client = await (await Simulated.start({ stores: 1 })).client();
-    const refused: Record<string, string> = {};
+    const rejected: Record<string, string> = {};
     for (const [name, call] of Object.entries(pdCalls)) {
       const error: unknown = await call(client.pd, { timeout: 5 } as never).catch((reason: unknown) => reason);
-      refused[name] = error instanceof InvalidArgumentError ? error.field : 'nothing';
+      rejected[name] = error instanceof InvalidArgumentError ? error.field : 'nothing';
     }
-    expect(refused).toEqual(Object.fromEntries(Object.keys(pdCalls).map((name) => [name, 'options.timeout'])));
+    expect(rejected).toEqual(Object.fromEntries(Object.keys(pdCalls).map((name) => [name, 'options.timeout'])));
   });
 
   test('as is a signal passed in place of the options, which would be ignored', async () => {
@@ -66,12 +66,12 @@ describe('a misspelt name is rejected, not ignored', () => {
       runTransaction: (options) => client.runTransaction(async () => undefined, options),
       createTikvClient: (options) => createTikvClient({ pd: 'localhost:1' }, {}, options),
     };
-    const refused: Record<string, string> = {};
+    const rejected: Record<string, string> = {};
     for (const [name, call] of Object.entries(calls)) {
       const error: unknown = await call(new AbortController().signal as never).catch((reason: unknown) => reason);
-      refused[name] = error instanceof InvalidArgumentError ? error.field : 'nothing';
+      rejected[name] = error instanceof InvalidArgumentError ? error.field : 'nothing';
     }
-    expect(refused).toEqual(Object.fromEntries(Object.keys(calls).map((name) => [name, 'options'])));
+    expect(rejected).toEqual(Object.fromEntries(Object.keys(calls).map((name) => [name, 'options'])));
   });
 
   test('in barriers and resource groups, also when options are passed in place of a scope', async () => {
@@ -165,8 +165,13 @@ describe('a misspelt name is rejected, not ignored', () => {
   test.each<[string, () => unknown]>([
     ['createTikvClient', () => createTikvClient({ pd: 'localhost:1', logger: console } as never)],
     ['createEtcdClient', () => createEtcdClient({ endpoints: 'localhost:1', logger: console } as never)],
-  ])('a dependency of %s that is passed as an option gets an error that names its proper place', async (_name, create) => {
-    const begin = async (): Promise<unknown> => create();
-    await expect(begin()).rejects.toThrow('logger: is not an option: pass it in the second argument, as { logger: … }');
-  });
+  ])(
+    'a dependency of %s that is passed as an option gets an error that names its proper place',
+    async (_name, create) => {
+      const begin = async (): Promise<unknown> => create();
+      await expect(begin()).rejects.toThrow(
+        'logger: is not an option: pass it in the second argument, as { logger: … }',
+      );
+    },
+  );
 });

@@ -187,8 +187,8 @@ describe('splitRegions', () => {
       const before = startsOf(cluster);
       // `b` is already a boundary.
       const made = await client.admin.splitRegions(['b', 'm', 'bb', 'm'], { timeoutMs: 5000 });
-      const borders = ['bb', 'm'].map((key) => Buffer.from(encodeBytes(Buffer.from(key))).toString('latin1'));
-      expect(startsOf(cluster).filter((start) => !before.includes(start))).toEqual(borders);
+      const boundaries = ['bb', 'm'].map((key) => Buffer.from(encodeBytes(Buffer.from(key))).toString('latin1'));
+      expect(startsOf(cluster).filter((start) => !before.includes(start))).toEqual(boundaries);
       expect(made.length).toBe(2);
       for (const id of made) expect(cluster.regions().map((region) => region.id)).toContain(id);
       await client.admin.splitRegions(['x'], { data: 'raw', scatter: false });
@@ -227,9 +227,9 @@ describe('splitRegions', () => {
         const before = startsOf(cluster);
         await client.admin.splitRegions(['k']);
         await client.admin.splitRegions(['k'], { data: 'raw' });
-        const border = (mode: string): string =>
+        const boundary = (mode: string): string =>
           Buffer.from(encodeBytes(Buffer.from(`${mode}\0\0\0k`))).toString('latin1');
-        expect(startsOf(cluster).filter((start) => !before.includes(start))).toEqual([border('r'), border('x')]);
+        expect(startsOf(cluster).filter((start) => !before.includes(start))).toEqual([boundary('r'), boundary('x')]);
       },
       v2,
       v2,

@@ -28,10 +28,10 @@ describe('health', () => {
     const simulated = await Simulated.start({ stores: 1 });
     const client = await simulated.client();
     const wrong = { timeout: 1000 } as never;
-    const refusal = { code: 'INVALID_ARGUMENT', field: 'options.timeout' };
-    await expect(client.health(wrong)).rejects.toMatchObject(refusal);
-    await expect(client.minSafeTs(wrong)).rejects.toMatchObject(refusal);
-    await expect(createTikvClient({ pd: simulated.cluster.pdEndpoints }, {}, wrong)).rejects.toMatchObject(refusal);
+    const rejection = { code: 'INVALID_ARGUMENT', field: 'options.timeout' };
+    await expect(client.health(wrong)).rejects.toMatchObject(rejection);
+    await expect(client.minSafeTs(wrong)).rejects.toMatchObject(rejection);
+    await expect(createTikvClient({ pd: simulated.cluster.pdEndpoints }, {}, wrong)).rejects.toMatchObject(rejection);
   });
 
   test('a dead store is unhealthy even though others serve its regions, and healthy once it is back', async () => {
@@ -92,7 +92,7 @@ describe('health', () => {
         const loaded = await load.commit();
         const committed = await txn.commit();
         const now = await pd.getTimestamp();
-        const answers = {
+        const results = {
           loaded,
           committed,
           outcome: await txn.outcome(),
@@ -107,14 +107,14 @@ describe('health', () => {
           gcState: await pd.getGcState(),
           safePoint: await pd.advanceTxnSafePoint(now),
         };
-        const written = JSON.parse(JSON.stringify(answers)) as Record<string, unknown>;
+        const written = JSON.parse(JSON.stringify(results)) as Record<string, unknown>;
         expect(written).toMatchObject({
           committed: { commitTs: String(committed.commitTs) },
           outcome: { kind: 'committed', commitTs: String(committed.commitTs) },
           store: { id: '1' },
           garbage: { safePoint: String(now) },
         });
-        expect(Object.keys(written)).toEqual(Object.keys(answers));
+        expect(Object.keys(written)).toEqual(Object.keys(results));
       })(),
     );
   });

@@ -49,14 +49,14 @@ describe('followers of the placement driver', () => {
     const simulated = await Simulated.start({ pds: 3, regions: 4 });
     const client = await simulated.client({ pdClient: { followerReads: true } }, 'client');
     const leader = await leaderOf(simulated, client);
-    const ask = async (): Promise<unknown[]> => {
+    const query = async (): Promise<unknown[]> => {
       const outcomes = [];
       for (let i = 0; i < 6; i += 1) {
         outcomes.push((await simulated.timed(() => client.pd.getRegion(key('k'), { timeoutMs }))).value?.meta.id);
       }
       return outcomes;
     };
-    const [id] = await ask();
+    const [id] = await query();
     expect(id).toBeTypeOf('bigint');
     // Two of three queries do not need the leader.
     const heal = partition(simulated, 'client', leader);
@@ -67,7 +67,7 @@ describe('followers of the placement driver', () => {
     for (const url of (await simulated.run(client.pd.members())).filter(({ isLeader }) => !isLeader)) {
       partition(simulated, 'client', url.clientUrls[0]?.replace(/^https?:\/\//, '') ?? '');
     }
-    expect(await ask()).toEqual(Array(6).fill(id));
+    expect(await query()).toEqual(Array(6).fill(id));
   });
 });
 

@@ -54,18 +54,18 @@ describe('updates of a raw key', () => {
     const { cluster, clock } = simulated;
     const random = simulated.random.fork(`increments ${seed}`);
     const clients = [await simulated.client(atomic, 'a'), await simulated.client(atomic, 'b')];
-    let [told, open] = [0, 0];
+    let [succeeded, open] = [0, 0];
     const callers = clients.flatMap(({ raw }) =>
       Array.from({ length: 8 }, async () => {
         for (let i = 0; i < 20; i += 1) {
           const { error } = await simulated.outcome(() => raw.increment('hits', 1, { timeoutMs: 3000 }));
-          if (error === undefined) told += 1;
+          if (error === undefined) succeeded += 1;
           else if (error instanceof UndeterminedError) open += 1;
           await clock.sleep(random.below(40));
         }
       }),
     );
-    const trouble = async (): Promise<void> => {
+    const injectFaults = async (): Promise<void> => {
       for (let i = 0; i < 6; i += 1) {
         await clock.sleep(random.below(100));
         const on = random.below(2) === 0 ? 'reply' : 'request';
@@ -81,12 +81,12 @@ describe('updates of a raw key', () => {
         await cluster.startStore(storeId);
       }
     };
-    await simulated.run(Promise.all([...callers, trouble()]));
+    await simulated.run(Promise.all([...callers, injectFaults()]));
     const total = Number(textOf(await simulated.run(clients[0]?.raw.get('hits') ?? Promise.resolve(undefined))));
     expect(open).toBeGreaterThan(0);
-    expect(told).toBeGreaterThan(100);
-    expect(total).toBeGreaterThanOrEqual(told);
-    expect(total).toBeLessThanOrEqual(told + open);
+    expect(succeeded).toBeGreaterThan(100);
+    expect(total).toBeGreaterThanOrEqual(succeeded);
+    expect(total).toBeLessThanOrEqual(succeeded + open);
   });
 });
 

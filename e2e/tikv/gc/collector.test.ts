@@ -137,11 +137,11 @@ describe('the garbage collector', () => {
       await client.pd.updateServiceGcSafePoint({ serviceId: 'export', safePoint, ttlSeconds: 30n });
       await world.until(() => collector.status().lastResult?.blockedBy?.includes('export') === true);
       expect(await client.pd.getGcSafePoint()).toBe(safePoint);
-      const patient = await world.start({ retentionMs: 50_000 });
+      const longRetention = await world.start({ retentionMs: 50_000 });
       await world.passes(client, safePoint);
       const behindMs = Number(((await client.pd.getTimestamp()) - safePoint) >> 18n);
       expect(behindMs).toBeGreaterThan(50_000);
-      expect(patient.errors).toEqual([]);
+      expect(longRetention.errors).toEqual([]);
     });
   });
 
@@ -176,17 +176,20 @@ describe('the garbage collector', () => {
     });
   });
 
-  test.each(generations)('reports a retention that has already been collected, until it is covered again: %j', async (kind) => {
-    await simulate(kind, async (world) => {
-      const other = await world.connect();
-      const { safePoint } = await other.admin.collectGarbage(await other.pd.getTimestamp());
-      const { collector, log, errors } = await world.start({ retentionMs: 10_000 });
-      expect(collector.status().heldTimestamp).toBe(safePoint);
-      expect(collector.status().missingHistoryMs).toBeGreaterThan(9000);
-      await world.until(() => collector.status().missingHistoryMs === 0);
-      expect([log.filter((line) => line.includes('less than retentionMs')).length, errors]).toEqual([1, []]);
-    });
-  });
+  test.each(generations)(
+    'reports a retention that has already been collected, until it is covered again: %j',
+    async (kind) => {
+      await simulate(kind, async (world) => {
+        const other = await world.connect();
+        const { safePoint } = await other.admin.collectGarbage(await other.pd.getTimestamp());
+        const { collector, log, errors } = await world.start({ retentionMs: 10_000 });
+        expect(collector.status().heldTimestamp).toBe(safePoint);
+        expect(collector.status().missingHistoryMs).toBeGreaterThan(9000);
+        await world.until(() => collector.status().missingHistoryMs === 0);
+        expect([log.filter((line) => line.includes('less than retentionMs')).length, errors]).toEqual([1, []]);
+      });
+    },
+  );
 
   test.each(generations)('reports that another collector has ignored its hold: %j', async (kind) => {
     await simulate(kind, async (world) => {
@@ -282,12 +285,12 @@ describe('the garbage collector', () => {
       await simulate(kind, async (world) => {
         const lost = await world.start({ graceMs: 200_000 });
         const snapshot = await lost.client.snapshot();
-        const heir = await world.start();
-        expect([isCollecting(lost), heir.collector.status().state]).toEqual([true, 'standby']);
+        const successor = await world.start();
+        expect([isCollecting(lost), successor.collector.status().state]).toEqual([true, 'standby']);
         const reconnect = lost.cut();
-        await world.until(() => isCollecting(heir));
+        await world.until(() => isCollecting(successor));
         expect(isCollecting(lost)).toBe(false);
-        await world.passes(heir.client, snapshot.timestamp);
+        await world.passes(successor.client, snapshot.timestamp);
         expect(lost.collector.status().lastError).toBe(lost.errors.at(-1));
         expect(lost.errors[0]).toMatchObject({ code: 'DEADLINE_EXCEEDED' });
 
@@ -380,35 +383,42 @@ describe('the garbage collector', () => {
     });
   });
 
-  test.each(generations)('leaves a cluster to TiDB, even a stopped one, unless configured otherwise: %j', async (kind) => {
-    await simulate(kind, async (world) => {
-      const etcd = world.etcd();
-      await etcd.put('/tidb/ddl/global_schema_version', '58');
-      await etcd.put('/tidb/server/info/0b5c', '{}');
-      const careful = await world.start();
-      const { client, collector } = await world.start({ ignoreStoppedTidb: true });
-      const snapshot = await client.snapshot();
-      await world.sleep(15_000);
-      expect(await client.admin.findTidb()).toEqual({ isRunning: true, keyspaceId: undefined });
-      expect([careful.collector.status().state, collector.status().state]).toEqual(['tidb', 'tidb']);
-      expect(careful.log.filter((line) => line.includes('TiDB'))).toHaveLength(1);
-      expect(await client.pd.getGcSafePoint()).toBe(0n);
+  test.each(generations)(
+    'leaves a cluster to TiDB, even a stopped one, unless configured otherwise: %j',
+    async (kind) => {
+      await simulate(kind, async (world) => {
+        const etcd = world.etcd();
+        await etcd.put('/tidb/ddl/global_schema_version', '58');
+        await etcd.put('/tidb/server/info/0b5c', '{}');
+        const careful = await world.start();
+        const { client, collector } = await world.start({ ignoreStoppedTidb: true });
+        const snapshot = await client.snapshot();
+        await world.sleep(15_000);
+        expect(await client.admin.findTidb()).toEqual({ isRunning: true, keyspaceId: undefined });
+        expect([careful.collector.status().state, collector.status().state]).toEqual(['tidb', 'tidb']);
+        expect(careful.log.filter((line) => line.includes('TiDB'))).toHaveLength(1);
+        expect(await client.pd.getGcSafePoint()).toBe(0n);
 
-      // TiDB's GC worker advances this service, and collects up to the minimum that PD returns.
-      const worker = { serviceId: 'gc_worker', safePoint: await client.pd.getTimestamp(), ttlSeconds: 2n ** 63n - 1n };
-      expect(await client.pd.updateServiceGcSafePoint(worker)).toBe(snapshot.timestamp);
-      snapshot.release();
+        // TiDB's GC worker advances this service, and collects up to the minimum that PD returns.
+        const worker = {
+          serviceId: 'gc_worker',
+          safePoint: await client.pd.getTimestamp(),
+          ttlSeconds: 2n ** 63n - 1n,
+        };
+        expect(await client.pd.updateServiceGcSafePoint(worker)).toBe(snapshot.timestamp);
+        snapshot.release();
 
-      await collector.close();
-      await etcd.delete('/tidb/server/info/0b5c');
-      await world.sleep(10_000);
-      expect(await client.admin.findTidb()).toEqual({ isRunning: false, keyspaceId: undefined });
-      expect(careful.collector.status()).toMatchObject({ state: 'tidb', rounds: 0 });
-      expect(careful.log.at(-1)).toContain('is not running');
-      await world.start({ ignoreStoppedTidb: true });
-      await world.passes(client, snapshot.timestamp);
-    });
-  });
+        await collector.close();
+        await etcd.delete('/tidb/server/info/0b5c');
+        await world.sleep(10_000);
+        expect(await client.admin.findTidb()).toEqual({ isRunning: false, keyspaceId: undefined });
+        expect(careful.collector.status()).toMatchObject({ state: 'tidb', rounds: 0 });
+        expect(careful.log.at(-1)).toContain('is not running');
+        await world.start({ ignoreStoppedTidb: true });
+        await world.passes(client, snapshot.timestamp);
+      });
+    },
+  );
 
   test('stops collecting when a TiDB appears later, in a keyspace that shares the safe point', async () => {
     await simulate({ apiVersion: 'v2' }, async (world) => {

@@ -14,7 +14,7 @@ const slackMs = 400;
 type Phase = 'connect' | 'settings' | 'reply';
 
 /** Black-holes the address, starting at one phase of a call. */
-async function dig(listener: ProxiedListener, address: string, phase: Phase): Promise<void> {
+async function blackHole(listener: ProxiedListener, address: string, phase: Phase): Promise<void> {
   const proxy = listener.proxy(address);
   if (phase === 'connect') {
     await proxy.setMode({ kind: 'silence' });
@@ -48,7 +48,7 @@ describe.each<Phase>(['connect', 'settings', 'reply'])('a black hole from the ph
     const client = await connect(cluster);
     await writeAll(client, 'before');
     const addresses = cluster.stores.map(({ address }) => address);
-    for (const address of addresses) await dig(listener, address, phase);
+    for (const address of addresses) await blackHole(listener, address, phase);
     for (const outcome of await writeAll(client, 'during', duringMs)) expectLate(outcome);
     expectLate(await timed(() => client.raw.batchGet(keys, { timeoutMs: duringMs })));
     for (const address of addresses) await listener.heal(address);
@@ -65,7 +65,7 @@ describe.each<Phase>(['connect', 'settings', 'reply'])('a black hole from the ph
     await client.raw.put(key, 'before');
     await client.pd.getTimestamp();
     const [pd = ''] = cluster.pdEndpoints;
-    await dig(listener, pd, phase);
+    await blackHole(listener, pd, phase);
     const needing = [
       timed(() => client.raw.get(Uint8Array.of(255), { timeoutMs: duringMs })),
       timed(() => client.pd.getTimestamp({ timeoutMs: duringMs })),
@@ -88,7 +88,7 @@ test('one black-holed store of three: calls to the others are unaffected', async
   const client = await connect(cluster);
   await writeAll(client, 'before');
   const bad = cluster.regions()[0]?.leaderStoreId;
-  await dig(listener, cluster.stores.find(({ id }) => id === bad)?.address ?? '', 'reply');
+  await blackHole(listener, cluster.stores.find(({ id }) => id === bad)?.address ?? '', 'reply');
   const stuck = timed(() => client.raw.get(keys[0] ?? '', { timeoutMs: duringMs }));
   const good = cluster.regions().flatMap(({ leaderStoreId }, i) => (leaderStoreId === bad ? [] : [keys[i] ?? '']));
   expect(good.length).toBeGreaterThan(0);
@@ -105,7 +105,7 @@ test('health reports a store that accepts requests without responding, and its r
   expect((await client.health()).status).toBe('ok');
   const [first] = cluster.stores;
   if (first === undefined) throw new Error('no store');
-  await dig(listener, first.address, 'reply');
+  await blackHole(listener, first.address, 'reply');
   const ill = await timed(() => client.health({ timeoutMs: duringMs }));
   expect(ill.value).toMatchObject({ status: 'degraded', pd: { ok: true } });
   expect(ill.value?.stores.map(({ id, ok }) => [id, ok])).toEqual([

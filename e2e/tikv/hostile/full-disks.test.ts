@@ -17,10 +17,10 @@ test('with all disks full, writes wait for space and reads do not; errors report
   const client = await sim.client();
   await sim.run(client.raw.put('k', 'before'));
   for (const { id } of sim.cluster.stores) sim.cluster.setStoreDisk(id, 'alreadyFull');
-  const refused = await sim.timed(async () => client.raw.put('k', 'never', { timeoutMs: 2000 }));
-  expectTypedFailure(refused, 2000, 'DEADLINE_EXCEEDED');
-  expect(refused.error).toMatchObject({ cause: { code: 'REGION', kind: 'diskFull' } });
-  expect(String((refused.error as Error).message)).toMatch(/disk/i);
+  const rejected = await sim.timed(async () => client.raw.put('k', 'never', { timeoutMs: 2000 }));
+  expectTypedFailure(rejected, 2000, 'DEADLINE_EXCEEDED');
+  expect(rejected.error).toMatchObject({ cause: { code: 'REGION', kind: 'diskFull' } });
+  expect(String((rejected.error as Error).message)).toMatch(/disk/i);
   expectSuccess(await sim.timed(async () => client.raw.get('k', { timeoutMs: 100 })), 100);
   const waiting = sim.outcome(async () => client.raw.put('k', 'after', { timeoutMs: 10_000 }));
   await sim.clock.advance(3000);

@@ -75,22 +75,25 @@ describe('after healing the next call succeeds within its deadline, with no rest
     await useAll(simulated, client, '2');
   });
 
-  test.each([1, 10, 30])('calls that are waiting when a partition of %i s heals complete immediately', async (seconds) => {
-    // No elections, so the store keeps its regions.
-    const simulated = await Simulated.start({ regions: 8, electionTimeoutMs: 600_000 });
-    const { cluster, clock } = simulated;
-    const client = await simulated.client({ attemptTimeoutMs: 60_000 });
-    await useAll(simulated, client, '1');
-    const bad = holder(cluster.regions(), 'a').leaderStoreId ?? 0n;
-    cluster.partitionStore(bad);
-    const waiting = simulated.outcome(() => client.raw.get('a', { timeoutMs: 120_000 }));
-    await clock.advance(seconds * 1000);
-    cluster.healStore(bad);
-    const { value, tookMs } = await simulated.run(waiting);
-    expect(textOf(value)).toBe('a1');
-    expect(tookMs).toBeLessThan(seconds * 1000 + 500);
-    await useAll(simulated, client, '2');
-  });
+  test.each([1, 10, 30])(
+    'calls that are waiting when a partition of %i s heals complete immediately',
+    async (seconds) => {
+      // No elections, so the store keeps its regions.
+      const simulated = await Simulated.start({ regions: 8, electionTimeoutMs: 600_000 });
+      const { cluster, clock } = simulated;
+      const client = await simulated.client({ attemptTimeoutMs: 60_000 });
+      await useAll(simulated, client, '1');
+      const bad = holder(cluster.regions(), 'a').leaderStoreId ?? 0n;
+      cluster.partitionStore(bad);
+      const waiting = simulated.outcome(() => client.raw.get('a', { timeoutMs: 120_000 }));
+      await clock.advance(seconds * 1000);
+      cluster.healStore(bad);
+      const { value, tookMs } = await simulated.run(waiting);
+      expect(textOf(value)).toBe('a1');
+      expect(tookMs).toBeLessThan(seconds * 1000 + 500);
+      await useAll(simulated, client, '2');
+    },
+  );
 
   test('whole-cluster restart after a minute down', async () => {
     const simulated = await Simulated.start({ regions: 4 });
@@ -171,14 +174,14 @@ describe('after healing the next call succeeds within its deadline, with no rest
       simulated.outcome(() => client.raw.get('a', { timeoutMs })),
     ];
     // A call with a long enough timeout survives the outage.
-    const patient = simulated.outcome(() => client.raw.get('a', { timeoutMs: 10_000 }));
+    const longCall = simulated.outcome(() => client.raw.get('a', { timeoutMs: 10_000 }));
     for (const outcome of await simulated.run(Promise.all(during))) {
       expectTypedFailure(outcome, timeoutMs, 'DEADLINE_EXCEEDED');
     }
     await simulated.run(healed);
     const after = await simulated.timed(() => client.raw.put('a', '3', { timeoutMs }));
     expectSuccess(after, timeoutMs);
-    const long = await simulated.run(patient);
+    const long = await simulated.run(longCall);
     expectSuccess(long, 10_000);
     expect(long.tookMs).toBeGreaterThan(4900);
     expect(textOf((await simulated.timed(() => client.raw.get('a', { timeoutMs }))).value)).toBe('3');
@@ -215,8 +218,8 @@ describe('after healing the next call succeeds within its deadline, with no rest
       const writer = await simulated.client({}, 'writer');
       await simulated.run(writer.raw.put('a', '1'));
       tap.replies.set('GetRegion', (reply) => {
-        const answer = pdpb.GetRegionResponse.decode(reply);
-        return pdpb.GetRegionResponse.encode({ ...answer, leader: undefined }).finish();
+        const response = pdpb.GetRegionResponse.decode(reply);
+        return pdpb.GetRegionResponse.encode({ ...response, leader: undefined }).finish();
       });
       const stopped = really ? cluster.stores.slice(1).map(({ id }) => id) : [];
       for (const id of stopped) await simulated.run(cluster.stopStore(id));

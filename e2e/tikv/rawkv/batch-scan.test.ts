@@ -8,7 +8,7 @@ test('the first pairs of each range, in the order of the ranges', async () => {
   const { cluster, client } = await setUpRaw({ stores: 1 });
   const keys = ['a1', 'a2', 'a3', 'b1', 'c1', 'c2'];
   await client.raw.batchPut(keys.map((key) => ({ key, value: key })));
-  for (const border of ['a2', 'b', 'c2']) await cluster.splitRegion(Buffer.from(border));
+  for (const boundary of ['a2', 'b', 'c2']) await cluster.splitRegion(Buffer.from(boundary));
   const ranges = [{ start: 'c' }, { start: 'a', end: 'b' }, { start: 'x', end: 'y' }, { end: 'c' }];
   const found = await client.raw.batchScan(ranges, { limit: 2 });
   expect(found.map(shown)).toEqual([['c1=c1', 'c2=c2'], ['a1=a1', 'a2=a2'], [], ['a1=a1', 'a2=a2']]);
@@ -21,14 +21,14 @@ test('the first pairs of each range, in the order of the ranges', async () => {
 
 test('a failing range cancels the others, and so does an abort', async () => {
   const { cluster } = await setUpRaw({ stores: 1 });
-  const asked: (string | undefined)[] = [];
-  let whenAsked = (): void => undefined;
+  const requested: (string | undefined)[] = [];
+  let onRequest = (): void => undefined;
   const interceptor: RpcInterceptor = {
     name: 'tap',
     intercept: async (call, next) => {
       const start = text((call.request as kvrpcpb.RawScanRequest).startKey);
-      asked.push(start);
-      whenAsked();
+      requested.push(start);
+      onRequest();
       if (start === 'bad') throw new Error('refused');
       return start === 'silent' ? new Promise(() => undefined) : next(call);
     },
@@ -40,8 +40,8 @@ test('a failing range cancels the others, and so does an abort', async () => {
   onTestFinished(() => client.close());
   const range = (start: string) => ({ start, end: 'z' });
   await expect(client.raw.batchScan(['silent', 'bad', 'later', 'last'].map(range))).rejects.toThrow('refused');
-  expect(asked).toEqual(['silent', 'bad']);
+  expect(requested).toEqual(['silent', 'bad']);
   const stop = new AbortController();
-  whenAsked = () => stop.abort(new Error('enough'));
+  onRequest = () => stop.abort(new Error('enough'));
   await expect(client.raw.batchScan([range('silent')], { signal: stop.signal })).rejects.toThrow('enough');
 });

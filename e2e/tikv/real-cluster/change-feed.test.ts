@@ -105,12 +105,12 @@ describe('a change feed', () => {
   it("sees only its keyspace's transactions, also keys that begin with r", async () => {
     const cluster = await clusterUnderTest({ apiVersion: 'v2', embedded });
     const client = await cluster.connect({ keyspace: await cluster.createKeyspace() });
-    const stranger = await cluster.connect({ keyspace: await cluster.createKeyspace() });
+    const otherKeyspace = await cluster.connect({ keyspace: await cluster.createKeyspace() });
     const { timestamp: after } = await client.snapshot();
     await put(client, { row: 'scanned' });
-    await put(stranger, { row: 'foreign' });
+    await put(otherKeyspace, { row: 'foreign' });
     const feed = await client.txn.watch({}, { after, protect: { id: 'test', ttlSeconds: 60n } });
-    await put(stranger, { row: 'foreign' });
+    await put(otherKeyspace, { row: 'foreign' });
     await put(client, { row: 'live' });
     expect(await catchUp(feed, client)).toEqual(['row=scanned', 'row=live']);
     await feed.unprotect();
@@ -119,11 +119,11 @@ describe('a change feed', () => {
   it('delivers every raw write made after it has started, and the newest of each key when it resumes', async () => {
     const cluster = await clusterUnderTest({ data: 'raw', apiVersion: 'v2', embedded });
     const client = await cluster.connect({ keyspace: await cluster.createKeyspace() });
-    const stranger = await cluster.connect({ keyspace: await cluster.createKeyspace() });
+    const otherKeyspace = await cluster.connect({ keyspace: await cluster.createKeyspace() });
     const feed = await client.raw.watch({ prefix: 'k/' }, { progress: true });
     const after = feed.timestamp;
     await client.raw.put('k/a', '1');
-    await stranger.raw.put('k/a', 'foreign');
+    await otherKeyspace.raw.put('k/a', 'foreign');
     await client.raw.put('other', 'outside');
     await client.raw.put('k/b', '', { ttlSeconds: 1000 });
     await client.raw.put('k/a', '2');

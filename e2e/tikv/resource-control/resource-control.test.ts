@@ -89,9 +89,9 @@ describe('resource control', () => {
     const outcomes = await on.run(
       Promise.all(Array.from({ length: 50 }, async () => on.outcome(async () => client.raw.put('k', 'v')))),
     );
-    const refused = outcomes.filter(({ error }) => error !== undefined);
-    expect(refused.length).toBeGreaterThan(0);
-    for (const { error } of refused) expect(error).toMatchObject({ code: 'THROTTLED', resourceGroup: 'web' });
+    const rejected = outcomes.filter(({ error }) => error !== undefined);
+    expect(rejected.length).toBeGreaterThan(0);
+    for (const { error } of rejected) expect(error).toMatchObject({ code: 'THROTTLED', resourceGroup: 'web' });
     // No store is blamed, because nothing was sent.
     expect(client.debugSnapshot()).toMatchObject({ retries: { regionErrors: {}, backoffs: {} } });
   });

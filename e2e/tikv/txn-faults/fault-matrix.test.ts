@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { refuseStrayRejections } from '../bad-input/no-stray-rejections.js';
+import { failOnStrayRejections } from '../bad-input/no-stray-rejections.js';
 import type { Crashed, Scenario } from './scenario.js';
 import { scenarios } from './scenario.js';
 import { Stage, keys, ttlMs } from './stage.js';
@@ -7,7 +7,7 @@ import type { FaultKind } from './strike.js';
 import { Strike } from './strike.js';
 import { expectTruth, expiredLocks, truthOf, verdictOf } from './truth.js';
 
-refuseStrayRejections();
+failOnStrayRejections();
 
 /** What another client does with the same keys: from the fault on, once the locks have expired, or after everything. */
 type Rival = 'writes meanwhile' | 'reads meanwhile' | 'writes afterwards';
@@ -26,15 +26,15 @@ const columns: readonly (readonly [FaultKind, Rival])[] = [
   ['store death after it', 'writes afterwards'],
 ];
 
-const told: Record<string, number> = {};
+const reported: Record<string, number> = {};
 afterAll(() => {
-  const sums = Object.entries(told).map(([what, count]) => `${count} ${what}`);
+  const sums = Object.entries(reported).map(([what, count]) => `${count} ${what}`);
   console.log(`fault matrix: ${scenarios.length * columns.length} cells; told: ${sums.join(', ')}`);
 });
 
 async function runCell(scenario: Scenario, kind: FaultKind, rival: Rival): Promise<void> {
   const strike = new Strike(kind, scenario.command, scenario.aim);
-  const stage = await Stage.set(strike.interceptor, scenario.way);
+  const stage = await Stage.set(strike.interceptor, scenario.protocol);
   const { sim, cluster, actor } = stage;
   const crashed: Crashed | undefined = await scenario.before?.(stage);
   let meanwhile: Promise<unknown> | undefined;
@@ -59,8 +59,8 @@ async function runCell(scenario: Scenario, kind: FaultKind, rival: Rival): Promi
   expect(new Set(read.filter((value) => value !== 'between')).size).toBe(1);
   await sim.run(expectTruth(stage, acted));
   if (crashed !== undefined) expect(verdictOf(truthOf(cluster, crashed.startTs, keys), keys)).toMatch(crashed.mustBe);
-  if (rival === 'writes afterwards') expect(acted.told).toMatchObject({ kind: scenario.goal });
-  told[acted.told.kind] = (told[acted.told.kind] ?? 0) + 1;
+  if (rival === 'writes afterwards') expect(acted.reported).toMatchObject({ kind: scenario.goal });
+  reported[acted.reported.kind] = (reported[acted.reported.kind] ?? 0) + 1;
 }
 
 describe.each(scenarios.map((scenario) => [scenario.name, scenario] as const))('%s', (_, scenario) => {

@@ -1,14 +1,14 @@
 import { createTikvClient } from 'tikv-client';
 import type { TikvClient, Transaction, TransactionMode } from 'tikv-client';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { refuseStrayRejections } from '../bad-input/no-stray-rejections.js';
+import { failOnStrayRejections } from '../bad-input/no-stray-rejections.js';
 import type { Simulated } from '../hostile/simulated.js';
 import { text } from '../txn/txn-setup.js';
 import { Life } from './mortal.js';
 import { clusterOf, ttlMs } from './stage.js';
 import { expiredLocks, truthOf, verdictOf } from './truth.js';
 
-refuseStrayRejections();
+failOnStrayRejections();
 
 /**
  * The time that a rival may need beyond a lock's TTL, for status checks and its own write. A pessimistic rival also
@@ -30,7 +30,7 @@ interface Victim {
   readonly life: Life;
   readonly client: TikvClient;
   txn: Transaction | undefined;
-  told: 'nothing' | 'committed' | 'failed';
+  reported: 'nothing' | 'committed' | 'failed';
   /** When it died, on the monotonic clock. */
   diedAt: number;
 }
@@ -42,7 +42,12 @@ const settings = (sim: Simulated) => ({
 });
 
 async function born(sim: Simulated, name: string, endsAt: number, onDeath: () => void): Promise<Victim> {
-  const victim: { -readonly [K in keyof Victim]?: Victim[K] } = { name, txn: undefined, told: 'nothing', diedAt: NaN };
+  const victim: { -readonly [K in keyof Victim]?: Victim[K] } = {
+    name,
+    txn: undefined,
+    reported: 'nothing',
+    diedAt: NaN,
+  };
   const life = new Life(endsAt, () => {
     victim.diedAt = sim.clock.monotonic();
     onDeath();
@@ -72,10 +77,10 @@ async function transact(sim: Simulated, victim: Victim, mode: TransactionMode): 
   txn.insert(s, 'new');
   try {
     await txn.commit();
-    victim.told = 'committed';
+    victim.reported = 'committed';
     await client.txn.backgroundIdle();
   } catch {
-    victim.told = 'failed';
+    victim.reported = 'failed';
   }
 }
 
@@ -97,7 +102,7 @@ interface Finding {
   readonly read: Values;
   readonly tookMs: number;
   readonly verdict: string;
-  readonly told: Victim['told'];
+  readonly reported: Victim['reported'];
 }
 
 async function killAt(
@@ -122,7 +127,7 @@ async function killAt(
   await rival.txn.backgroundIdle();
   const keys = names.map((key) => keyOf(key, name));
   const verdict = txn === undefined ? 'rolledBack' : verdictOf(truthOf(sim.cluster, txn.startTs, keys), keys);
-  return { point: `${n}: ${life.points.at(-1)}`, read, tookMs, verdict, told: victim.told };
+  return { point: `${n}: ${life.points.at(-1)}`, read, tookMs, verdict, reported: victim.reported };
 }
 
 /** The number of messages in an undisturbed transaction. */
@@ -130,7 +135,7 @@ async function countPoints(sim: Simulated, mode: TransactionMode): Promise<numbe
   const victim = await born(sim, 'victim 0', Infinity, () => undefined);
   victim.life.startCounting();
   await transact(sim, victim, mode);
-  expect(victim.told).toBe('committed');
+  expect(victim.reported).toBe('committed');
   victim.life.end();
   return victim.life.points.length;
 }
@@ -160,12 +165,12 @@ describe.each(modes)('%s: a client is killed at every message of its transaction
       `${victim} transaction killed at ${count} points, met by ${mode} ones: ${committed} committed, ` +
         `${count - committed} not; the slowest took over after ${Math.round(slowest)} ms`,
     );
-    for (const { point, read, tookMs, verdict, told } of findings) {
+    for (const { point, read, tookMs, verdict, reported } of findings) {
       const committedHere = verdict.startsWith('committed at ');
       if (!committedHere) expect({ point, verdict }).toEqual({ point, verdict: 'rolledBack' });
       expect({ point, read }).toEqual({ point, read: committedHere ? after : before });
-      if (told === 'committed') expect({ point, committedHere }).toEqual({ point, committedHere: true });
-      expect({ point, told }).not.toEqual({ point, told: 'failed' });
+      if (reported === 'committed') expect({ point, committedHere }).toEqual({ point, committedHere: true });
+      expect({ point, reported }).not.toEqual({ point, reported: 'failed' });
       expect({ point, inTime: tookMs <= ttlMs + marginMs[mode] }).toEqual({ point, inTime: true });
     }
     // The enumeration reaches from before the first lock to after the commit.

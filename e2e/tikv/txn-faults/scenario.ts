@@ -2,10 +2,10 @@ import type { TikvClient, Transaction, TransactionMode } from 'tikv-client';
 import { UndeterminedError } from 'tikv-client';
 import { put } from '../txn/txn-setup.js';
 import { keys, ttlMs } from './stage.js';
-import type { CommitWay, Stage } from './stage.js';
+import type { CommitProtocol, Stage } from './stage.js';
 
 /** The outcome that the client reported for its transaction. */
-export type Told =
+export type ReportedOutcome =
   | { readonly kind: 'committed'; readonly commitTs: bigint | undefined }
   | { readonly kind: 'rolledBack'; readonly error: unknown }
   | { readonly kind: 'undetermined' };
@@ -13,7 +13,7 @@ export type Told =
 /** A transaction of the client that the fault hits, with its reported outcome. */
 export interface Acted {
   readonly txn: Pick<Transaction, 'startTs' | 'outcome'>;
-  readonly told: Told;
+  readonly reported: ReportedOutcome;
 }
 
 /** A transaction whose client crashed, and what is known about its outcome. */
@@ -32,7 +32,7 @@ export interface Scenario {
   readonly before?: ((stage: Stage) => Promise<Crashed>) | undefined;
   readonly act: (stage: Stage) => Promise<Acted>;
   /** The commit protocol. @default two-phase commit */
-  readonly way?: CommitWay | undefined;
+  readonly protocol?: CommitProtocol | undefined;
   /** The expected outcome if no other client interferes. */
   readonly goal: 'committed' | 'rolledBack';
 }
@@ -69,9 +69,12 @@ function write(txn: Transaction): void {
 async function end(txn: Transaction, timeoutMs?: number): Promise<Acted> {
   try {
     const { commitTs } = await txn.commit({ timeoutMs });
-    return { txn, told: { kind: 'committed', commitTs } };
+    return { txn, reported: { kind: 'committed', commitTs } };
   } catch (error) {
-    return { txn, told: error instanceof UndeterminedError ? { kind: 'undetermined' } : { kind: 'rolledBack', error } };
+    return {
+      txn,
+      reported: error instanceof UndeterminedError ? { kind: 'undetermined' } : { kind: 'rolledBack', error },
+    };
   }
 }
 
@@ -82,7 +85,7 @@ export async function writeAll({ actor }: Stage, mode: TransactionMode, timeoutM
     if (mode === 'pessimistic') await txn.lockKeys(keys);
   } catch (error) {
     await txn.rollback();
-    return { txn, told: { kind: 'rolledBack', error } };
+    return { txn, reported: { kind: 'rolledBack', error } };
   }
   write(txn);
   return end(txn, timeoutMs);
@@ -95,7 +98,7 @@ async function lockEach({ actor }: Stage): Promise<Acted> {
     for (const key of keys) await txn.lockKeys([key]);
   } catch (error) {
     await txn.rollback();
-    return { txn, told: { kind: 'rolledBack', error } };
+    return { txn, reported: { kind: 'rolledBack', error } };
   }
   write(txn);
   return end(txn);
@@ -107,9 +110,12 @@ async function pipelined({ actor }: Stage): Promise<Acted> {
   try {
     for (const key of keys) await txn.put(key, `new ${txn.startTs}`);
     const { commitTs } = await txn.commit();
-    return { txn, told: { kind: 'committed', commitTs } };
+    return { txn, reported: { kind: 'committed', commitTs } };
   } catch (error) {
-    return { txn, told: error instanceof UndeterminedError ? { kind: 'undetermined' } : { kind: 'rolledBack', error } };
+    return {
+      txn,
+      reported: error instanceof UndeterminedError ? { kind: 'undetermined' } : { kind: 'rolledBack', error },
+    };
   }
 }
 
@@ -145,7 +151,7 @@ async function lockAndRollBack({ actor }: Stage): Promise<Acted> {
   await txn.lockKeys(keys);
   write(txn);
   await txn.rollback();
-  return { txn, told: { kind: 'rolledBack', error: undefined } };
+  return { txn, reported: { kind: 'rolledBack', error: undefined } };
 }
 
 /** Gets a conflict on its last key, and so has to roll back its earlier prewrites. */
@@ -205,11 +211,11 @@ export const scenarios: readonly Scenario[] = [
   },
   ...(['optimistic', 'pessimistic'] as const).flatMap((mode): readonly Scenario[] => {
     const act = async (stage: Stage): Promise<Acted> => writeAll(stage, mode);
-    const async = { command: 'KvPrewrite', act, way: 'asyncCommit', goal: 'committed' } as const;
+    const async = { command: 'KvPrewrite', act, protocol: 'asyncCommit', goal: 'committed' } as const;
     return [
       { name: `${mode} async commit, the locks of its primary`, aim: aboutPrimary, ...async },
       { name: `${mode} async commit, its other locks`, aim: aboutOthers, ...async },
-      { ...async, name: `${mode} one-phase commit`, aim: any, way: 'onePhaseCommit' },
+      { ...async, name: `${mode} one-phase commit`, aim: any, protocol: 'onePhaseCommit' },
     ];
   }),
   {
@@ -217,7 +223,7 @@ export const scenarios: readonly Scenario[] = [
     command: 'KvCommit',
     aim: aboutPrimary,
     act: async (stage) => writeAll(stage, 'optimistic'),
-    way: 'asyncCommit',
+    protocol: 'asyncCommit',
     goal: 'committed',
   },
   {

@@ -21,7 +21,7 @@ export const splitPoints: readonly [from: string, at: string][] = [
 export const ttlMs = 3000;
 
 /** A commit protocol that is faster than two-phase commit. */
-export type CommitWay = 'asyncCommit' | 'onePhaseCommit';
+export type CommitProtocol = 'asyncCommit' | 'onePhaseCommit';
 
 /**
  * A cluster of two regions in which every key holds `old`, with one client that the fault hits and one that it does
@@ -39,15 +39,15 @@ export class Stage {
   }
 
   /**
-   * The actor uses two-phase commit unless `way` selects another protocol. For one-phase commit, all keys are in one
+   * The actor uses two-phase commit unless `protocol` selects another protocol. For one-phase commit, all keys are in one
    * region.
    */
-  static async set(fault: RpcInterceptor, way?: CommitWay): Promise<Stage> {
-    const sim = await (way === 'onePhaseCommit' ? clusterOf() : clusterOf('m'));
+  static async set(fault: RpcInterceptor, protocol?: CommitProtocol): Promise<Stage> {
+    const sim = await (protocol === 'onePhaseCommit' ? clusterOf() : clusterOf('m'));
     const connect = async (name: string, interceptors: RpcInterceptor[]): Promise<TikvClient> => {
       const { clock, network, random, cluster } = sim;
       const deps = { clock, transport: network.from(name), random: random.fork(name), interceptors };
-      const ways = { asyncCommit: way === 'asyncCommit', onePhaseCommit: way === 'onePhaseCommit' };
+      const ways = { asyncCommit: protocol === 'asyncCommit', onePhaseCommit: protocol === 'onePhaseCommit' };
       const txn = { managedLockTtlMs: ttlMs, ...(name === 'actor' ? ways : {}) };
       const client = await sim.run(createTikvClient({ pd: cluster.pdEndpoints, txn, timeoutMs: 60_000 }, deps));
       onTestFinished(async () => sim.run(client.close()));
@@ -92,11 +92,11 @@ export class Stage {
 }
 
 /** A cluster of three stores with regions that start at these keys. Adjacent regions have different leaders. */
-export async function clusterOf(...borders: readonly string[]): Promise<Simulated> {
+export async function clusterOf(...boundaries: readonly string[]): Promise<Simulated> {
   // Elections matter only after a store crashes. Infrequent ticks make simulated seconds cheap.
   const sim = await Simulated.start({ stores: 3, tickMs: 100, electionTimeoutMs: 300 });
   const { cluster } = sim;
-  for (const key of borders) await sim.run(cluster.splitRegion(border(key)));
+  for (const key of boundaries) await sim.run(cluster.splitRegion(boundary(key)));
   for (const [index, { id }] of cluster.regions().entries()) {
     const leader = cluster.stores[index % cluster.stores.length];
     if (leader !== undefined) cluster.transferLeader(id, leader.id);
@@ -105,6 +105,6 @@ export async function clusterOf(...borders: readonly string[]): Promise<Simulate
   return sim;
 }
 
-export function border(key: string): Uint8Array {
+export function boundary(key: string): Uint8Array {
   return encodeBytes(Buffer.from(key));
 }

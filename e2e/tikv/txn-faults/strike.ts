@@ -1,6 +1,6 @@
 import type { Fault, InjectedFault } from '@tikv-client/embedded-tikv';
 import type { RpcCall, RpcInterceptor } from 'tikv-client';
-import { border, splitPoints, ttlMs } from './stage.js';
+import { boundary, splitPoints, ttlMs } from './stage.js';
 import type { Stage } from './stage.js';
 
 /** A fault that hits one request. */
@@ -86,8 +86,8 @@ export class Strike {
     switch (this.#kind) {
       case 'region error: split': {
         const start = cluster.regions().find(({ id }) => id === regionId)?.startKey ?? new Uint8Array(0);
-        const [, at] = splitPoints.find(([from]) => Buffer.compare(start, border(from)) >= 0) ?? ['', 'b'];
-        await cluster.splitRegion(border(at));
+        const [, at] = splitPoints.find(([from]) => Buffer.compare(start, boundary(from)) >= 0) ?? ['', 'b'];
+        await cluster.splitRegion(boundary(at));
         return this.#expectRegionError(call, next);
       }
       case 'region error: leader moved': {
@@ -102,17 +102,17 @@ export class Strike {
       default: {
         const { on, action, delayMs } = wireFaults[this.#kind] ?? { on: 'request', action: 'drop' };
         const fault = cluster.addFault({ method: this.#command, storeId, on, action, delayMs, times: 1 });
-        const answer = next(call);
+        const response = next(call);
         void this.#watch(stage, fault, storeId);
-        return answer;
+        return response;
       }
     }
   }
 
   async #expectRegionError(call: RpcCall, next: Next): Promise<unknown> {
-    const answer = await next(call);
-    if ((answer as { readonly regionError?: unknown }).regionError !== undefined) this.#take();
-    return answer;
+    const response = await next(call);
+    if ((response as { readonly regionError?: unknown }).regionError !== undefined) this.#take();
+    return response;
   }
 
   async #watch(stage: Stage, fault: InjectedFault, storeId: bigint): Promise<void> {

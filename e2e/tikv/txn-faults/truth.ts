@@ -46,12 +46,12 @@ export function expiredLocks(cluster: EmbeddedCluster, nowMs: number): string[] 
 }
 
 /** Checks the reported outcome against the stored versions. An undetermined outcome is queried again. */
-export async function expectTruth({ cluster, rival }: Stage, { txn, told }: Acted): Promise<void> {
+export async function expectTruth({ cluster, rival }: Stage, { txn, reported }: Acted): Promise<void> {
   const outcome = await txn.outcome();
   const verdict = verdictOf(truthOf(cluster, txn.startTs, allKeys), allKeys);
   expect(outcome.kind === 'committed' ? `committed at ${outcome.commitTs}` : 'rolledBack').toBe(verdict);
-  if (told.kind === 'committed') expect(verdict).toBe(`committed at ${told.commitTs}`);
-  if (told.kind === 'rolledBack') expect(verdict).toBe('rolledBack');
+  if (reported.kind === 'committed') expect(verdict).toBe(`committed at ${reported.commitTs}`);
+  if (reported.kind === 'rolledBack') expect(verdict).toBe('rolledBack');
   if (outcome.kind === 'committed') {
     const then = await rival.snapshot({ timestamp: outcome.commitTs });
     expect((await then.batchGet(allKeys)).map(text)).toEqual(allKeys.map(() => `new ${txn.startTs}`));

@@ -11,11 +11,11 @@ interface Case {
   /** Whether to lock the keys, with an existence check, before writing them. */
   readonly lockFirst: boolean;
   /** Whether a failure reports the existing version. */
-  readonly tellsVersion: boolean;
+  readonly reportsVersion: boolean;
 }
 
 /** Writes keys of which some exist, with an assertion about the last of them. */
-async function assertions({ client, setup }: Started, { options, lockFirst, tellsVersion }: Case): Promise<void> {
+async function assertions({ client, setup }: Started, { options, lockFirst, reportsVersion }: Case): Promise<void> {
   const earlier = await client.begin();
   for (const key of ['k1', 'k3', 'k7']) earlier.put(key, 'old');
   const { commitTs } = await earlier.commit();
@@ -27,7 +27,7 @@ async function assertions({ client, setup }: Started, { options, lockFirst, tell
     await txn.commit();
     return txn;
   };
-  const there = tellsVersion
+  const there = reportsVersion
     ? { existingStartTs: earlier.startTs, existingCommitTs: commitTs }
     : { existingStartTs: 0n, existingCommitTs: 0n };
   const absent = { existingStartTs: 0n, existingCommitTs: 0n };
@@ -52,25 +52,25 @@ const fast = { assertionLevel: 'fast' } as const;
 
 describe('client-go: integration_tests/assertion_test.go', () => {
   test.each<[string, Case]>([
-    ['optimistic', { options: strict, lockFirst: false, tellsVersion: true }],
+    ['optimistic', { options: strict, lockFirst: false, reportsVersion: true }],
     [
       'pessimistic, locked by the commit',
-      { options: { ...strict, ...pessimistic }, lockFirst: false, tellsVersion: true },
+      { options: { ...strict, ...pessimistic }, lockFirst: false, reportsVersion: true },
     ],
-    ['pessimistic, locked before', { options: { ...strict, ...pessimistic }, lockFirst: true, tellsVersion: true }],
+    ['pessimistic, locked before', { options: { ...strict, ...pessimistic }, lockFirst: true, reportsVersion: true }],
   ])('TestPrewriteAssertion: a commit whose assertion is wrong fails: %s', async (_name, one) =>
     withTxn(async (started) => assertions(started, one)),
   );
 
   test.each<[string, Case]>([
-    ['optimistic: the store has read the version anyway', { options: fast, lockFirst: false, tellsVersion: true }],
+    ['optimistic: the store has read the version anyway', { options: fast, lockFirst: false, reportsVersion: true }],
     [
       'pessimistic: the locks have checked existence',
-      { options: { ...fast, ...pessimistic }, lockFirst: true, tellsVersion: false },
+      { options: { ...fast, ...pessimistic }, lockFirst: true, reportsVersion: false },
     ],
     [
       'pessimistic, locked by the commit',
-      { options: { ...fast, ...pessimistic }, lockFirst: false, tellsVersion: false },
+      { options: { ...fast, ...pessimistic }, lockFirst: false, reportsVersion: false },
     ],
   ])('TestFastAssertion: checked only when that needs no extra read: %s', async (_name, one) =>
     withTxn(async (started) => assertions(started, one)),

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { failure, put, text, values, withTxn } from './txn-setup.js';
 
 /** A transaction whose insert was rejected because the key exists. */
-async function refused(client: TikvClient): Promise<Transaction> {
+async function withRejectedInsert(client: TikvClient): Promise<Transaction> {
   const txn = await client.begin({ mode: 'pessimistic' });
   txn.insert('k', 'mine');
   expect(await failure(txn.lockKeys(['k']))).toMatchObject({ code: 'KEY_EXISTS' });
@@ -24,7 +24,7 @@ describe('rolling back to a checkpoint', () => {
   ])('after a %s, a rejected insert is restored as rejected', async (_name, write) =>
     withTxn(async ({ client }) => {
       await put(client, { k: 'theirs' });
-      const txn = await refused(client);
+      const txn = await withRejectedInsert(client);
       const before = txn.checkpoint();
       // Rolling back to the checkpoint works a second time too.
       for (let i = 0; i < 2; i += 1) {

@@ -66,7 +66,7 @@ describe('async-commit locks that other transactions find', () => {
       const txn = await ForeignTxn.begin(setup, client, 'a3');
       const commitTs = await txn.prewriteAsync({ a1: 'new', a3: 'new', a5: 'new', b1: 'new' });
       await values(other, 'c1');
-      for (const border of ['a2', 'a4']) await cluster.splitRegion(encodeBytes(Buffer.from(border)));
+      for (const boundary of ['a2', 'a4']) await cluster.splitRegion(encodeBytes(Buffer.from(boundary)));
       await cluster.mergeRegions(regionOf(cluster, 'b1').id, regionOf(cluster, 'a5').id);
       await setup.sleep(4000);
       expect(await values(other, 'a5', 'b1', 'a1', 'a3')).toEqual(['new', 'new', 'new', 'new']);

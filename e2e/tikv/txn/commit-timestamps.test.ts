@@ -7,7 +7,7 @@ import { failure, put, text, withTxn } from './txn-setup.js';
 
 const shown = (entry: ValueEntry | undefined): unknown => entry && [text(entry.value), entry.commitTs];
 
-const asked = (setup: TxnSetup): boolean[] =>
+const requested = (setup: TxnSetup): boolean[] =>
   ['KvGet', 'KvBatchGet'].flatMap((name) =>
     setup.requests<kvrpcpb.BatchGetRequest>(name).map(({ needCommitTs }) => needCommitTs),
   );
@@ -43,7 +43,7 @@ describe('client-go: integration_tests/snapshot_fail_test.go', () => {
   test('TestCommitTSRequiredAssertion: a store that omits the commit timestamp is an error if it was requested', async () =>
     withTxn(async ({ setup, client }) => {
       await put(client, { a: 'v' });
-      setup.answer = ({ command }) =>
+      setup.respond = ({ command }) =>
         command.name === 'KvBatchGet'
           ? command.response.fromPartial({ pairs: [{ key: Buffer.from('a'), value: Buffer.from('v') }] } as never)
           : undefined;
@@ -65,11 +65,11 @@ describe('client-go: kv/kv_test.go', () => {
       const snapshot = await client.snapshot({ cache: false });
       await snapshot.get('a');
       await snapshot.batchGet(['a']);
-      expect(asked(setup)).toEqual([false, false]);
+      expect(requested(setup)).toEqual([false, false]);
       setup.sent.length = 0;
       await snapshot.getWithCommitTs('a');
       await snapshot.batchGetWithCommitTs(['a']);
-      expect(asked(setup)).toEqual([true, true]);
+      expect(requested(setup)).toEqual([true, true]);
       const unknown = { returnCommitTs: true } as object;
       for (const reading of [snapshot.get('a', unknown), snapshot.batchGetWithCommitTs(['a'], unknown)]) {
         expect(await failure(reading)).toMatchObject({ code: 'INVALID_ARGUMENT' });

@@ -10,7 +10,7 @@ describe('client-go: integration_tests/option_test.go', () => {
     ['a short lag is waited for', { aheadMs: 200, within: [200, 330] }],
     ['up to a second', { aheadMs: 900, within: [900, 1010] }],
     ['or longer if requested', { aheadMs: 3000, options: { waitTimeoutMs: 3500 }, within: [3000, 3510] }],
-  ])('TestSetCommitWaitUntilTSO: %s', async (_name, { aheadMs, options, within: [least, most] }) =>
+  ])('TestSetCommitWaitUntilTSO: %s', async (_name, { aheadMs, options, within: [min, max] }) =>
     withTxn(async ({ client, setup }) => {
       await put(client, { a: '0' });
       const { clock } = setup.sim;
@@ -21,7 +21,7 @@ describe('client-go: integration_tests/option_test.go', () => {
       const { commitTs = 0n } = await txn.commit({ ...options, waitUntilTs });
       const took = clock.monotonic() - start;
       expect(commitTs).toBeGreaterThan(waitUntilTs);
-      expect([took >= least - 5, took <= most]).toEqual([true, true]);
+      expect([took >= min - 5, took <= max]).toEqual([true, true]);
       expect(await values(client, 'a')).toEqual(['1']);
     }),
   );

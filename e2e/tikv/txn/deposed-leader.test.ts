@@ -91,9 +91,9 @@ describe('a key error for the retry of a one-phase commit that succeeded', () =>
       const txn = await client.begin({ onePhaseCommit: true });
       txn.put('a1', 'v');
       const ioError = kvrpcpb.PrewriteResponse.fromPartial({ errors: [{ abort: 'Error(Engine(IoError))' }] });
-      depose(setup, 'KvPrewrite', 'staleCommand', () => void (setup.answer = () => ioError));
+      depose(setup, 'KvPrewrite', 'staleCommand', () => void (setup.respond = () => ioError));
       expect(await failure(txn.commit())).toBeInstanceOf(UndeterminedError);
-      setup.answer = undefined;
+      setup.respond = undefined;
       expect(await txn.outcome()).toMatchObject({ kind: 'committed' });
     }));
 });

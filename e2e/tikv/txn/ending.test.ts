@@ -67,7 +67,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
         await txn.lockKeys(['a0', 'a00']);
         for (const key of keys) txn.put(key, 'never');
         // The locks on `b`, the primary, and on the others stay as they are.
-        setup.answer = ({ command, request }) => {
+        setup.respond = ({ command, request }) => {
           if (command.name === 'KvPrewrite') leaveOut(request as kvrpcpb.PrewriteRequest, ['a0', 'a00', 'b']);
           return undefined;
         };

@@ -123,15 +123,15 @@ describe('fair locks', () => {
     withTxn(async ({ setup, client, other, cluster }) => {
       const holder = await other.begin(pessimistic);
       await holder.lockKeys(['a1']);
-      const ask = async (txn: Transaction, times: number): Promise<void> => {
+      const tryLock = async (txn: Transaction, times: number): Promise<void> => {
         for (let i = 0; i < times; i += 1) await failure(txn.lockKeys(['a1'], { timeoutMs: 50 }));
       };
       const vain = await client.begin(pessimistic);
-      await ask(vain, 20);
+      await tryLock(vain, 20);
       await vain.rollback();
       expect(setup.requests('KvCleanup')).toHaveLength(1);
       const lucky = await client.begin(pessimistic);
-      await ask(lucky, 20);
+      await tryLock(lucky, 20);
       const locking = lucky.lockKeys(['a1']);
       await setup.sleep(4000);
       await holder.rollback();
@@ -172,10 +172,10 @@ describe('retried statements', () => {
         await lockEach(txn, 'k2', 'k3', 'k4');
         statement.repeat();
         expect(await all()).toBe('k1,k2,k3,k4');
-        const asked = lockRequests(setup).length;
+        const requested = lockRequests(setup).length;
         await lockEach(txn, 'k4', 'k5');
         // The first lock was already held.
-        expect(lockRequests(setup)).toHaveLength(asked + 1);
+        expect(lockRequests(setup)).toHaveLength(requested + 1);
         statement.repeat();
         expect(await all()).toBe('k1,k2,k4,k5');
         await lockEach(txn, 'k2', 'k5', 'k6');
@@ -218,14 +218,14 @@ describe('retried statements', () => {
       const statement = txn.beginStatement();
       await lockEach(txn, 'k1', 'k2');
       statement.repeat();
-      const told = async (key: string, options: object): Promise<unknown> => {
+      const resultOf = async (key: string, options: object): Promise<unknown> => {
         const [found] = await txn.lockKeys([key], options);
         return [found?.exists, text(found?.value)];
       };
-      expect(await told('k1', { checkExistence: true })).toEqual([false, undefined]);
-      expect(await told('k2', { checkExistence: true })).toEqual([true, undefined]);
+      expect(await resultOf('k1', { checkExistence: true })).toEqual([false, undefined]);
+      expect(await resultOf('k2', { checkExistence: true })).toEqual([true, undefined]);
       statement.repeat();
-      expect(await told('k2', { returnValues: true })).toEqual([true, 'v2']);
+      expect(await resultOf('k2', { returnValues: true })).toEqual([true, 'v2']);
       statement.cancel();
       await txn.rollback();
     }));
@@ -279,9 +279,9 @@ describe('retried statements', () => {
       await put(other, { a1: 'new' });
       await other.runTransaction(async (own) => Promise.resolve(own.delete('a2')));
       const statement = txn.beginStatement();
-      const wish = { returnValues: true, lockOnlyIfExists: true };
-      const [there] = await txn.lockKeys(['a1'], wish);
-      const [gone] = await txn.lockKeys(['a2'], wish);
+      const lockOptions = { returnValues: true, lockOnlyIfExists: true };
+      const [there] = await txn.lockKeys(['a1'], lockOptions);
+      const [gone] = await txn.lockKeys(['a2'], lockOptions);
       expect([there?.locked, text(there?.value), gone?.locked, gone?.exists]).toEqual([true, 'new', false, false]);
       statement.end();
       expect(await locked(on)).toEqual(['a1<a1']);

@@ -141,10 +141,10 @@ export class ForeignTxn {
     const channel = sim.network.from('foreign').open(address);
     const deadline = sim.clock.monotonic() + 10_000;
     return new Promise((resolve, reject) => {
-      channel.unary(command.path, command.request.encode(request), { deadline }, (failure, answer) => {
+      channel.unary(command.path, command.request.encode(request), { deadline }, (failure, reply) => {
         channel.close();
-        if (answer === undefined) return reject(new Error(failure?.message ?? 'no reply'));
-        const response = command.response.decode(answer);
+        if (reply === undefined) return reject(new Error(failure?.message ?? 'no reply'));
+        const response = command.response.decode(reply);
         if (response.regionError === undefined) resolve(response);
         else reject(new Error(`region error of ${command.name}`));
       });

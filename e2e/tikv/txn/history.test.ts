@@ -69,7 +69,7 @@ describe('the locks of a range', () => {
   test('are all reported if a key has more shared locks than a store returns at a time', async () =>
     withTxn(async ({ client, setup }) => {
       const key = Buffer.from('k');
-      setup.answer = ({ command, request }) => {
+      setup.respond = ({ command, request }) => {
         if (command.name !== 'KvScanLock') return undefined;
         const { limit, startKey } = request as kvrpcpb.ScanLockRequest;
         if (Buffer.compare(startKey, key) > 0) return kvrpcpb.ScanLockResponse.fromPartial({});
@@ -87,7 +87,7 @@ describe('the locks of a range', () => {
         const singles = Array.from({ length: 65_534 }, (_, i) =>
           kvrpcpb.LockInfo.fromPartial({ key: Buffer.from(`k${100_000 + i}`), lockVersion: 1n }),
         );
-        setup.answer = ({ command, request }) => {
+        setup.respond = ({ command, request }) => {
           if (command.name !== 'KvScanLock') return undefined;
           const { limit, startKey } = request as kvrpcpb.ScanLockRequest;
           const before = singles.filter(({ key }) => Buffer.compare(key, startKey) >= 0);
@@ -109,9 +109,9 @@ describe('the locks of a range', () => {
         const ahead = (await client.pd.getTimestamp()) + (50_000n << 18n);
         expect(await client.txn.locks({}, { maxTs: ahead })).toEqual([]);
         await client.txn.resolveLocks({}, ahead);
-        const asked = setup.requests<kvrpcpb.ScanLockRequest>('KvScanLock');
+        const requested = setup.requests<kvrpcpb.ScanLockRequest>('KvScanLock');
         const now = await client.pd.getTimestamp();
-        expect(asked.map(({ maxVersion }) => maxVersion < now)).toEqual(asked.map(() => true));
+        expect(requested.map(({ maxVersion }) => maxVersion < now)).toEqual(requested.map(() => true));
         const txn = await client.begin();
         txn.put('a1', '1');
         expect(await txn.commit()).toMatchObject({ mode: '1pc' });
@@ -121,14 +121,14 @@ describe('the locks of a range', () => {
 
   test('are scanned again where a commit was in flight', async () =>
     withTxn(async ({ client, setup }) => {
-      let asked = 0;
-      setup.answer = ({ command }) => {
-        if (command.name !== 'KvScanLock' || (asked += 1) > 2) return undefined;
+      let requested = 0;
+      setup.respond = ({ command }) => {
+        if (command.name !== 'KvScanLock' || (requested += 1) > 2) return undefined;
         const locked = { key: Buffer.from('k'), primaryLock: Buffer.from('k'), lockVersion: 5n, useAsyncCommit: true };
         return kvrpcpb.ScanLockResponse.fromPartial({ error: { locked } });
       };
       expect(await client.txn.locks({ start: 'k', end: 'l' })).toEqual([]);
-      expect(asked).toBe(3);
+      expect(requested).toBe(3);
       expect(await failure(client.txn.locks({}, { limit: 0 }))).toMatchObject({ field: 'limit' });
       expect(await failure(client.txn.locks({}, { maxTs: 0n }))).toMatchObject({ field: 'maxTs' });
     }));
@@ -140,9 +140,9 @@ describe('the locks of a range', () => {
     withTxn(async ({ client, setup }) => {
       const dead = await ForeignTxn.begin(setup, client, 'k1');
       await dead.prewrite({ k1: 'never' });
-      let asked = 0;
-      setup.answer = ({ command }) => {
-        if (command.name !== 'KvScanLock' || (asked += 1) > 2) return undefined;
+      let requested = 0;
+      setup.respond = ({ command }) => {
+        if (command.name !== 'KvScanLock' || (requested += 1) > 2) return undefined;
         const locked = {
           key: Buffer.from('k2'),
           primaryLock: Buffer.from('k2'),

@@ -5,20 +5,20 @@ import { failure, values, withTxn } from './txn-setup.js';
 import type { Started, TxnSetup } from './txn-setup.js';
 
 const pessimistic = { mode: 'pessimistic' } as const;
-const patient = { timeoutMs: 60_000 };
+const longTimeout = { timeoutMs: 60_000 };
 
 /** Makes stores reject a command as busy for `ms`. With `region`, only that region does. */
 function busy(setup: TxnSetup, command: string, ms: number, region?: bigint): void {
   const end = setup.sim.clock.monotonic() + ms;
   const serverIsBusy = { reason: 'scheduler is busy', backoffMs: 0n, estimatedWaitMs: 0 };
-  setup.answer = ({ command: { name }, target }) =>
+  setup.respond = ({ command: { name }, target }) =>
     name === command && setup.sim.clock.monotonic() < end && (region === undefined || region === target.regionId)
       ? { regionError: { message: '', serverIsBusy } }
       : undefined;
 }
 
 /** Asserts that another client cannot lock the key immediately. */
-async function demandLocked({ other }: Started, key: string): Promise<void> {
+async function expectLocked({ other }: Started, key: string): Promise<void> {
   const rival = await other.begin(pessimistic);
   expect(await failure(rival.lockKeys([key], { noWait: true }))).toMatchObject({ code: 'KEY_LOCKED' });
   await rival.rollback();
@@ -31,10 +31,10 @@ describe("a lock's TTL counts from when it is written, even if the store was bus
       const txn = await client.begin(pessimistic);
       busy(setup, 'KvPessimisticLock', 15_000);
       await txn.lockKeys(['a1']);
-      await demandLocked(started, 'a1');
+      await expectLocked(started, 'a1');
       txn.put('a1', 'mine');
       await txn.commit();
-    }, patient));
+    }, longTimeout));
 
   test('the primary of an open transaction', async () =>
     withTxn(async (started) => {
@@ -44,9 +44,9 @@ describe("a lock's TTL counts from when it is written, even if the store was bus
       // The next heartbeat gets through when the lock is about to expire.
       busy(setup, 'KvTxnHeartBeat', 6000);
       await setup.sleep(13_000);
-      await demandLocked(started, 'a1');
+      await expectLocked(started, 'a1');
       await txn.rollback();
-    }, patient));
+    }, longTimeout));
 
   test('the locks of a commit', async () =>
     withTxn(async ({ setup, client, other }) => {
@@ -59,7 +59,7 @@ describe("a lock's TTL counts from when it is written, even if the store was bus
         expect(await values(other, 'a1')).toEqual([undefined]);
       };
       await txn.commit();
-    }, patient));
+    }, longTimeout));
 
   test('the locks of a large transaction', async () =>
     withTxn(async ({ setup, client, other }) => {
@@ -69,7 +69,7 @@ describe("a lock's TTL counts from when it is written, even if the store was bus
       await setup.until(() => setup.locks().length > 0, 60_000);
       expect(await values(other, 'a1')).toEqual([undefined]);
       await txn.commit();
-    }, patient));
+    }, longTimeout));
 });
 
 describe('while a call waits for one of its keys', () => {
@@ -84,14 +84,14 @@ describe('while a call waits for one of its keys', () => {
       const txn = await client.begin(pessimistic);
       await txn.get('a1');
       if (last === 'a5') await cluster.splitRegion(encodeBytes(Buffer.from('a3')));
-      const locking = txn.lockKeys(['a1', last], patient);
+      const locking = txn.lockKeys(['a1', last], longTimeout);
       await setup.sleep(25_000);
-      await demandLocked(started, 'a1');
+      await expectLocked(started, 'a1');
       await holder.rollback();
       await locking;
       txn.put('a1', 'mine');
       await txn.commit();
-    }, patient),
+    }, longTimeout),
   );
 
   test('it is released when the wait fails, and its heartbeat stops', async () =>
@@ -106,7 +106,7 @@ describe('while a call waits for one of its keys', () => {
       expect(setup.locks()).toEqual(['b1']);
       expect(client.txn.debugSnapshot().heartbeats).toBe(0);
       await holder.rollback();
-    }, patient));
+    }, longTimeout));
 });
 
 describe('a commit that takes longer than the TTL of its locks', () => {
@@ -136,7 +136,7 @@ describe('a commit that takes longer than the TTL of its locks', () => {
       await meddle(started, 'a1');
       await committing;
       expect(await values(client, 'a1', 'b1')).toEqual(['mine', 'mine']);
-    }, patient),
+    }, longTimeout),
   );
 
   test('because the placement driver has no leader', async () =>
@@ -155,7 +155,7 @@ describe('a commit that takes longer than the TTL of its locks', () => {
       expect(Number(lock?.lock.ttlMs)).toBeGreaterThan(8000);
       cluster.setPdLeaderless(false);
       await committing;
-    }, patient));
+    }, longTimeout));
 
   test.each([false, true])(
     'keeps them no longer than its own timeout, whatever it waits for (one-phase: %s)',
@@ -173,7 +173,7 @@ describe('a commit that takes longer than the TTL of its locks', () => {
           await next.lockKeys(['a1'], { noWait: true });
           await next.rollback();
         },
-        { ...patient, txn: { onePhaseCommit } },
+        { ...longTimeout, txn: { onePhaseCommit } },
       ),
   );
 
@@ -190,7 +190,7 @@ describe('a commit that takes longer than the TTL of its locks', () => {
       expect(setup.sim.clock.monotonic() - before).toBeLessThan(5000);
       await older.rollback();
       expect((await committing).code).toMatch('KEY_');
-    }, patient));
+    }, longTimeout));
 });
 
 test('locks of a killed process cost one wait per region, not per key', async () =>

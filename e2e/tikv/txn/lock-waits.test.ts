@@ -90,18 +90,18 @@ describe('the safe point', () => {
   test('is fetched once by reads that start together', async () =>
     withTxn(
       async ({ client, setup }) => {
-        let asked = 0;
-        const ask = client.pd.getGcState.bind(client.pd);
+        let requested = 0;
+        const getGcState = client.pd.getGcState.bind(client.pd);
         client.pd.getGcState = async (...args) => {
-          asked += 1;
-          return ask(...args);
+          requested += 1;
+          return getGcState(...args);
         };
         const snapshot = await client.snapshot();
         await Promise.all(Array.from({ length: 20 }, async (_, i) => snapshot.get(`a${i}`)));
-        expect(asked).toBe(1);
+        expect(requested).toBe(1);
         await setup.sleep(100_000);
         await Promise.all(Array.from({ length: 20 }, async (_, i) => snapshot.get(`b${i}`)));
-        expect(asked).toBe(2);
+        expect(requested).toBe(2);
       },
       {},
       { stores: 1 },
@@ -115,7 +115,7 @@ describe('timestamps ahead of the placement driver', () => {
     withTxn(async ({ client, setup }) => {
       const txn = await client.begin(pessimistic);
       const conflictCommitTs = ahead(2000, txn.startTs);
-      setup.answer = ({ command, request }) => {
+      setup.respond = ({ command, request }) => {
         if (command.name !== 'KvPessimisticLock') return undefined;
         const { forUpdateTs, startVersion: startTs } = request as kvrpcpb.PessimisticLockRequest;
         if (forUpdateTs > conflictCommitTs) return undefined;
@@ -132,7 +132,7 @@ describe('timestamps ahead of the placement driver', () => {
       const txn = await client.begin();
       txn.put('a', '1');
       const minCommitTs = ahead(2000, txn.startTs);
-      setup.answer = ({ command, request }) => {
+      setup.respond = ({ command, request }) => {
         if (command.name !== 'KvCommit') return undefined;
         const { commitVersion, startVersion: startTs, keys } = request as kvrpcpb.CommitRequest;
         if (commitVersion >= minCommitTs) return undefined;

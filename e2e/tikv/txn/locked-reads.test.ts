@@ -10,7 +10,7 @@ describe('client-go: integration_tests/snapshot_fail_test.go', () => {
   /** Replaces the next response to this command with a lock error. */
   async function lockedOnce(setup: TxnSetup, lock: ForeignTxn, command: string): Promise<void> {
     let times = 1;
-    setup.answer = (call) => {
+    setup.respond = (call) => {
       if (call.command.name !== command || times === 0) return undefined;
       times -= 1;
       const key = Buffer.from('k1');
@@ -136,15 +136,15 @@ describe('client-go: integration_tests/snapshot_test.go', () => {
     withTxn(async ({ setup, client, cluster }) => {
       await put(client, { a: 'v', b: 'w' });
       const stats = new Map<string, { count: number; totalMs: number }>();
-      const answers: unknown[] = [];
+      const responses: unknown[] = [];
       const watch = {
         name: 'stats',
         intercept: async (call: RpcCall, next: (call: RpcCall) => Promise<unknown>) => {
           const began = setup.sim.clock.monotonic();
           try {
-            const answer = await next(call);
-            answers.push(answer);
-            return answer;
+            const response = await next(call);
+            responses.push(response);
+            return response;
           } finally {
             const { count = 0, totalMs = 0 } = stats.get(call.command.name) ?? {};
             const took = setup.sim.clock.monotonic() - began;
@@ -165,7 +165,7 @@ describe('client-go: integration_tests/snapshot_test.go', () => {
       expect(gets?.totalMs).toBeLessThan(300);
       // One for each region.
       expect(stats.get('KvBatchGet')?.count).toBe(2);
-      expect(answers[0]).toMatchObject({ value: Uint8Array.from(Buffer.from('v')), notFound: false });
+      expect(responses[0]).toMatchObject({ value: Uint8Array.from(Buffer.from('v')), notFound: false });
     }));
 });
 

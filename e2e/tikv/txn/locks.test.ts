@@ -6,7 +6,7 @@ import type { DyingClient } from './dying-client.js';
 import { dyingClient } from './dying-client.js';
 
 const keys = ['a', 'c', 'n', 'z'];
-const border = (key: string): Uint8Array => encodeBytes(Buffer.from(key));
+const boundary = (key: string): Uint8Array => encodeBytes(Buffer.from(key));
 
 interface Setup {
   readonly on: Simulated;
@@ -21,7 +21,7 @@ async function setUp(): Promise<Setup> {
   onTestFinished(async () => on.run(client.close()));
   await on.run(client.runTransaction(async (txn) => void keys.map((key) => txn.put(key, 'old'))));
   await on.run(client.txn.backgroundIdle());
-  await on.run(on.cluster.splitRegion(border('m')));
+  await on.run(on.cluster.splitRegion(boundary('m')));
   return { on, client, dying: await dyingClient(on) };
 }
 

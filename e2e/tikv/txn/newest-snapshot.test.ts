@@ -91,14 +91,14 @@ describe('a snapshot that checks its timestamp (RCCheckTS)', () => {
       await setup.dieAfterPrewrite(locking);
       const snapshot = await client.snapshot({ maxAgeMs: 60_000, isolation: 'RCCheckTS' });
       expect(snapshot.isolation).toBe('RCCheckTS');
-      const refused = { code: 'KEY_WRITE_CONFLICT', reason: 'rcCheckTs' };
+      const rejected = { code: 'KEY_WRITE_CONFLICT', reason: 'rcCheckTs' };
       for (const read of [
         async () => snapshot.get('a1'),
         async () => snapshot.get('b1'),
         async () => snapshot.batchGet(['a1', 'a2']),
         async () => snapshot.scan({ start: 'a', end: 'b' }),
       ]) {
-        expect(await failure(read())).toMatchObject(refused);
+        expect(await failure(read())).toMatchObject(rejected);
       }
       expect(text(await snapshot.get('a2'))).toBe('1');
     }));
@@ -121,8 +121,8 @@ describe('a snapshot that checks its timestamp (RCCheckTS)', () => {
         attemptTimeoutMs: { attemptTimeoutMs: 100 },
         replicaReadAdjuster: { replicaReadAdjuster: () => undefined },
       } as const)) {
-        const refused = await failure(client.snapshot({ isolation: 'RCCheckTS', ...options }));
-        expect(refused).toMatchObject({ code: 'INVALID_ARGUMENT', field });
+        const rejected = await failure(client.snapshot({ isolation: 'RCCheckTS', ...options }));
+        expect(rejected).toMatchObject({ code: 'INVALID_ARGUMENT', field });
       }
       const ofLeaders = { replicaRead: 'leader', staleRead: false, matchLabels: { zone: 'z1' } } as const;
       expect((await client.snapshot({ isolation: 'RCCheckTS', ...ofLeaders })).isolation).toBe('RCCheckTS');

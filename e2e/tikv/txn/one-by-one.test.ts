@@ -84,10 +84,10 @@ describe('client-go: integration_tests/ticlient_test.go', () => {
           expect((await (await client.snapshot({ timestamp: startTs })).batchGet(keys)).map(text)).toEqual(
             keys.map(() => 'v'),
           );
-          const asked = setup
+          const requested = setup
             .requests<{ splitKeys: Uint8Array[] }>('SplitRegion')
             .flatMap(({ splitKeys }) => splitKeys);
-          expect(asked.map(text)).toEqual([99, 199, 299, 399, 499].map((i) => keys[i]));
+          expect(requested.map(text)).toEqual([99, 199, 299, 399, 499].map((i) => keys[i]));
           // The parts exist, so nothing is split again.
           expect(await write(keys)).toBe(0);
         },
@@ -98,7 +98,7 @@ describe('client-go: integration_tests/ticlient_test.go', () => {
   test('a commit continues if its region cannot be split', async () =>
     withTxn(
       async ({ client, setup }) => {
-        setup.answer = ({ command }) => {
+        setup.respond = ({ command }) => {
           if (command.name === 'SplitRegion') throw new Error('no');
           return undefined;
         };
@@ -175,10 +175,10 @@ describe('client-go: integration_tests/isolation_test.go', () => {
 describe('client-go: integration_tests/prewrite_test.go', () => {
   test('TestIsRetryRequestFlagWithRegionError: a retried prewrite sets the retry flag', async () =>
     withTxn(async ({ client, setup }) => {
-      let refused = false;
-      setup.answer = ({ command, target: { regionId } }) => {
-        if (command.name !== 'KvPrewrite' || refused) return undefined;
-        refused = true;
+      let rejected = false;
+      setup.respond = ({ command, target: { regionId } }) => {
+        if (command.name !== 'KvPrewrite' || rejected) return undefined;
+        rejected = true;
         const regionError = errorpb.Error.fromPartial({ notLeader: { regionId } });
         return kvrpcpb.PrewriteResponse.fromPartial({ regionError });
       };

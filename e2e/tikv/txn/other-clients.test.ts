@@ -6,7 +6,7 @@ import { failure, put, text, values, withTxn } from './txn-setup.js';
 
 // Situations from the bug reports of other TiKV clients.
 
-const border = (key: string): Uint8Array => encodeBytes(Buffer.from(key));
+const boundary = (key: string): Uint8Array => encodeBytes(Buffer.from(key));
 const namesOf = (pairs: readonly { readonly key: Uint8Array }[]): string[] =>
   pairs.map(({ key }) => Buffer.from(key).toString());
 
@@ -131,7 +131,7 @@ describe('locks of live clients', () => {
       const large = await client.beginPipelined({ flushKeys: 1, flushBytes: 1 });
       for (const [i, key] of keys.entries()) {
         await large.put(key, key);
-        if (i % 10 === 5) await cluster.splitRegion(border(key));
+        if (i % 10 === 5) await cluster.splitRegion(boundary(key));
         if (i % 7 === 0) expect((await large.batchGet(keys.slice(0, i + 1))).map(text)).toEqual(keys.slice(0, i + 1));
       }
       await large.commit();
@@ -149,7 +149,7 @@ describe('scans', () => {
       let over = false;
       const stir = async (): Promise<void> => {
         for (let round = 0; !over; round += 1) {
-          await cluster.splitRegion(border(keys[(round * 17) % 50] ?? 'b')).catch(() => undefined);
+          await cluster.splitRegion(boundary(keys[(round * 17) % 50] ?? 'b')).catch(() => undefined);
           await setup.sleep(3);
           const [left, right] = cluster.regions().slice(round % 3);
           if (left !== undefined && right !== undefined) await cluster.mergeRegions(left.id, right.id);
@@ -207,11 +207,11 @@ describe('retried transactions', () => {
           }
         });
         await setup.sleep(100);
-        await cluster.splitRegion(border('b2'));
+        await cluster.splitRegion(boundary('b2'));
         await cluster.stopStore(1n);
         await setup.sleep(5000);
         await cluster.startStore(1n);
-        await cluster.splitRegion(border('b3'));
+        await cluster.splitRegion(boundary('b3'));
         await setup.sleep(1000);
         over = true;
         await Promise.all(writers);
@@ -252,7 +252,7 @@ describe('raw data', () => {
     withTxn(
       async ({ setup, client }) => {
         const regionError = { message: '', undeterminedResult: { message: 'who knows' } };
-        setup.answer = ({ command }) =>
+        setup.respond = ({ command }) =>
           command.name === 'RawCompareAndSwap' ? kvrpcpb.RawCASResponse.fromPartial({ regionError }) : undefined;
         const swap = client.raw.compareAndSwap('k', { previous: undefined, value: 'v' });
         expect((await failure(swap)).code).toBe('UNDETERMINED');
@@ -266,7 +266,7 @@ describe('stores', () => {
   test('a store that restarts serves follower reads again (tikv/client-go#841)', async () =>
     withTxn(async ({ setup, cluster, client }) => {
       await put(client, { b1: 'v' });
-      const region = cluster.regions().find(({ startKey }) => Buffer.from(startKey).equals(Buffer.from(border('b'))));
+      const region = cluster.regions().find(({ startKey }) => Buffer.from(startKey).equals(Buffer.from(boundary('b'))));
       const followers = (region?.storeIds ?? []).filter((id) => id !== region?.leaderStoreId);
       const readers = async (): Promise<ReadonlySet<bigint>> => {
         setup.sent.length = 0;
@@ -295,9 +295,9 @@ describe('stores', () => {
     withTxn(async ({ setup, client }) => {
       const { tap } = setup.sim;
       tap.replies.set('GetStore', (reply) => {
-        const answer = pdpb.GetStoreResponse.decode(reply);
-        const store = answer.store === undefined ? undefined : { ...answer.store, address: '' };
-        return pdpb.GetStoreResponse.encode({ ...answer, store }).finish();
+        const response = pdpb.GetStoreResponse.decode(reply);
+        const store = response.store === undefined ? undefined : { ...response.store, address: '' };
+        return pdpb.GetStoreResponse.encode({ ...response, store }).finish();
       });
       const early = await setup.connect('early');
       expect((await failure(early.raw.get('k', { timeoutMs: 1000 }))).code).toBe('DEADLINE_EXCEEDED');
@@ -315,8 +315,8 @@ describe('stores', () => {
         if (i % 2 === 0) setup.sim.clock.setTimer(random.next() * 4, () => stop.abort(new Error('given up')));
         return client.raw.get('k', { signal: stop.signal }).then(text, ({ message }: Error) => message);
       });
-      const answers = await Promise.all(calls);
-      expect(answers.filter((_, i) => i % 2 === 1)).toEqual(Array<string>(1000).fill('v'));
-      expect(new Set(answers)).toEqual(new Set(['v', 'given up']));
+      const responses = await Promise.all(calls);
+      expect(responses.filter((_, i) => i % 2 === 1)).toEqual(Array<string>(1000).fill('v'));
+      expect(new Set(responses)).toEqual(new Set(['v', 'given up']));
     }));
 });

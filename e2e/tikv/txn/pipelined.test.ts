@@ -26,7 +26,7 @@ async function quiet(client: TikvClient): Promise<void> {
 describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
   test('TestPipelinedAndFlush, TestPipelinedCommit: writes are flushed in generations, and become visible atomically', async () =>
     withTxn(async ({ setup, client, other, cluster }) => {
-      const told = cluster.addFault({ method: 'BroadcastTxnStatus', on: 'request', action: 'delay', delayMs: 1 });
+      const broadcasts = cluster.addFault({ method: 'BroadcastTxnStatus', on: 'request', action: 'delay', delayMs: 1 });
       const txn = await client.beginPipelined(small);
       await fill(txn, 0, 295);
       expect(txn.flushes).toBeGreaterThan(1);
@@ -44,7 +44,7 @@ describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
       await quiet(other);
       expect(cluster.locks()).toEqual([]);
       // Two broadcasts per store: that it has committed, and that none of its locks is left.
-      expect(told.taken).toBe(2 * cluster.stores.length);
+      expect(broadcasts.taken).toBe(2 * cluster.stores.length);
     }));
 
   test('TestPipelinedFlushTrigger, TestPipelinedAdjustFlushCondition: enough keys and enough bytes, or far too many bytes', async () =>
@@ -289,8 +289,8 @@ describe('pipelined transactions', () => {
       expect(commitTs).toBeGreaterThan(later);
       const refusing = await client.beginPipelined(small);
       await fill(refusing, 30, 60);
-      const refused = await failure(refusing.commit({ acceptCommitTs: (ts) => ts < later }));
-      expect(refused.name).toBe('CommitTsTooLargeError');
+      const rejected = await failure(refusing.commit({ acceptCommitTs: (ts) => ts < later }));
+      expect(rejected.name).toBe('CommitTsTooLargeError');
       await quiet(client);
       expect(cluster.locks()).toEqual([]);
       expect(await refusing.outcome()).toEqual({ kind: 'rolledBack' });

@@ -3,7 +3,7 @@ import { kvrpcpb } from '@tikv-client/kvproto';
 import { describe, expect, test } from 'vitest';
 import { failure, put, text, values, withTxn } from './txn-setup.js';
 
-interface Asked {
+interface RangeRequest {
   readonly startKey: Uint8Array;
   readonly endKey: Uint8Array;
 }
@@ -64,13 +64,13 @@ describe('client-go: integration_tests/range_task_test.go', () => {
         setup.sent.length = 0;
         expect(await client.txn.deleteRange({ start, end })).toBe(parts.length);
         // Attempts at regions that had been split meanwhile did nothing.
-        const asked = setup.requests<Asked>('KvDeleteRange').map(bordersOf);
-        expect([...new Set(asked.map(String))].filter((part) => parts.map(String).includes(part))).toEqual(
+        const requested = setup.requests<RangeRequest>('KvDeleteRange').map(boundariesOf);
+        expect([...new Set(requested.map(String))].filter((part) => parts.map(String).includes(part))).toEqual(
           parts.map(String),
         );
         setup.sent.length = 0;
         expect(await client.txn.resolveLocks({ start, end }, 1n)).toEqual({ regions: parts.length, locks: 0 });
-        expect(setup.requests<Asked>('KvScanLock').map(bordersOf)).toEqual(parts);
+        expect(setup.requests<RangeRequest>('KvScanLock').map(boundariesOf)).toEqual(parts);
       }
     }));
 
@@ -81,12 +81,12 @@ describe('client-go: integration_tests/range_task_test.go', () => {
       for (const [start, end, parts] of ranges) {
         for (const [index, part] of parts.entries()) {
           setup.sent.length = 0;
-          setup.answer = ({ command, request }) =>
-            command.name === 'KvDeleteRange' && String(bordersOf(request as Asked)) === String(part)
+          setup.respond = ({ command, request }) =>
+            command.name === 'KvDeleteRange' && String(boundariesOf(request as RangeRequest)) === String(part)
               ? kvrpcpb.DeleteRangeResponse.fromPartial({ error: 'test error' })
               : undefined;
           expect(await failure(client.txn.deleteRange({ start, end }))).toMatchObject({ code: 'SERVER' });
-          expect(setup.requests<Asked>('KvDeleteRange').map(bordersOf)).toEqual(parts.slice(0, index + 1));
+          expect(setup.requests<RangeRequest>('KvDeleteRange').map(boundariesOf)).toEqual(parts.slice(0, index + 1));
         }
       }
     }));
@@ -106,11 +106,11 @@ describe('client-go: integration_tests/safepoint_test.go', () => {
       await setup.sleep(11_000);
       await client.begin().then(async (fresh) => fresh.get('abc1'));
       await client.txn.backgroundIdle();
-      const refused = { code: 'TXN_ABORTED_BY_GC', startTs: txn.startTs, safePoint };
-      expect(await failure(txn.get('abc1'))).toMatchObject(refused);
-      expect(await failure(txn.batchGet(keys))).toMatchObject(refused);
-      expect(await failure(txn.scan({ start: 'a', end: 'b' }))).toMatchObject(refused);
-      expect(await failure(writer.get('abc1'))).toMatchObject({ ...refused, startTs: writer.startTs });
+      const rejected = { code: 'TXN_ABORTED_BY_GC', startTs: txn.startTs, safePoint };
+      expect(await failure(txn.get('abc1'))).toMatchObject(rejected);
+      expect(await failure(txn.batchGet(keys))).toMatchObject(rejected);
+      expect(await failure(txn.scan({ start: 'a', end: 'b' }))).toMatchObject(rejected);
+      expect(await failure(writer.get('abc1'))).toMatchObject({ ...rejected, startTs: writer.startTs });
       const fresh = await client.begin();
       expect(text(await fresh.get('abc1'))).toBe('value');
     }));
@@ -194,13 +194,13 @@ describe('garbage collection up to a timestamp', () => {
     withTxn(async ({ client, other }) => {
       await put(client, { a: '1' });
       const target = (await client.pd.getTimestamp()) + (60_000n << 18n);
-      const refused = await failure(client.txn.collectGarbage(client.pd, target));
-      expect(refused).toMatchObject({ code: 'FUTURE_TIMESTAMP', timestamp: target });
+      const rejected = await failure(client.txn.collectGarbage(client.pd, target));
+      expect(rejected).toMatchObject({ code: 'FUTURE_TIMESTAMP', timestamp: target });
       expect(await values(other, 'a')).toEqual(['1']);
     }));
 });
 
-function bordersOf({ startKey, endKey }: Asked): [string | undefined, string | undefined] {
+function boundariesOf({ startKey, endKey }: RangeRequest): [string | undefined, string | undefined] {
   // For an unbounded range, stores get an end that sorts after all keys.
   return [text(startKey), endKey[0] === 0xff ? '' : text(endKey)];
 }

@@ -11,12 +11,12 @@ describe('error texts from stores are redacted', () => {
     ['in raw calls', { redactKeys: 'on', txn: { redactKeys: 'off' } }, words, '?'],
   ] as const)('%s', async (_where, options, inTxn, inRaw) =>
     withTxn(async ({ client, setup }) => {
-      setup.answer = ({ command }) => command.response.fromPartial({ error: words });
-      const told = async (call: Promise<unknown>): Promise<string> => (await failure(call)).message;
-      expect(await told(client.txn.history('secret'))).toBe(`MvccGetByKey: ${inTxn}`);
-      expect(await told(client.txn.deleteRange({ start: 'a', end: 'b' }))).toBe(`KvDeleteRange: ${inTxn}`);
-      expect(await told(client.raw.get('secret'))).toBe(`RawGet: ${inRaw}`);
-      expect(await told(client.raw.batchDelete(['secret']))).toBe(`RawBatchDelete: ${inRaw}`);
+      setup.respond = ({ command }) => command.response.fromPartial({ error: words });
+      const messageOf = async (call: Promise<unknown>): Promise<string> => (await failure(call)).message;
+      expect(await messageOf(client.txn.history('secret'))).toBe(`MvccGetByKey: ${inTxn}`);
+      expect(await messageOf(client.txn.deleteRange({ start: 'a', end: 'b' }))).toBe(`KvDeleteRange: ${inTxn}`);
+      expect(await messageOf(client.raw.get('secret'))).toBe(`RawGet: ${inRaw}`);
+      expect(await messageOf(client.raw.batchDelete(['secret']))).toBe(`RawBatchDelete: ${inRaw}`);
     }, options),
   );
 });

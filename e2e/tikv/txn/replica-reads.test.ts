@@ -157,9 +157,9 @@ describe('follower reads', () => {
       async ({ setup, client }) => {
         await put(client, { a1: 'x', b1: 'y', b2: 'z' });
         for (const hit of [true, false]) {
-          const asked: number[] = [];
+          const requested: number[] = [];
           const replicaReadAdjuster = (keys: number) => {
-            asked.push(keys);
+            requested.push(keys);
             return hit
               ? ({ replicaRead: 'mixed', matchLabels: { zone: 'z1' } } as const)
               : { replicaRead: 'leader' as const };
@@ -169,7 +169,7 @@ describe('follower reads', () => {
             await snapshot.get('a1');
             await snapshot.batchGet(['b1', 'b2']);
           });
-          expect(asked).toEqual([1, 2]);
+          expect(requested).toEqual([1, 2]);
           expect(sent).toHaveLength(2);
           for (const { storeId, isLeader, context } of sent) {
             if (hit) expect(storeId).toBe(1n);
@@ -193,9 +193,9 @@ describe('follower reads', () => {
     [{ replicaRead: 'nearest' }, 'replicaReadAdjuster().replicaRead'],
     [{ matchLabels: 'z1' }, 'replicaReadAdjuster().matchLabels'],
     [{ busyThresholdMs: 0 }, 'replicaReadAdjuster().busyThresholdMs'],
-  ])('an adjuster that returns %j fails the read with a clear error', async (answer, field) =>
+  ])('an adjuster that returns %j fails the read with a clear error', async (result, field) =>
     withTxn(async ({ client }) => {
-      const snapshot = await open(client, { replicaReadAdjuster: () => answer as undefined });
+      const snapshot = await open(client, { replicaReadAdjuster: () => result as undefined });
       for (const read of [async () => snapshot.get('a1'), async () => snapshot.batchGet(['a1', 'b1'])]) {
         expect(await failure(read())).toMatchObject({ code: 'INVALID_ARGUMENT', field });
       }
@@ -372,13 +372,13 @@ describe('safe timestamps of stores', () => {
       await withTxn(
         async ({ setup, cluster, other }) => {
           const { clock, network, random } = setup.sim;
-          const asked: string[] = [];
+          const requested: string[] = [];
           const http = async (url: string): Promise<string> => {
-            asked.push(url);
+            requested.push(url);
             const { host, pathname, search } = new URL(url);
-            const answer = await network.http(host, { url: pathname + search });
-            if (typeof answer?.body !== 'string') throw new Error('no answer');
-            return answer.body;
+            const result = await network.http(host, { url: pathname + search });
+            if (typeof result?.body !== 'string') throw new Error('no answer');
+            return result.body;
           };
           const deps = {
             clock,
@@ -387,15 +387,16 @@ describe('safe timestamps of stores', () => {
             http: way === 'over HTTP' ? http : undefined,
           };
           await using client = await createTikvClient({ pd: cluster.pdEndpoints, safeTsIntervalMs: 500 }, deps);
-          asked.length = 0;
+          requested.length = 0;
           await setup.sleep(1000);
-          expect(asked).toEqual([]);
+          expect(requested).toEqual([]);
           const first = await client.minSafeTs();
           expect(first > 0n).toBe(true);
           expect(await client.minSafeTs({ zone: 'nowhere' })).toBe(0n);
           expect((await client.minSafeTs({ zone: 'z2' })) >= first).toBe(true);
-          if (way === 'over HTTP') expect(asked.every((url) => url.includes('/pd/api/v1/min-resolved-ts'))).toBe(true);
-          else expect(asked).toEqual([]);
+          if (way === 'over HTTP')
+            expect(requested.every((url) => url.includes('/pd/api/v1/min-resolved-ts'))).toBe(true);
+          else expect(requested).toEqual([]);
           const dying = await other.begin();
           dying.put('a1', '1');
           await setup.dieAfterPrewrite(dying);

@@ -194,11 +194,11 @@ describe('a large transaction', () => {
     withTxn(
       async ({ client, setup }) => {
         let running = 0;
-        let most = 0;
+        let max = 0;
         setup.hold = async ({ command }) => {
           if (command.name !== 'KvPrewrite' && command.name !== 'KvCommit') return;
           running += 1;
-          most = Math.max(most, running);
+          max = Math.max(max, running);
           await setup.sleep(1);
           running -= 1;
         };
@@ -206,7 +206,7 @@ describe('a large transaction', () => {
         for (let i = 0; i < 1000; i += 1) txn.put(`a${String(i).padStart(6, '0')}`, 'x');
         await txn.commit();
         await client.txn.backgroundIdle();
-        expect(most).toBeLessThanOrEqual(8);
+        expect(max).toBeLessThanOrEqual(8);
         const prewrites = setup.prewrites();
         expect(prewrites.length).toBeLessThan(40);
         expect(Math.max(...prewrites.map(({ mutations }) => mutations.length))).toBeLessThanOrEqual(50);

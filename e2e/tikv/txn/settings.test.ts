@@ -22,9 +22,9 @@ function recorder(name: string): RpcInterceptor & { readonly log: string[] } {
     log,
     intercept: async (call, next) => {
       log.push(`begin ${call.command.name}`);
-      const answer = await next(call);
+      const response = await next(call);
       log.push(`end ${call.command.name}`);
-      return answer;
+      return response;
     },
   };
 }
@@ -140,9 +140,9 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       const txn = await client.begin({ diskFullOpt: 'allowedOnAlmostFull' });
       txn.put('a', 'a1');
       await txn.commit();
-      const refused = await client.begin();
-      refused.put('c', 'c1');
-      expect(await failure(refused.commit({ timeoutMs: 3000 }))).toMatchObject({
+      const rejected = await client.begin();
+      rejected.put('c', 'c1');
+      expect(await failure(rejected.commit({ timeoutMs: 3000 }))).toMatchObject({
         code: 'DEADLINE_EXCEEDED',
         cause: { code: 'REGION', kind: 'diskFull' },
       });
@@ -200,9 +200,9 @@ test('an invalid setting is rejected by name, and nothing is sent', async () =>
       ['mode', 'both'],
     ] as const) {
       const options = { [field]: wrong };
-      const refusal = { code: 'INVALID_ARGUMENT', field };
-      expect(await failure(client.begin(options))).toMatchObject(refusal);
-      expect(await failure(client.runTransaction(async () => Promise.resolve(), options))).toMatchObject(refusal);
+      const rejection = { code: 'INVALID_ARGUMENT', field };
+      expect(await failure(client.begin(options))).toMatchObject(rejection);
+      expect(await failure(client.runTransaction(async () => Promise.resolve(), options))).toMatchObject(rejection);
     }
     for (const field of ['priority', 'interceptors', 'context', 'resourceGroup']) {
       expect(await failure(client.snapshot({ [field]: 1 }))).toMatchObject({ code: 'INVALID_ARGUMENT', field });

@@ -102,8 +102,10 @@ describe('client-go: integration_tests/1pc_test.go', () => {
       const unsure: RpcInterceptor = {
         name: 'unsure',
         intercept: async (call, next) => {
-          const answer = await next(call);
-          return call.command.name === 'KvPrewrite' ? { regionError: { message: '', undeterminedResult: {} } } : answer;
+          const response = await next(call);
+          return call.command.name === 'KvPrewrite'
+            ? { regionError: { message: '', undeterminedResult: {} } }
+            : response;
         },
       };
       const txn = await client.begin({ interceptors: [unsure] });
@@ -186,15 +188,15 @@ describe('async commits', () => {
 
   test('client-go: integration_tests/async_commit_test.go TestAsyncCommitLifecycleHooks: the hooks are called around the background work', async () =>
     withTxn(async ({ client }) => {
-      const told: string[] = [];
-      const lifecycleHooks = { pre: () => told.push('pre'), post: () => told.push('post') };
+      const reported: string[] = [];
+      const lifecycleHooks = { pre: () => reported.push('pre'), post: () => reported.push('post') };
       const txn = await client.begin({ lifecycleHooks });
       txn.put('a1', '1');
       txn.put('c1', '1');
       await txn.commit();
-      expect(told).toEqual(['pre']);
+      expect(reported).toEqual(['pre']);
       await client.txn.backgroundIdle();
-      expect(told).toEqual(['pre', 'post']);
+      expect(reported).toEqual(['pre', 'post']);
     }, byLocks));
 
   test.each([
@@ -227,9 +229,9 @@ describe('async commits', () => {
         await setup.sleep(100);
         younger.put('a1', 'theirs');
         await younger[how]();
-        const told = await committing;
-        if (how === 'commit') expect(told).toBeInstanceOf(WriteConflictError);
-        else expect(told).toMatchObject({ commitTs: expect.any(BigInt) });
+        const reported = await committing;
+        if (how === 'commit') expect(reported).toBeInstanceOf(WriteConflictError);
+        else expect(reported).toMatchObject({ commitTs: expect.any(BigInt) });
         expect(await values(client, 'a1')).toEqual([how === 'commit' ? 'theirs' : 'a11']);
       }, inOnePhase),
   );
@@ -258,10 +260,10 @@ describe('async commits', () => {
       const [at = 0n] = checked;
       expect([checked.length, maxCommitTs - at, commitTs <= maxCommitTs]).toEqual([1, 2000n << 18n, true]);
       const changed = new Error('the table has changed');
-      const refused = await written(client, 'a1');
+      const rejected = await written(client, 'a1');
       const checkSchema = (): Promise<void> => Promise.reject(changed);
-      expect(await failure(refused.commit({ checkSchema }))).toBe(changed);
-      expect([refused.state, setup.prewrites().length]).toEqual(['rolledBack', 1]);
+      expect(await failure(rejected.commit({ checkSchema }))).toBe(changed);
+      expect([rejected.state, setup.prewrites().length]).toEqual(['rolledBack', 1]);
     }, inOnePhase));
 
   test('a commit with causal consistency requests no timestamp', async () =>

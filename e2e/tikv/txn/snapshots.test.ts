@@ -3,7 +3,7 @@ import type { TikvClient, TxnPair } from 'tikv-client';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { Simulated, textOf } from '../hostile/simulated.js';
 
-const border = (key: string): Uint8Array => encodeBytes(Buffer.from(key));
+const boundary = (key: string): Uint8Array => encodeBytes(Buffer.from(key));
 const name = (n: number): string => `k${String(n).padStart(4, '0')}`;
 
 async function setUp(
@@ -21,7 +21,7 @@ async function setUp(
     }),
   );
   await on.run(client.txn.backgroundIdle());
-  for (const split of splits) await on.run(on.cluster.splitRegion(border(name(split))));
+  for (const split of splits) await on.run(on.cluster.splitRegion(boundary(name(split))));
   return { on, client };
 }
 

@@ -13,8 +13,8 @@ describe('client-go: integration_tests/split_test.go', () => {
       await cluster.splitRegion(encodeBytes(Buffer.from('ab')));
       expect((await txn.batchGet(['aa', 'ab', 'ac'])).map(text)).toEqual(['1', '2', '3']);
       // The first attempt went to the cached region for all three keys.
-      const asked = setup.requests<{ keys: Uint8Array[] }>('KvBatchGet').map(({ keys }) => keys.map(text));
-      expect(asked).toEqual([['aa', 'ab', 'ac'], ['aa'], ['ab', 'ac']]);
+      const requested = setup.requests<{ keys: Uint8Array[] }>('KvBatchGet').map(({ keys }) => keys.map(text));
+      expect(requested).toEqual([['aa', 'ab', 'ac'], ['aa'], ['ab', 'ac']]);
     }));
 
   test('TestBatchGetUsingAsyncAPI: several regions, a split in progress, a lock and a lost response', async () =>
@@ -54,7 +54,7 @@ describe('client-go: integration_tests/split_test.go', () => {
       expect(text(await txn.get('ac', { timeoutMs: 1000 }))).toBe('c');
       expect(faults.map(({ taken }) => taken)).toEqual(lookUps.map(() => 0));
       // A client without cached regions has to query PD.
-      const stranger = await other.begin();
-      expect(await failure(stranger.get('aa', { timeoutMs: 500 }))).toMatchObject({ code: 'DEADLINE_EXCEEDED' });
+      const cold = await other.begin();
+      expect(await failure(cold.get('aa', { timeoutMs: 500 }))).toMatchObject({ code: 'DEADLINE_EXCEEDED' });
     }));
 });

@@ -22,7 +22,7 @@ describe('client-go: integration_tests/store_test.go', () => {
     withTxn(async ({ client, setup }) => {
       await put(client, { a: 'value' });
       let busy = 0;
-      setup.answer = ({ command }) => {
+      setup.respond = ({ command }) => {
         if (command.name !== 'KvGet' || busy > 0) return undefined;
         busy += 1;
         const regionError = errorpb.Error.fromPartial({ serverIsBusy: { reason: 'test' } });

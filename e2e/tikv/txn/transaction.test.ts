@@ -31,7 +31,7 @@ describe.each(modes)('%s: calls on a transaction that is not active', (mode) => 
     ['getForUpdate', async (txn) => txn.getForUpdate('a')],
     ['commit', async (txn) => txn.commit()],
   ];
-  const refused = async (txn: Transaction, call: (txn: Transaction) => unknown): Promise<unknown> => {
+  const expectRejected = async (txn: Transaction, call: (txn: Transaction) => unknown): Promise<unknown> => {
     try {
       return await call(txn);
     } catch (error) {
@@ -47,7 +47,7 @@ describe.each(modes)('%s: calls on a transaction that is not active', (mode) => 
       const committing = committed.commit();
       expect(committed.state).toBe('committing');
       for (const [name, call] of everyCall) {
-        expect({ name, error: await refused(committed, call) }).toMatchObject({ name, error: notActive });
+        expect({ name, error: await expectRejected(committed, call) }).toMatchObject({ name, error: notActive });
       }
       expect(await failure(committed.rollback())).toMatchObject(notActive);
       await committing;
@@ -56,8 +56,8 @@ describe.each(modes)('%s: calls on a transaction that is not active', (mode) => 
       await rolledBack.rollback();
       await rolledBack.rollback();
       for (const [name, call] of everyCall) {
-        expect({ name, error: await refused(committed, call) }).toMatchObject({ name, error: notActive });
-        expect({ name, error: await refused(rolledBack, call) }).toMatchObject({ name, error: notActive });
+        expect({ name, error: await expectRejected(committed, call) }).toMatchObject({ name, error: notActive });
+        expect({ name, error: await expectRejected(rolledBack, call) }).toMatchObject({ name, error: notActive });
       }
       expect(await failure(committed.rollback())).toMatchObject(notActive);
       expect([committed.state, rolledBack.state]).toEqual(['committed', 'rolledBack']);
@@ -235,10 +235,10 @@ describe('runTransaction', () => {
   test('the deadline ends a function that ignores its signal, and its transaction rejects further calls', async () =>
     withTxn(async ({ client, setup }) => {
       let late: unknown;
-      const heard: unknown[] = [];
+      const received: unknown[] = [];
       const run = client.runTransaction(
         async (txn, signal) => {
-          signal.addEventListener('abort', () => heard.push(signal.reason));
+          signal.addEventListener('abort', () => received.push(signal.reason));
           await txn.lockKeys(['a']);
           await setup.sleep(2000);
           late = thrown(() => txn.put('a', 'x'));
@@ -247,7 +247,7 @@ describe('runTransaction', () => {
       );
       const error = await failure(run);
       expect(error).toMatchObject({ code: 'DEADLINE_EXCEEDED' });
-      expect(heard).toEqual([error]);
+      expect(received).toEqual([error]);
       await client.txn.backgroundIdle();
       expect(setup.locks()).toEqual([]);
       await setup.sleep(2500);

@@ -294,10 +294,10 @@ describe('client-go: integration_tests/2pc_test.go, when committing the primary 
     withTxn(async ({ client, other, setup }) => {
       const txn = await client.begin();
       txn.put('b', 'b1');
-      setup.answer = notLeader;
+      setup.respond = notLeader;
       const error = await failure(txn.commit({ timeoutMs: 3000 }));
       expect(['DEADLINE_EXCEEDED', 'RETRIES_EXHAUSTED']).toContain(error.code);
-      setup.answer = undefined;
+      setup.respond = undefined;
       expect(await txn.outcome()).toEqual({ kind: 'rolledBack' });
       await client.txn.backgroundIdle();
       expect([setup.locks(), await values(other, 'b')]).toEqual([[], [undefined]]);
@@ -308,9 +308,9 @@ describe('client-go: integration_tests/2pc_test.go, when committing the primary 
       const txn = await client.begin();
       txn.put('a', 'a1');
       cluster.addFault({ method: 'KvCommit', on: 'reply', action: 'drop', times: 1 });
-      setup.answer = (call) => (call.attempt > 1 ? notLeader(call) : undefined);
+      setup.respond = (call) => (call.attempt > 1 ? notLeader(call) : undefined);
       expect(await failure(txn.commit())).toMatchObject({ code: 'UNDETERMINED' });
-      setup.answer = undefined;
+      setup.respond = undefined;
       expect(await txn.outcome()).toMatchObject({ kind: 'committed' });
       expect(await values(client, 'a')).toEqual(['a1']);
     }));
@@ -320,7 +320,7 @@ describe('client-go: integration_tests/2pc_test.go, when committing the primary 
       const txn = await client.begin();
       txn.put('c', 'c1');
       // Without heartbeats, the locks expire and another client rolls them back long before the commit arrives.
-      setup.answer = lostBeat;
+      setup.respond = lostBeat;
       setup.cluster.addFault({ method: 'KvCommit', on: 'request', action: 'delay', delayMs: 4000, times: 1 });
       const committing = failure(txn.commit());
       await setup.sleep(3500);
@@ -333,7 +333,7 @@ describe('client-go: integration_tests/2pc_test.go, when committing the primary 
     withTxn(async ({ client, other, setup }) => {
       const txn = await client.begin();
       txn.put('c', 'c1');
-      setup.answer = lostBeat;
+      setup.respond = lostBeat;
       setup.cluster.addFault({ method: 'KvCommit', on: 'request', action: 'drop', times: 1 });
       const committing = failure(txn.commit());
       await setup.sleep(3500);

@@ -17,7 +17,7 @@ export class TxnSetup {
   /** Attempts wait for it before they are sent. */
   hold: ((call: RpcCall) => Promise<void> | undefined) | undefined;
   /** Returns a response in place of the store's. If it returns undefined, the request goes to the store. */
-  answer: ((call: RpcCall) => unknown) | undefined;
+  respond: ((call: RpcCall) => unknown) | undefined;
 
   constructor(sim: Simulated) {
     this.sim = sim;
@@ -41,7 +41,7 @@ export class TxnSetup {
         this.sent.push(call);
         this.onSend?.(call);
         await this.hold?.(call);
-        return this.answer?.(call) ?? next(call);
+        return this.respond?.(call) ?? next(call);
       },
     };
     const deps = {
