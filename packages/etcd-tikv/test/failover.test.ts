@@ -74,7 +74,7 @@ test('a sequencer that is cut off serves no stale linearizable read, and its lat
     expect(await a.get('k')).toBe('new');
   }));
 
-test('a front end that cannot reach a working sequencer does not take over, and says why', () =>
+test('a front end that cannot reach a working sequencer does not take over, and logs the reason', () =>
   World.run(async (world) => {
     const a = await world.start('a', { peerUrl: 'http://elsewhere:2380' });
     const b = await world.open('b');
@@ -83,7 +83,7 @@ test('a front end that cannot reach a working sequencer does not take over, and 
     expect(world.warnings[0]).toMatch(/^b: cannot reach the sequencer .* http:\/\/elsewhere:2380/);
   }));
 
-test('the sequencer of another store turns a front end away', () =>
+test('the sequencer of another store rejects a front end', () =>
   World.run(async (world) => {
     await world.start('other', { store: 'other' });
     await world.start('a', { peerUrl: 'http://other:2380' });

@@ -61,7 +61,7 @@ test('a watch that resumes on a lagging follower gets no older event or progress
 test.each([
   ['p/', 300],
   ['quiet/', 0],
-])('a progress request on a watch of %s is answered after its %i events from the log', (prefix, count) =>
+])('a progress request on a watch of %s gets its response after its %i events from the log', (prefix, count) =>
   World.run(async (world) => {
     await (await world.start('a')).fill('p/', 300);
     const b = await world.start('b');

@@ -96,7 +96,7 @@ test('a read is limited by the size of its result, not of its range', () =>
     expect([count, ...kvs.map(({ modRevision }) => modRevision)]).toEqual([1500n, 16n, 16n]);
   }));
 
-test('what is not served is rejected with a reason', () =>
+test('an unsupported call is rejected with a reason', () =>
   World.run(async (world) => {
     const a = await world.start('a');
     const unimplemented = (text: string) => ({

@@ -53,3 +53,26 @@ test('a store that was moved away and back does not read its old revisions from 
     await expect(back.get('k', 3n)).rejects.toThrow('compacted');
     expect(await back.get('k', 4n)).toBe('4');
   }));
+
+test('a front end that was cut off during a restore fails, even if the restored store has overtaken it', () =>
+  World.run(async (world) => {
+    const [a, b, tikv] = [await world.start('a'), await world.start('b'), await world.tikv()];
+    await a.put('kept', 'v');
+    await copyRows(tikv, 'default', 'backup');
+    await b.put('lost', 'v');
+    const heal = world.stall((from) => from === 'b');
+    await a.frontEnd.close();
+    await copyRows(tikv, 'backup', 'default');
+    const c = await world.start('c');
+    for (let count = 0; count < 10; count += 1) await c.put('new', 'v');
+    heal();
+    await world.until(() => b.frontEnd.status.failure, 20_000);
+    expect(b.frontEnd.status.failure).toMatchObject({ code: 'replaced' });
+  }));
+
+test('a dump that was written over an unfinished snapshot restore is not served', () =>
+  World.run(async (world) => {
+    await (await world.start('a')).frontEnd.close();
+    await (await world.tikv()).runTransaction(async (txn) => txn.put('etcd/default/R', 'id'));
+    await expect(world.open('b')).rejects.toMatchObject({ code: 'incomplete' });
+  }));

@@ -29,8 +29,8 @@ function keepWriting(node: Node, key: string, pauseMs = 100): { isWritten: boole
   return state;
 }
 
-describe('a sequencer that loses one store', () => {
-  /** Puts the keys that start with `x` on a store of their own. Returns its address. */
+describe('the loss of one TiKV store', () => {
+  /** Puts the keys that start with `x` on a separate store. Returns its address. */
   async function isolateKeys(world: World): Promise<string> {
     const { admin } = await world.tikv();
     await admin.splitRegions(['etcd/default/kx', 'etcd/default/ky'], { scatter: false });
@@ -47,7 +47,7 @@ describe('a sequencer that loses one store', () => {
     ['all writes fail', 100, false, 45_000],
     ['a rare write fails', 20_000, false, 65_000],
     ['other writes succeed', 1000, true, 60_000],
-  ])('is replaced if %s', (_, pauseMs, hasOthers, limitMs) =>
+  ])('replaces the sequencer if %s', (_, pauseMs, hasOthers, limitMs) =>
     run(async (world, store) => {
       const [, b] = await startAll(world, 'ab');
       world.stall((from, to) => from === 'a' && to === store);
@@ -60,7 +60,7 @@ describe('a sequencer that loses one store', () => {
     }),
   );
 
-  test('makes all front ends unready until writes work again', () =>
+  test('by the sequencer makes all front ends unready until writes work again', () =>
     run(async (world, store) => {
       const nodes = await startAll(world, 'ab');
       const statuses = () => Promise.all(nodes.map((node) => readiness(world, node)));
@@ -74,6 +74,31 @@ describe('a sequencer that loses one store', () => {
       expect(await statuses()).toEqual([200, 200]);
       await world.clock.sleep(20_000);
       expect((await nodes[1]!.put('x', 'v')).header?.raftTerm).toBe(1n);
+    }));
+
+  test('does not replace the sequencer if it happens twice, briefly and far apart', () =>
+    run(async (world, store) => {
+      const [, b] = await startAll(world, 'ab');
+      for (const idleMs of [35_000, 5000]) {
+        const heal = world.stall((from, to) => from === 'a' && to === store);
+        await expect(b!.put('x', 'v')).rejects.toThrow('timed out');
+        await world.clock.sleep(1000);
+        heal();
+        await world.clock.sleep(idleMs);
+      }
+      expect((await b!.put('x', 'v')).header?.raftTerm).toBe(1n);
+    }));
+
+  test('by a follower makes it unready until its reads work again', () =>
+    run(async (world, store) => {
+      const nodes = await startAll(world, 'ab');
+      const statuses = () => Promise.all(nodes.map((node) => readiness(world, node)));
+      const heal = world.stall((from, to) => from === 'b' && to === store);
+      await expect(nodes[1]!.get('x')).rejects.toThrow('timed out');
+      await world.clock.sleep(3000);
+      expect([await nodes[1]!.get('other'), await statuses()]).toEqual([undefined, [200, 503]]);
+      heal();
+      await world.until(async () => (await statuses()).every((status) => status === 200), 8000);
     }));
 
   test('leaves the role to the only front end that reaches the store', () =>

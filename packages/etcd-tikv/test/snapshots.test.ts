@@ -135,7 +135,7 @@ test('after a bump, watchers of the lost revisions get compacted, also after ano
     }
   }));
 
-test('a restore names what is too large and writes nothing', () =>
+test('a restore names the oversized keys and leases and writes nothing', () =>
   World.run(async (world) => {
     const tikv = await world.tikv();
     const pairs = snapshotOf(

@@ -136,7 +136,7 @@ export class Node extends Caller {
 /** An embedded TiKV cluster and its front ends, on a simulated clock and network. */
 export class World {
   readonly clock = new SimulatedClock({ maxEventsPerInstant: Infinity });
-  /** Decides the fate of packets. `from` and `to` are a front end's name or a server's address. */
+  /** Delays, drops or holds each packet. `from` and `to` are a front end's name or a server's address. */
   policy: LinkPolicy = () => ({ delayMs: 1 });
   readonly network = new MemoryNetwork({ clock: this.clock, link: (from, to, size) => this.policy(from, to, size) });
   readonly random = new SeededRandom(1);
@@ -220,7 +220,7 @@ export class World {
   }
 }
 
-/** Renews a lease every third of its TTL, on a new stream after a failure, as clients do. Returns what stops it. */
+/** Renews a lease every third of its TTL, on a new stream after a failure, as clients do. Returns a function that stops it. */
 export function keepAlive(world: World, node: Node, ID: bigint, ttlMs: number): () => void {
   const state = { isStopped: false };
   void (async () => {
@@ -234,7 +234,7 @@ export function keepAlive(world: World, node: Node, ID: bigint, ttlMs: number): 
   return () => (state.isStopped = true);
 }
 
-/** What front ends have read from TiKV. */
+/** Counters of the front ends' reads from TiKV. */
 interface Reads {
   rows: number;
   bytes: number;

@@ -20,7 +20,7 @@ test.each([
   }),
 );
 
-test('a replaced sequencer does not answer a write without effect from the transaction that it opened ahead', () =>
+test('a replaced sequencer does not respond to a write without effect from the transaction that it opened ahead', () =>
   World.run(async (world) => {
     // Its check of the owner never returns, and its timeouts are long, so only the batch can notice the takeover.
     const tikv: NonNullable<EtcdFrontEndSeams['tikv']> = (client) => ({

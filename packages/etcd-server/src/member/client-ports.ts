@@ -44,7 +44,7 @@ export interface ClientPortOptions {
 
 export interface ClientPortsDeps {
   readonly services: EtcdServices;
-  readonly backend: Pick<Backend, 'checkWrites' | 'linearize' | 'status' | 'store'>;
+  readonly backend: Pick<Backend, 'checkReads' | 'checkWrites' | 'linearize' | 'status' | 'store'>;
   readonly listener: Listener;
   readonly registry: Registry;
   readonly clock: Clock;

@@ -6,7 +6,7 @@ import type { HealthMetrics } from './health-metrics.js';
 
 export interface HealthEndpointsDeps {
   readonly metrics: Pick<HealthMetrics, 'recordHealth' | 'recordCheck'>;
-  readonly backend: Pick<Backend, 'checkWrites' | 'linearize' | 'status' | 'store'>;
+  readonly backend: Pick<Backend, 'checkReads' | 'checkWrites' | 'linearize' | 'status' | 'store'>;
   /** False until the member has joined its cluster. */
   readonly isReady: () => boolean;
 }
@@ -26,6 +26,7 @@ export function healthEndpoints(deps: HealthEndpointsDeps): HttpHandler {
   };
   const linearizableRead: Check = async (signal) => {
     await backend.linearize({ signal });
+    backend.checkReads?.();
     // In etcd this check needs a quorum, so operators take it to mean that writes work too.
     backend.checkWrites?.();
   };

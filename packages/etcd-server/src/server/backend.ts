@@ -28,6 +28,8 @@ export interface Backend extends Partial<Capabilities> {
   linearize(call?: ReadCall): Promise<void>;
   /** Throws if writes are known to fail although `linearize` may succeed. The member is then not ready. */
   checkWrites?(): void;
+  /** Throws if reads of `store` are known to fail. The member is then not ready. */
+  checkReads?(): void;
 
   /** Calls `listener` after each change of the leader or the term. Returns a function that removes the listener. */
   onLeaderChange(listener: (leader: bigint | undefined, term: bigint) => void): () => void;

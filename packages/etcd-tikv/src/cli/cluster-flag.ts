@@ -55,7 +55,7 @@ function mistakeOf(
   { args, environment }: Pick<CommandProcess, 'args' | 'environment'>,
 ): string | undefined {
   if (given.has('pd')) return '--pd is empty';
-  // The flags of a file replace those of the command line, so `given` does not tell whether there is one.
+  // The flags of a file replace those of the command line, so `given` does not show whether there is one.
   if (environment['ETCD_CONFIG_FILE'] || args.some((argument) => /^--?config-file(?:=.|$)/.test(argument))) {
     return 'the configuration file must set pd, because flags and environment variables are ignored with it';
   }

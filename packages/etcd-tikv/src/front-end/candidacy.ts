@@ -14,8 +14,8 @@ export class Candidacy {
   }
 
   /** Whether it has given up recently. It then offers no takeover, and waits longer for a stalled head. */
-  standsBack(now: number): boolean {
-    return now - Math.max(this.#failedAt, this.#outnumberedAt) < this.#timing.standBackMs;
+  isBackingOff(now: number): boolean {
+    return now - Math.max(this.#failedAt, this.#outnumberedAt) < this.#timing.backoffMs;
   }
 
   /** Records that its batches kept failing. */

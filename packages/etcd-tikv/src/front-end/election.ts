@@ -1,7 +1,6 @@
 import type { Member, PeerHandler } from '@tikv-client/replication';
 import { waitWithin } from '@tikv-client/runtime';
 import type { ServerStream, ServerStreamHandlers, Transport } from '@tikv-client/transport';
-import { FutureTimestampError } from 'tikv-client';
 import type { Head, Owner } from '../format/head.js';
 import { EtcdStoreError } from '../format/store-error.js';
 import { complain } from '../peers/complaints.js';
@@ -12,15 +11,16 @@ import type { LeaseTime } from '../sequencer/lease-time.js';
 import { Sequencer } from '../sequencer/sequencer.js';
 import type { SequencerDeps } from '../sequencer/sequencer.js';
 import { readOwnership, release, takeOver } from '../sequencer/takeover.js';
-import type { OpeningDeps, Ownership } from '../sequencer/takeover.js';
+import type { OpeningDeps } from '../sequencer/takeover.js';
 import { Candidacy } from './candidacy.js';
+import { SameStoreCheck } from './same-store.js';
 
 export interface ElectionDeps extends Omit<SequencerDeps, 'onStop' | 'publish'>, OpeningDeps {
   readonly transport: Transport;
   readonly leaseTime: LeaseTime;
 }
 
-/** What an election reports to. */
+/** Receives the events of an election. */
 export interface ElectionListener {
   /** Called when a route has opened, and with `undefined` when it has ended. */
   routeChanged(route: Sequencer | SequencerLink | undefined): void;
@@ -31,7 +31,7 @@ export interface ElectionListener {
 
 /**
  * Keeps a front end connected to the sequencer, and makes it the sequencer if the store's head stops moving or the
- * sequencer names it as its heir. It only decides who does the work: TiKV's conflict detection keeps the store safe
+ * sequencer names it as its heir. It only decides which front end does the work: TiKV's conflict detection keeps the store safe
  * whatever it decides.
  */
 export class Election {
@@ -41,6 +41,7 @@ export class Election {
   readonly #listener: ElectionListener;
   readonly #closing = new AbortController();
   readonly #candidacy: Candidacy;
+  readonly #sameStore: SameStoreCheck;
   #sequencer: Sequencer | undefined;
   #majority: MajorityCheck | undefined;
   #followers: Followers | undefined;
@@ -57,6 +58,7 @@ export class Election {
     this.#deps = deps;
     this.#listener = listener;
     this.#candidacy = new Candidacy(deps.timing);
+    this.#sameStore = new SameStoreCheck(deps);
   }
 
   start(self: Member): void {
@@ -114,20 +116,20 @@ export class Election {
     }
   }
 
-  /** Follows or leads for as long as that works. Returns the pause before the next look at the store. */
+  /** Follows or leads for as long as that works. Returns the pause before the next poll of the store. */
   async #step(self: Member): Promise<number> {
-    const { clock, timing } = this.#deps;
+    const { clock, store, timing } = this.#deps;
     const found = await readOwnership(this.#deps);
+    await this.#sameStore.verify(store.position, found);
     this.#closing.signal.throwIfAborted();
-    this.#checkSameStore(found);
     if (found === undefined) return this.#lead(self, undefined);
     const { head, owner } = found;
     this.#saw(head);
-    const standsBack = this.members.length > 1 && this.#candidacy.standsBack(clock.monotonic());
-    const isStalled = clock.monotonic() - this.#seen.at >= (standsBack ? 2 : 1) * timing.stallMs;
+    const isBackingOff = this.members.length > 1 && this.#candidacy.isBackingOff(clock.monotonic());
+    const isStalled = clock.monotonic() - this.#seen.at >= (isBackingOff ? 2 : 1) * timing.stallMs;
     const isOwn = owner.memberId === self.id;
     const isHandedOver = owner.peerUrl === '';
-    if (owner.memberId === 0n || isStalled || (isOwn && (isHandedOver || !standsBack))) return this.#lead(self, head);
+    if (owner.memberId === 0n || isStalled || (isOwn && (isHandedOver || !isBackingOff))) return this.#lead(self, head);
     if (isOwn || isHandedOver) return timing.retryMs;
     this.#complainIfDue(self, head.epoch);
     return this.#follow(self, owner, head.epoch);
@@ -141,7 +143,7 @@ export class Election {
     const cutOff = this.#cutOff;
     if (now < cutOff.complainAt) return;
     cutOff.complainAt = Infinity;
-    void complain(this.#deps, { memberId, epoch, isCandidate: !this.#candidacy.standsBack(now) })
+    void complain(this.#deps, { memberId, epoch, isCandidate: !this.#candidacy.isBackingOff(now) })
       .catch((error: unknown) => {
         if (this.#closing.signal.aborted) return;
         logger.warn('failed to report that the sequencer cannot be reached', { error: String(error) });
@@ -232,26 +234,14 @@ export class Election {
     this.#link = undefined;
     if (link.problem !== undefined) logger.warn('cannot reach the sequencer', { ...fields, error: link.problem });
     if (openedAt === undefined) return timing.retryMs;
-    const heardAt = clock.monotonic() - link.silentMs;
-    this.#candidacy.followed(heardAt - openedAt);
-    this.#cutOff = { epoch, complainAt: heardAt + timing.stallMs };
+    const lastMessageAt = clock.monotonic() - link.silentMs;
+    this.#candidacy.followed(lastMessageAt - openedAt);
+    this.#cutOff = { epoch, complainAt: lastMessageAt + timing.stallMs };
     this.#listener.routeChanged(undefined);
     return 0;
   }
 
   #saw({ batch }: Head): void {
     if (batch > this.#seen.batch) this.#seen = { batch, at: this.#deps.clock.monotonic() };
-  }
-
-  /** Clients have seen the adopted position, so serving an older or different store would break their watches silently. */
-  #checkSameStore(found: Ownership | undefined): void {
-    const { layout, store } = this.#deps;
-    const { batch, clusterId, readTs } = store.position;
-    if (batch === 0 || (found?.head.clusterId === clusterId && found.head.batch >= batch)) return;
-    // A commit can be ahead of PD, if another client has read at a timestamp that PD had not issued.
-    if (found?.head.clusterId === clusterId && found.readTs < readTs)
-      throw new FutureTimestampError(readTs, found.readTs);
-    const problem = `the store ${JSON.stringify(layout.name)} was deleted or restored while this front end was running`;
-    throw new EtcdStoreError('replaced', `${problem}; restart the front end and its clients`);
   }
 }

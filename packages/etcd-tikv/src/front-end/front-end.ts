@@ -13,11 +13,12 @@ import type { CallOptions, Clock, Logger, Random } from '@tikv-client/runtime';
 import { createGrpcListener, createGrpcTransport } from '@tikv-client/transport';
 import type { Listener, Server } from '@tikv-client/transport';
 import { Registry } from 'prom-client';
-import { createTikvClient, DeadlineExceededError, RetriesExhaustedError } from 'tikv-client';
+import { createTikvClient } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
 import { Layout } from '../format/layout.js';
 import type { EtcdStoreError } from '../format/store-error.js';
 import { followPath, maxMessageBytes } from '../peers/messages.js';
+import { isUnreachable } from '../read/tikv-access.js';
 import { LeaseTime } from '../sequencer/lease-time.js';
 import { missing, randomId, readOwnership } from '../sequencer/takeover.js';
 import { openScratchFile } from '../snapshot/scratch-file.js';
@@ -66,7 +67,7 @@ export class EtcdFrontEnd {
     const tikv = deps.seams?.tikv?.(client.txn) ?? client.txn;
     const base = { tikv, layout, clock, random, logger };
     const slackMs = 2 * timing.probeMs;
-    const store = new TikvStore({ ...base, maxReadBytes, renewalReadMs: slackMs });
+    const store = new TikvStore({ ...base, timing, maxReadBytes, renewalReadMs: slackMs });
     const leaseTime = new LeaseTime(clock, slackMs);
     const backend = new TikvBackend(
       {
@@ -145,7 +146,7 @@ export class EtcdFrontEnd {
         if (found === undefined && settings.mustExist) throw missing(layout);
       } catch (error) {
         // A region can be without a leader for a while. The election keeps trying, and makes the same checks.
-        if (!(error instanceof DeadlineExceededError || error instanceof RetriesExhaustedError)) throw error;
+        if (!isUnreachable(error)) throw error;
       }
       if (settings.garbageCollector !== false) await client.startGarbageCollector(settings.garbageCollector);
       frontEnd = new EtcdFrontEnd(client, layout, settings, { ...given, clock, random, logger });
@@ -196,7 +197,7 @@ export class EtcdFrontEnd {
       this.#services.endWaits();
       await drained;
       await this.#backend.election.leave();
-      // The last responses to the other front ends may still be on their way.
+      // The last responses to the other front ends may still be in flight.
       await Promise.all(this.#peerServers.map((server) => server.close({ graceMs: this.#settings.timing.probeMs })));
       await this.kill();
     })();

@@ -116,6 +116,10 @@ export class TikvBackend implements Backend {
     return call.promise;
   }
 
+  checkReads(): void {
+    if (this.store.health.isFailing) throw new Error('this front end cannot read from TiKV');
+  }
+
   checkWrites(): void {
     if (this.#route?.isFailing === true) throw new Error('the sequencer cannot commit writes to TiKV');
   }

@@ -7,7 +7,7 @@ import { logicalBits, withTransaction } from '../read/tikv-access.js';
 import type { TikvAccess } from '../read/tikv-access.js';
 import type { Timing } from '../sequencer/timing.js';
 
-/** What reads and writes complaints. */
+/** The resources for reading and writing complaints. */
 export interface ComplaintDeps {
   readonly tikv: TikvAccess;
   readonly layout: Layout;

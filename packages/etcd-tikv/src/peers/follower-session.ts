@@ -29,7 +29,7 @@ export class FollowerSession {
   readonly #stream: ServerStream;
   /** The bytes that were queued since the stream became full, or `undefined` while it is not. */
   #backlog: number | undefined;
-  /** The number of commands that the sequencer has neither responded to nor given back. */
+  /** The number of commands that the sequencer has neither responded to nor rerouted. */
   #openCommands = 0;
   #isFinishing = false;
   #isClosed = false;

@@ -25,8 +25,8 @@ export interface FollowersDeps extends FollowerSessionDeps {
 /** The changes of a larger batch are not sent. Followers with watchers read them from TiKV. */
 const maxSentBatchCost = 4 * 1024 * 1024;
 
-/** A follower sends a message between any two checks. It counts as unheard after this many checks without one. */
-const unheardChecks = 3;
+/** A follower sends a message between any two checks. It counts as silent after this many checks without one. */
+const maxSilentChecks = 3;
 
 /** The front ends that follow one sequencer. They and the sequencer are the members of the cluster. */
 export class Followers {
@@ -48,15 +48,15 @@ export class Followers {
     return [...this.#sessions].some(({ member }) => member.id === id);
   }
 
-  /** Returns the IDs of the other members, by whether the sequencer has just heard from them. */
-  contacts(): { readonly heard: readonly bigint[]; readonly unheard: readonly bigint[] } {
-    const heard = new Set<bigint>();
+  /** Returns the IDs of the other members, by whether the sequencer has recently received a message from them. */
+  contacts(): { readonly live: readonly bigint[]; readonly silent: readonly bigint[] } {
+    const live = new Set<bigint>();
     const all = new Set(this.#absent.keys());
     for (const { member, silentChecks = 0 } of this.#sessions) {
       all.add(member.id);
-      if (silentChecks < unheardChecks) heard.add(member.id);
+      if (silentChecks < maxSilentChecks) live.add(member.id);
     }
-    return { heard: [...heard], unheard: [...all].filter((id) => !heard.has(id)) };
+    return { live: [...live], silent: [...all].filter((id) => !live.has(id)) };
   }
 
   /** Serves a stream from another front end. */

@@ -3,7 +3,7 @@ import { collectComplaints } from './complaints.js';
 import type { Complaint, ComplaintDeps } from './complaints.js';
 import type { Followers } from './followers.js';
 
-/** What a `MajorityCheck` works with. */
+/** The resources of a `MajorityCheck`. */
 export interface MajorityCheckDeps extends ComplaintDeps {
   readonly clock: Clock;
   readonly logger: Logger;
@@ -26,15 +26,15 @@ export class MajorityCheck {
   }
 
   /**
-   * Whether the sequencer may be about to be replaced by a majority that it does not hear. Lease holders on that side
+   * Whether the sequencer may be about to be replaced by a majority that cannot reach it. Lease holders on that side
    * cannot renew until then.
    */
   get isInDoubt(): boolean {
     if (this.#outnumberedAt !== undefined) return this.#complaints.some(({ isCandidate }) => isCandidate);
-    const { heard, unheard } = this.#deps.followers.contacts();
-    const missing = new Set([...unheard, ...this.#complaints.map(({ memberId }) => memberId)]);
-    for (const id of heard) missing.delete(id);
-    return missing.size > 1 + heard.length;
+    const { live, silent } = this.#deps.followers.contacts();
+    const missing = new Set([...silent, ...this.#complaints.map(({ memberId }) => memberId)]);
+    for (const id of live) missing.delete(id);
+    return missing.size > 1 + live.length;
   }
 
   close(): void {
@@ -70,8 +70,8 @@ export class MajorityCheck {
 
   /** A complaint overrides a stream, which may work in only one direction. */
   #isMajority(complaints: readonly Complaint[]): boolean {
-    const { heard } = this.#deps.followers.contacts();
-    const side = heard.filter((id) => !complaints.some(({ memberId }) => memberId === id));
+    const { live } = this.#deps.followers.contacts();
+    const side = live.filter((id) => !complaints.some(({ memberId }) => memberId === id));
     return complaints.length > 1 + side.length;
   }
 }

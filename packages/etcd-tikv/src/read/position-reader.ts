@@ -9,14 +9,14 @@ import { KeyView } from './key-view.js';
 import type { Span } from './key-view.js';
 import type { LogPages, PageBase } from './log-pages.js';
 import type { Page, RangeCounts } from './range-counts.js';
+import type { ReadHealth } from './read-health.js';
 import { readRange } from './read-range.js';
 import type { RecentBatches } from './recent-batches.js';
-import { readAt } from './tikv-access.js';
-import type { RowReader, TikvAccess } from './tikv-access.js';
+import type { RowReader } from './tikv-access.js';
 
-/** What the readers of all positions share. */
+/** The resources that the readers of all positions share. */
 export interface ReadParts {
-  readonly tikv: TikvAccess;
+  readonly snapshots: Pick<ReadHealth, 'open'>;
   readonly layout: Layout;
   readonly recent: RecentBatches;
   readonly pages: LogPages;
@@ -44,7 +44,7 @@ export class PositionReader {
 
   /** Returns the snapshot at the position. All reads share it, so that its cache serves hot keys. */
   rows(): Promise<RowReader> {
-    this.#rows ??= readAt(this.#parts.tikv, this.position.readTs, { cache: true }).catch((error: unknown) => {
+    this.#rows ??= this.#parts.snapshots.open(this.position.readTs, { cache: true }).catch((error: unknown) => {
       this.#rows = undefined;
       throw error;
     });
@@ -53,7 +53,7 @@ export class PositionReader {
 
   /** Returns the keys at an uncompacted revision. */
   async viewAt(revision: number): Promise<KeyView> {
-    const { layout, recent, tikv } = this.#parts;
+    const { layout, recent, snapshots } = this.#parts;
     if (revision === this.position.revision) return new KeyView(await this.rows(), layout);
     const next = revision + 1;
     const { baseTs, baseRevision } = recent.find(next) ?? (await findBatch(await this.rows(), layout, next));
@@ -62,7 +62,7 @@ export class PositionReader {
       overlay.set(key, deleted ? undefined : record);
       return true;
     });
-    return new KeyView(await readAt(tikv, baseTs), layout, overlay);
+    return new KeyView(await snapshots.open(baseTs), layout, overlay);
   }
 
   /** Reads a range. Without `countsAll`, only the keys that were read are counted. @throws Refusal for a bad revision */

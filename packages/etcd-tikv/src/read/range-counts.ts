@@ -14,7 +14,7 @@ interface CountedSpan extends Span {
 
 interface KnownCount extends CountedSpan {
   readonly revision: number;
-  /** The range after the page that was read, which the next page of the list asks for. */
+  /** The range after the page that was read, which the next page of the list requests. */
   readonly rest: CountedSpan | undefined;
 }
 

@@ -1,3 +1,4 @@
+import { DeadlineExceededError, RetriesExhaustedError } from 'tikv-client';
 import type { Snapshot, Transaction, TxnClient } from 'tikv-client';
 
 /** The part of the TiKV client through which a front end reads and writes its store. */
@@ -8,6 +9,11 @@ export const logicalBits = 18n;
 
 /** The reads of one snapshot. */
 export type RowReader = Pick<Snapshot, 'batchGet' | 'get' | 'reverseScan' | 'scan'>;
+
+/** Returns whether a call failed because TiKV or PD did not serve it in time. */
+export function isUnreachable(error: unknown): boolean {
+  return error instanceof DeadlineExceededError || error instanceof RetriesExhaustedError;
+}
 
 /** Opens a snapshot at a timestamp that is recent, or that the store's GC barrier protects. */
 export async function readAt(tikv: TikvAccess, timestamp: bigint, { cache = false } = {}): Promise<RowReader> {

@@ -23,7 +23,7 @@ export interface ApplyBatchDeps {
   readonly maxCommandBytes: number;
 }
 
-/** A batch that has been applied in memory. Nothing of it may be shown before it is committed. */
+/** A batch that has been applied in memory. None of it may become visible before it is committed. */
 export interface AppliedBatch {
   /** For each command, its response or the error that rejected it. */
   readonly results: readonly object[];

@@ -1,13 +1,13 @@
 import type { Timing } from './timing.js';
 
 /**
- * Measures the time that a sequencer has lost to failed batches. A heartbeat writes only the head, so its success says
- * nothing about the regions that a write needs. A write that succeeds says nothing about the regions of other keys.
+ * Measures the time that a sequencer has lost to failed batches. A heartbeat writes only the head, so its success proves
+ * nothing about the regions that a write needs. A write that succeeds proves nothing about the regions of other keys.
  */
 export class BatchFailures {
   readonly #timing: Timing;
   /** The failures since the last commit that showed that they are over. */
-  #streak: { readonly since: number; hasCommands: boolean } | undefined;
+  #streak: { since: number; hasCommands: boolean } | undefined;
   #failedAt = -Infinity;
   /** The length of the earlier streaks. A quiet period of `failingMs` resets it. */
   #earlierMs = 0;
@@ -29,6 +29,9 @@ export class BatchFailures {
 
   /** Records a batch that has failed, or whose outcome is still unknown. */
   failed(startedAt: number, now: number, hasCommands: boolean): void {
+    // A streak stays open while no write arrives. A long pause within it is not time that writes have lost.
+    const pauseMs = startedAt - this.#failedAt;
+    if (this.#streak !== undefined && pauseMs >= this.#timing.failingMs) this.#streak.since += pauseMs;
     this.#streak ??= { since: startedAt, hasCommands };
     this.#streak.hasCommands ||= hasCommands;
     this.#failedAt = now;

@@ -1,7 +1,7 @@
 import type { Clock } from '@tikv-client/runtime';
 
 /**
- * The time against which leases expire. A renewal needs a confirmation from TiKV, so this time stands still while
+ * The time against which leases expire. A renewal needs a confirmation from TiKV, so this time stops while
  * there is none. An outage of any length costs a lease at most `slackMs`.
  */
 export class LeaseTime {

@@ -42,7 +42,7 @@ export class OwnerCheck {
     return this.#confirmations.next();
   }
 
-  /** Steps down if TiKV or PD has been silent for too long, and otherwise asks both again. */
+  /** Steps down if TiKV or PD has been silent for too long, and otherwise probes both again. */
   probe(): void {
     const { clock, tikv, timing } = this.#deps;
     const limit = clock.monotonic() - timing.stallMs;

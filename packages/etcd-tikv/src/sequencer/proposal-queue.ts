@@ -2,7 +2,7 @@ import { decodeCommand } from '@tikv-client/etcd-server/internal';
 import type { Command } from '@tikv-client/etcd-server/internal';
 import { ReplicationError } from '@tikv-client/replication';
 
-/** A command on its way to the store. At most one of `resolve`, `reject` and `reroute` is called. */
+/** A command that is waiting to be applied. At most one of `resolve`, `reject` and `reroute` is called. */
 export interface Proposal {
   readonly data: Uint8Array;
   /** The monotonic time after which the command must not be started. */

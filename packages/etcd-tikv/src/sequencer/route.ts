@@ -1,6 +1,6 @@
 import type { Proposal } from './proposal-queue.js';
 
-/** A front end's way to the sequencer: the sequencer itself, or a stream to it. */
+/** A front end's route to the sequencer: the sequencer itself, or a stream to it. */
 export interface Route {
   /** The sequencer's member ID. */
   readonly sequencerId: bigint;

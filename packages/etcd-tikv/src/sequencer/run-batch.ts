@@ -37,7 +37,7 @@ export interface BatchAttempt {
   mayCommit: boolean;
 }
 
-/** A batch whose results may be shown. */
+/** A batch whose results may be returned to clients. */
 export interface FinishedBatch extends AppliedBatch {
   readonly startTs: bigint;
   /** Undefined if there was nothing to commit. */

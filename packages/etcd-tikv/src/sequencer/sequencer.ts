@@ -39,7 +39,7 @@ export interface SequencerDeps extends RunBatchDeps {
   readonly meter: SequencerMeter;
   /** Sends an update to the other front ends. */
   readonly publish: (update: Update) => void;
-  /** Called when the sequencer has stopped, after every command has been answered or rerouted. */
+  /** Called when the sequencer has stopped, after every command has been completed or rerouted. */
   readonly onStop: () => void;
 }
 
@@ -116,7 +116,7 @@ export class Sequencer implements Route {
     return this.#ownership.confirm();
   }
 
-  /** Completes the running batch, lets `heir` take over at once, and stops. An `heir` of 0 stands for any front end. */
+  /** Completes the running batch, lets `heir` take over at once, and stops. An `heir` of 0 means any front end. */
   async handOver(heir: bigint): Promise<void> {
     this.#isHandingOver = true;
     try {
@@ -175,7 +175,7 @@ export class Sequencer implements Route {
     };
     this.#running = { batch, attempt };
     const outcome = await runBatch(this.#deps, this.#transactions, attempt).catch((error: unknown) => error as Error);
-    // `stop` has answered the commands, and the next sequencer finds out whether they were committed.
+    // `stop` has completed the commands, and the next sequencer finds out whether they were committed.
     if (!this.isOpen) return;
     this.#running = this.#undeterminedSince = undefined;
     if (outcome instanceof Error) return this.#recover(batch, attempt, outcome, startedAt);

@@ -8,7 +8,7 @@ export class SharedRounds {
     this.#run = run;
   }
 
-  /** Settles as a round that starts after this call does. */
+  /** Settles with the outcome of a round that starts after this call. */
   next(): Promise<void> {
     if (this.#next !== undefined) return this.#next;
     const next = this.#running.then(() => {

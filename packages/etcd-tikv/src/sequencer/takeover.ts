@@ -26,7 +26,7 @@ export interface TakeoverDeps {
   readonly logger: Logger;
 }
 
-/** What a takeover needs to decide whether, and with how much history, a store is served. */
+/** The resources with which a takeover decides whether, and with how much history, a store is served. */
 export interface OpeningDeps extends TakeoverDeps {
   /** Whether a missing store is an error. Otherwise it is created. */
   readonly mustExist: boolean;
@@ -41,7 +41,7 @@ export interface Ownership {
   readonly readTs: bigint;
 }
 
-/** What a new sequencer starts with. */
+/** The initial state of a new sequencer. */
 export interface Term {
   readonly position: Position;
   readonly owner: Owner;
@@ -53,10 +53,11 @@ export interface Term {
 export async function readOwnership({ tikv, layout }: TakeoverDeps): Promise<Ownership | undefined> {
   const snapshot = await tikv.snapshot();
   snapshot.release();
-  const [stored, owner, lastRow] = await snapshot.batchGet([layout.head, layout.owner, layout.lastRow]);
+  const keys = [layout.head, layout.owner, layout.lastRow, layout.restoreMarker];
+  const [stored, owner, lastRow, restoreMarker] = await snapshot.batchGet(keys);
   if (stored !== undefined) {
     const head = decodeHead(stored);
-    if (owner === undefined || lastRow === undefined) throw incomplete(layout);
+    if (owner === undefined || lastRow === undefined || restoreMarker !== undefined) throw incomplete(layout);
     return { head, owner: decodeOwner(owner), readTs: snapshot.timestamp };
   }
   const found = await snapshot.scan({ prefix: layout.prefix }, { limit: 1, keyOnly: true });

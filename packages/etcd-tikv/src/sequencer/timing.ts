@@ -4,11 +4,11 @@ export interface Timing {
   readonly heartbeatMs: number;
   /** How often a sequencer checks that it still owns the store, and pings the other front ends. */
   readonly probeMs: number;
-  /** How long a head, a stream or a sequencer's checks may stand still before a takeover or a step-down. */
+  /** How long a head, a stream or a sequencer's checks may make no progress before a takeover or a step-down. */
   readonly stallMs: number;
   /** How long a sequencer's batches may keep failing before it steps down. */
   readonly failingMs: number;
-  /** The pause after a failure, and between looks at a store without a reachable sequencer. */
+  /** The pause after a failure, and between polls of a store without a reachable sequencer. */
   readonly retryMs: number;
   /** The time limit of a client's write or linearizable read, as in etcd. */
   readonly requestMs: number;
@@ -17,7 +17,7 @@ export interface Timing {
   /** How long the complaint of a front end that is cut off from the sequencer counts without being renewed. */
   readonly complaintMs: number;
   /** How long a front end that had to give up the sequencer's role lets the others go first. */
-  readonly standBackMs: number;
+  readonly backoffMs: number;
 }
 
 export function timingOf(electionTimeoutMs: number): Timing {
@@ -30,6 +30,6 @@ export function timingOf(electionTimeoutMs: number): Timing {
     requestMs: 5000 + 2 * electionTimeoutMs,
     absentMs: 30_000,
     complaintMs: 9 * electionTimeoutMs,
-    standBackMs: 300_000,
+    backoffMs: 300_000,
   };
 }

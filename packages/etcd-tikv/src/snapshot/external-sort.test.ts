@@ -34,7 +34,7 @@ test.each([
   await sort.close();
 });
 
-test('a merge reads large values only when their turn has come', async () => {
+test('a merge reads large values only when they are next in order', async () => {
   const file = await new MemoryDisk().open('sort');
   let readBytes = 0;
   const read: typeof file.read = (offset, length) => {

@@ -25,7 +25,7 @@ import type {
   StoredTxn,
 } from '@tikv-client/etcd-server/internal';
 import { waitWithin } from '@tikv-client/runtime';
-import type { Clock, Logger } from '@tikv-client/runtime';
+import type { Logger } from '@tikv-client/runtime';
 import { TikvError, TxnAbortedByGcError } from 'tikv-client';
 import type { Position } from '../format/head.js';
 import type { Layout } from '../format/layout.js';
@@ -36,19 +36,18 @@ import { LogPages } from '../read/log-pages.js';
 import { PositionReader } from '../read/position-reader.js';
 import type { ReadLimits, ReadParts } from '../read/position-reader.js';
 import { RangeCounts } from '../read/range-counts.js';
+import { ReadHealth } from '../read/read-health.js';
+import type { ReadHealthDeps } from '../read/read-health.js';
 import { RecentBatches } from '../read/recent-batches.js';
 import { scanRows } from '../read/scan-rows.js';
-import type { TikvAccess } from '../read/tikv-access.js';
 import { unwritableKeys } from '../read/unwritable-keys.js';
 import { loadKeys } from '../state/load-keys.js';
 import { partialState } from '../state/partial-state.js';
 import { SmallTables } from '../state/small-tables.js';
 import type { Update } from './update.js';
 
-export interface TikvStoreDeps {
-  readonly tikv: TikvAccess;
+export interface TikvStoreDeps extends ReadHealthDeps {
   readonly layout: Layout;
-  readonly clock: Clock;
   readonly logger: Logger;
   readonly maxReadBytes: number;
   /** How long a renewal waits for each page of its lease's keys, in milliseconds. */
@@ -79,6 +78,7 @@ export class TikvStore implements ServedStore {
   /** All leases while this front end is the sequencer, and otherwise none. */
   leases = new Map<bigint, LeaseRow>();
   readonly state: ServedState;
+  readonly health: ReadHealth;
   readonly #deps: TikvStoreDeps;
   readonly #parts: ReadParts;
   readonly #observers = new Set<StoreObserver>();
@@ -88,8 +88,9 @@ export class TikvStore implements ServedStore {
   constructor(deps: TikvStoreDeps) {
     const { auth, alarms, downgrade } = this.tables;
     this.#deps = deps;
+    this.health = new ReadHealth(deps);
     this.#parts = {
-      tikv: deps.tikv,
+      snapshots: this.health,
       layout: deps.layout,
       recent: new RecentBatches(),
       pages: new LogPages(),
