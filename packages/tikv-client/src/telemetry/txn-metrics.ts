@@ -34,11 +34,7 @@ export function txnMetrics(meter: Meter, clock: Pick<Clock, 'monotonic'>): Obser
   const conflicts = counter('txn_write_conflict_counter', 'Write conflicts');
   const flushSeconds = histogram('pipelined_flush_duration', callSeconds, 'Duration of pipelined flushes');
   const flushKeys = histogram('pipelined_flush_len', writtenKeys, 'Keys per pipelined flush');
-  const flushBytes = histogram(
-    'pipelined_flush_size',
-    writtenBytes,
-    'Bytes of keys and values per committed transaction',
-  );
+  const flushBytes = histogram('pipelined_flush_size', writtenBytes, 'Bytes of keys and values per pipelined flush');
   const resolutions = counter('lock_resolver_actions_total', 'Lock resolver actions');
   return async (about, work) => {
     const start = clock.monotonic();

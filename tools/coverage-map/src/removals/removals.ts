@@ -69,7 +69,7 @@ export const removals: readonly Removal[] = [
   {
     of: 'integration_tests/1pc_test.go Test1PCIsolation',
     what: 'a store commits above what it has let others read',
-    source: 'packages/embedded-tikv/src/command/txn/txn-request.ts',
+    source: 'packages/embedded-tikv/src/command/txn/raise-max-ts.ts',
     from: 'txn.options.seededBugs.maxTsNotRaisedByRead === true',
     to: 'true',
   },
@@ -182,7 +182,7 @@ export const removals: readonly Removal[] = [
     of: 'internal/locate/region_request3_test.go TestSendReqWithReplicaSelector',
     what: 'others are asked once the leader has had its attempts',
     source: 'packages/region-cache/src/replica/replica-selector.ts',
-    from: "trial.attempts < (trial.has('dataNotReady') && !isLeader ? 2 : 1)",
+    from: 'trial.attempts < (hasSecondAttempt ? 2 : 1)',
     to: 'false',
   },
   {

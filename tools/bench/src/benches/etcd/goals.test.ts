@@ -7,7 +7,7 @@ const ours = { serverMicros: 45, p50: 500 };
 test('with concurrent callers, an engine is compared by operations per server core', () => {
   const verdict = compareWithEtcd('memory', { clients: 64 }, ours, etcd);
   expect(verdict).toEqual({ engine: 'memory', metric: 'operations per core', value: 2, goal: 1.5 });
-  expect(compareWithEtcd('rocksdb', { clients: 64 }, ours, etcd).goal).toBe(1);
+  expect(compareWithEtcd('rocksdb', { clients: 64 }, ours, etcd).goal).toBe(1.25);
 });
 
 test('with a single caller, it is compared by median latency', () => {

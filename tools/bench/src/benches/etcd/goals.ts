@@ -2,7 +2,7 @@ import type { Result } from '../../measure/rounds.js';
 import type { Width } from './loads.js';
 
 /** Operations per server core, as a multiple of etcd's, for each engine of `etcd-raft`. */
-export const perCoreGoals = { memory: 1.5, rocksdb: 1 } as const;
+export const perCoreGoals = { memory: 1.5, rocksdb: 1.25 } as const;
 
 /** The comparison of one engine with etcd under one load. */
 export interface Verdict {
