@@ -1,5 +1,5 @@
-// Bundles packages to ESM and CommonJS, all of them in one process, which takes seconds. Types are a task of their own: emit-types.mjs.
-// `node tools/bundle.mjs` takes every package, `node ../../tools/bundle.mjs .` the one it is called in.
+// Bundles packages to ESM and CommonJS in one process, which takes seconds. emit-types.mjs emits the types separately.
+// `node tools/bundle.mjs` builds every package, and `node ../../tools/bundle.mjs .` the current one.
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -7,8 +7,8 @@ import { build } from 'tsup';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 /**
- * Servers that others start by the dozen, and wait for. With the code of other packages inside a start costs a third: most of it was the
- * finding and reading of some hundred files.
+ * Servers that tests start by the dozen. Bundling their dependencies cuts the startup cost to a third, because most of
+ * it is resolving and reading hundreds of files.
  */
 const selfContained = new Set(['@tikv-client/etcd-raft']);
 const asked = process.argv.slice(2).map((folder) => resolve(folder));
@@ -26,7 +26,8 @@ async function bundle(folder) {
   const modules = entries.map((entry) => [entry.import.default, entry.source]);
   const programs = Object.values(bin).map((file) => [file, file.replace('/dist/', '/src/').replace(/\.js$/, '.ts')]);
   clean(join(folder, 'dist'));
-  // A program runs as an ES module, so it has no CommonJS twin, and shares the library's code unless it has all of its own.
+  // A program runs as an ES module, so it needs no CommonJS build. It shares the library's chunks unless it is
+  // self-contained.
   const [shared, whole] = selfContained.has(name) ? [[], programs] : [programs, []];
   await Promise.all([
     bundleAs('esm', folder, [...modules, ...shared]),
@@ -35,7 +36,7 @@ async function bundle(folder) {
   ]);
 }
 
-/** Chunks are named for their content, so older ones would stay and be published. */
+/** Chunk names are content hashes, so stale chunks would otherwise remain and be published. */
 function clean(dist) {
   for (const name of existsSync(dist) ? readdirSync(dist) : []) {
     if (!name.startsWith('types')) rmSync(join(dist, name), { recursive: true });
@@ -47,10 +48,10 @@ async function bundleAs(format, folder, files) {
     ...settings(folder, files),
     format,
     sourcemap: true,
-    // What is not the package's own is imported from where its user installed it.
+    // Dependencies are not bundled. They are imported from the user's installation.
     skipNodeModulesBundle: true,
     esbuildOptions(options) {
-      // The sources lie in the package already.
+      // The package already contains its sources.
       options.sourcesContent = false;
       if (format === 'cjs') useOnlyCommonJs(options);
     },
@@ -84,10 +85,12 @@ async function bundleSharedCjs(folder, modules) {
     );
 }
 
-/** A program with everything that it imports, in a folder of its own. What it loads on demand stays a file for itself. */
+/**
+ * Bundles a program with all its imports into a separate folder. Modules that it loads on demand remain separate files.
+ */
 async function bundleWhole(folder, [output, source], optional) {
   const outDir = join(folder, dirname(output));
-  // Native code lies beside its JavaScript.
+  // Packages with native code stay external, because they load it relative to their JavaScript.
   const external = ['bcrypt', ...optional];
   let inputs = {};
   await build({
@@ -107,7 +110,7 @@ async function bundleWhole(folder, [output, source], optional) {
   writeFileSync(join(outDir, 'LICENSES.txt'), licenses(Object.keys(inputs)));
 }
 
-/** What the authors of bundled packages want said wherever their code goes. */
+/** Collects the license notices that must accompany the code of bundled packages. */
 function licenses(files) {
   const paths = files.map((file) => resolve(file).replaceAll(sep, '/'));
   const packages = new Set(paths.flatMap((path) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(path) ?? []));

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 
 /**
- * Says how a run ended in one plain line. Under an npm script the line goes to a file, and the script prints it at its very
- * end, behind the times.
+ * Prints a run's result in one plain line. Under an npm script the line goes to a file, and the script prints it last,
+ * after the timings.
  */
 export function closingLine({
   passed,

@@ -31,7 +31,8 @@ function collect(name) {
   for (const file of readdirSync(from, { recursive: true, encoding: 'utf8' })) {
     if (!file.endsWith('.d.ts') || file.endsWith('.test.d.ts')) continue;
     const text = readFileSync(join(from, file), 'utf8');
-    // Inferred, where a declaration leaves out the type. Before TypeScript 5.7 it is an error in the program of whoever uses the package.
+    // TypeScript infers this type parameter where a declaration omits its type. Before TypeScript 5.7, it is an error
+    // in the user's program.
     if (/\b(?:Uint8Array|Buffer|DataView)</.test(text)) {
       console.error(`packages/${name}/src/${file}: a byte array has a type parameter, which older compilers reject`);
       process.exitCode = 1;

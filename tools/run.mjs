@@ -1,4 +1,5 @@
-// Entry of every npm script: installs and builds what is missing, then runs the asked job. Needs Node and npm, nothing else.
+// The entry point of every npm script. It installs and builds what is missing, then runs the job. It needs only Node
+// and npm.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createHash } from 'node:crypto';
@@ -141,7 +142,7 @@ const jobs = {
   },
 };
 
-/** Installs what is missing: for the demo only what runs, a tenth of what developing takes. */
+/** Installs missing dependencies. The demo needs only the runtime dependencies, a tenth of a development install. */
 async function install({ scope = 'everything' } = {}) {
   const stamp = join(root, 'node_modules/.installed');
   const inputs = ['package.json', 'pnpm-lock.yaml', 'pnpm-workspace.yaml', ...manifests()];
@@ -168,7 +169,7 @@ function manifests() {
     .sort();
 }
 
-/** JavaScript of every package: all that programs and tests need. */
+/** Builds the JavaScript of every package, which is all that programs and tests need. */
 async function bundle(needs) {
   await install(needs);
   await step('build', node('tools/bundle.mjs'));
@@ -203,7 +204,7 @@ async function readmes() {
 async function step(name, [command, ...commandArgs], { failFast = true, env = environment } = {}) {
   process.stdout.write(`${name} ...\n`);
   const begin = performance.now();
-  // A screen is handed on as it is; elsewhere the lines pass through here, which tells when the first one came.
+  // A terminal is inherited. Otherwise the output is piped through this process, to time its first line.
   const stdout = name === 'demo' && !process.stdout.isTTY ? 'pipe' : 'inherit';
   const child = spawn(command, commandArgs, { cwd: root, stdio: ['inherit', stdout, 'inherit'], env });
   child.stdout?.once('data', () => writeFileSync(firstSignFile, ''));
@@ -219,7 +220,7 @@ async function step(name, [command, ...commandArgs], { failFast = true, env = en
   }
 }
 
-/** Ends the process once all is written: a pipe holds 64 KiB, and its reader may be slow. */
+/** Exits once the output is flushed. A pipe holds only 64 KiB, and its reader may be slow. */
 function finish(status, failedPart) {
   const times = parts.map(([name, seconds]) => `${name} ${seconds.toFixed(1)} s`).join(', ') + firstSign();
   process.stdout.write(failedPart ? `${job}: "${failedPart}" failed (${times})\n` : `${job}: ${times}\n`);
@@ -228,7 +229,7 @@ function finish(status, failedPart) {
   return new Promise(() => process.stdout.write('', () => process.exit(status)));
 }
 
-/** When the first test had run or the demo had said something, counted from the command. */
+/** Describes the time from the start of the command to the first test or the demo's first line. */
 function firstSign() {
   if (!existsSync(firstSignFile)) return '';
   const seconds = (statSync(firstSignFile).mtimeMs - performance.timeOrigin) / 1000;

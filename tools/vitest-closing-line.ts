@@ -2,9 +2,9 @@ import { existsSync, writeFileSync } from 'node:fs';
 import type { Reporter, TestModule } from 'vitest/node';
 import { closingLine } from './closing-line.js';
 
-/** Ends a run over all packages with one plain line that any log reader understands. */
+/** Ends a run over all packages with one plain summary line that any log parser can read. */
 export default class ClosingLine implements Reporter {
-  /** Whoever started the run hears when the first test has ended. */
+  /** Signals to the calling script that the first test has finished. */
   onTestCaseResult(): void {
     const file = process.env['FIRST_SIGN_FILE'];
     if (file !== undefined && !existsSync(file)) writeFileSync(file, '');
@@ -24,7 +24,7 @@ export default class ClosingLine implements Reporter {
         else if (state === 'failed') failed += 1;
         else {
           skipped += 1;
-          // Its first line: Node adds who asked for a module that is not there.
+          // Keep only the first line, because Node appends the require stack of a missing module.
           const reason = result.state === 'skipped' ? result.note?.split('\n', 1)[0] : undefined;
           if (reason !== undefined) reasons.set(reason, (reasons.get(reason) ?? 0) + 1);
         }

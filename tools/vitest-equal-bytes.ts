@@ -1,5 +1,6 @@
 // Makes `toEqual` quick for byte arrays, which Vitest compares element by element and then again as object properties.
-// This is a module of its own because the setup file runs for every test file, and the tester must be added once per process.
+// This is a separate module because the setup file runs for every test file, and the tester must be added once per
+// process.
 import { expect } from 'vitest';
 
 /** Decides only when two arrays of one class hold the same bytes. Every other case is left to Vitest. */

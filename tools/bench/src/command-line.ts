@@ -62,7 +62,7 @@ The full etcd benchmark takes about an hour:
 `;
 }
 
-/** Returns undefined for `--help`. Throws an `Error` of one line for invalid arguments. */
+/** Returns undefined for `--help`. Throws a one-line `Error` for invalid arguments. */
 export async function parseCommandLine(args: readonly string[]): Promise<CommandLine | undefined> {
   const { values, positionals } = parseArgs({ args: [...args], allowPositionals: true, options: flags });
   const { help, against, rounds: givenRounds, operations: givenOperations, ...passed } = values;

@@ -1,4 +1,4 @@
-// Measures ours and peers side by side in one run: `npm run bench -- --help`.
+// Measures our packages and third-party equivalents in one run: `npm run bench -- --help`.
 import { loadavg } from 'node:os';
 import { runAgainst } from './against/run-against.js';
 import { parseCommandLine, usage } from './command-line.js';

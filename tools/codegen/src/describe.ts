@@ -1,4 +1,4 @@
-/** What `buf build` says of a folder of `.proto` files, as far as it is used here. */
+/** The parts of `buf build`'s output for a folder of `.proto` files that are used here. */
 export interface FileSet {
   readonly file: readonly {
     readonly package?: string;
@@ -31,7 +31,7 @@ interface EnumType {
   readonly value: readonly { readonly name: string; readonly number?: number }[];
 }
 
-/** A module that describes messages, for who reads and writes them as JSON: the generated codecs know no names. */
+/** Generates a module that describes the messages for JSON conversion. The generated codecs have no field names. */
 export function describe({ file }: FileSet): string {
   const messages: Record<string, readonly string[]> = {};
   const enums: Record<string, Record<string, number>> = {};

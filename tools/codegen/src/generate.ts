@@ -25,8 +25,8 @@ const pluginOptions = [
 const require = createRequire(import.meta.url);
 
 /**
- * The generated files of one folder of `.proto` files, by name; `described`: with the module of `describe`. Nothing is fetched: compiler
- * and plugin are installed packages.
+ * Returns the generated files for one folder of `.proto` files, by name. `described` adds the module from `describe`.
+ * Nothing is downloaded, because the compiler and the plugin are installed packages.
  */
 export function generate(protoFolder: string, described: boolean): Map<string, string> {
   const scratch = mkdtempSync(join(tmpdir(), 'codegen-'));
@@ -39,14 +39,14 @@ export function generate(protoFolder: string, described: boolean): Map<string, s
       void execFileSync(process.execPath, [buf, ...args], {
         stdio: ['ignore', 'inherit', 'inherit'],
         cwd: scratch,
-        // The compiler keeps a cache; it has no business in the home folder.
+        // Keep the compiler's cache out of the user's home directory.
         env: { ...process.env, HOME: scratch, XDG_CACHE_HOME: scratch, BUF_CACHE_DIR: join(scratch, 'cache') },
       });
     run('generate', protoFolder, '--template', JSON.stringify(template));
     const files = new Map<string, string>();
     for (const name of readdirSync(out).toSorted())
       files.set(name, rewrite(name, readFileSync(join(out, name), 'utf8')));
-    // A file with nothing but a service holds no messages: paths are in the method tables.
+    // Drop files that define only a service and no messages. Its paths are in the method tables.
     for (const [name, text] of files) if (!text.includes('export ')) files.delete(name);
     if (described) {
       const built = join(scratch, 'files.json');

@@ -56,7 +56,7 @@ type Builtin = Date | Function;
 export interface MessageFns<T> {}
 `;
 
-test('bounds, nesting and ranges go to the wire package', () => {
+test('checks of bounds, nesting and ranges are delegated to the wire package', () => {
   expect(rewrite('a.ts', generated)).toBe(`// Generated from a.proto by "npm run codegen". Do not edit.
 
 import { BinaryReader, BinaryWriter, type DeepPartial, type MessageFns } from "@tikv-client/wire";
@@ -95,6 +95,6 @@ test.each([
   ['another way of skipping', 'reader.skip(tag & 7);', 'reader.skipType(tag & 7);'],
   ['another way of ending', 'reader.len : reader.pos + length', 'reader.end : reader.pos + length'],
   ['another check of ranges', 'BigInt.asUintN(64, message.id) !== message.id', '!fits(BigInt.asUintN(64, message.id))'],
-])('%s is refused, not passed on', (_, from, to) => {
+])('%s is rejected, not passed through', (_, from, to) => {
   expect(() => rewrite('a.ts', generated.replace(from, to))).toThrow('has ts-proto changed?');
 });

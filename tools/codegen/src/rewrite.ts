@@ -1,7 +1,7 @@
 /**
- * Turns ts-proto's output into code on `@tikv-client/wire`: bounds and nesting are checked by the reader, 64-bit ranges by the
- * writer, and the types that every file repeats come from one place. Fails if something it expects is not there, so that a new
- * version of ts-proto cannot slip through half rewritten.
+ * Rewrites ts-proto's output to use `@tikv-client/wire`. The reader checks bounds and nesting, the writer checks 64-bit
+ * ranges, and the types that every file repeats are imported from one place. Throws if an expected pattern is missing,
+ * so that the output of a new ts-proto version is never partly rewritten.
  */
 export function rewrite(name: string, source: string): string {
   const proto = name.replace(/\.ts$/, '.proto');

@@ -2,7 +2,7 @@
 export interface Target {
   readonly proto: string;
   readonly out: string;
-  /** With a description of the messages, for JSON. */
+  /** Whether to also generate a description of the messages, for JSON conversion. */
   readonly described?: boolean;
 }
 

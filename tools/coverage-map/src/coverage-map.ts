@@ -1,4 +1,4 @@
-/** One case of somebody else's test suite and what stands for it here. Test ids are `file :: title > title`. */
+/** One case of another project's test suite, and our tests that cover it. Test ids are `file :: title > title`. */
 export interface Row {
   readonly file: string;
   readonly suite?: string;
@@ -40,7 +40,7 @@ export function readResults(report: unknown, root: string): Results {
   return results;
 }
 
-/** What is wrong with the map, one sentence each. */
+/** Returns the map's problems, one sentence each. */
 export function problems(rows: readonly Row[], results: Results): string[] {
   const found: string[] = [];
   const seen = new Set<string>();
@@ -72,7 +72,7 @@ export function adopt(rows: readonly Row[], results: Results): Row[] {
     if (row.status !== 'not yet') return row;
     const word = new RegExp(`\\b${row.test}\\b`);
     let ids = passed.filter((id) => id.includes(`${row.file}`) && word.test(id));
-    // Two suites of one file may have cases of one name: then the title has to name the suite.
+    // If two suites of one file have cases with the same name, the title must also name the suite.
     const twins = rows.filter((other) => other.file === row.file && other.test === row.test);
     if (twins.length > 1) ids = ids.filter((id) => row.suite !== undefined && id.includes(row.suite));
     return ids.length === 0 ? row : { ...row, status: 'test', ids };

@@ -1,4 +1,4 @@
 import { configureGlobal } from 'fast-check';
 
-// That a property fails is all that counts here; its smallest example is of no interest.
+// Only whether a property fails matters here, so skip shrinking.
 configureGlobal({ endOnFailure: true });

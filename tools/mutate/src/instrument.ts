@@ -25,7 +25,7 @@ const logger = {
   fatal: silent,
 };
 
-/** Puts every mutant of the files (globs below `folder`) into them, each behind a switch. */
+/** Instruments the files (globs relative to `folder`) with all their mutants, each behind a switch. */
 export async function instrument(folder: string, globs: readonly string[]): Promise<Instrumented> {
   const files = readdirSync(`${folder}/src`, { recursive: true, encoding: 'utf8' })
     .map((name) => `src/${name}`)
@@ -38,7 +38,7 @@ export async function instrument(folder: string, globs: readonly string[]): Prom
   const result = await new Instrumenter(logger).instrument(files, {
     plugins: null,
     ignorers: [],
-    // Texts are judged by reading, objects by the compiler.
+    // String literals are checked by review, and object literals by the compiler.
     excludedMutations: ['StringLiteral', 'ObjectLiteral'],
   });
   return {

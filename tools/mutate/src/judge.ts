@@ -7,14 +7,16 @@ import type { Instrumented } from './instrument.js';
 import { planVariable } from './plan.js';
 import type { Judged, Plan, TestEvent, Verdict } from './plan.js';
 
-/** Under a mutant nothing ends for as long: it never will. */
+/** A mutant counts as hanging if the tests report no event for this long. */
 const silenceMs = 60_000;
-/** CPU that one test may cost: little at first, more once the quick tests have noticed most. */
+/**
+ * The CPU budget of one test. It is low in the first pass, and higher once the quick tests have detected most mutants.
+ */
 const longestCpuMs = { first: 5000, second: 20_000 };
 
 export interface Judgement {
   readonly judged: readonly Judged[];
-  /** Tests that fail without any mutant, maybe only after some. */
+  /** Tests that fail without an active mutant, possibly only after running under some. */
   readonly spoilt: readonly string[];
 }
 
@@ -55,7 +57,7 @@ export async function judge(folder: string, { sources, mutants }: Instrumented):
   }
 }
 
-/** Whether the run came to its end. */
+/** Returns whether the run completed. */
 async function runTests(folder: string, plan: Plan, path: string): Promise<boolean> {
   writeFileSync(path, JSON.stringify(plan));
   writeFileSync(plan.events, '');
@@ -102,7 +104,7 @@ function verdicts(
   const verdictOf = (id: string): Verdict => {
     if (noticed.has(id)) return 'noticed';
     if (hanging.has(id)) return 'hangs';
-    // Tests that use what a module has made while loading use what was made without the mutant.
+    // A value that is computed at module load time was computed without the mutant, so tests cannot detect it.
     if (constant.has(id)) return 'constant';
     return covered.has(id) ? 'survived' : 'not tested';
   };

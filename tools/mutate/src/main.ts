@@ -1,4 +1,5 @@
-// Puts small bugs into the pure cores, one at a time, and tells which of them no test notices: `npm run mutate [PACKAGE [FILE…]]`.
+// Mutates the pure cores, one mutant at a time, and reports those that no test detects:
+// `npm run mutate [PACKAGE [FILE…]]`.
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -6,7 +7,7 @@ import { instrument } from './instrument.js';
 import { judge } from './judge.js';
 import type { Judged } from './plan.js';
 
-/** What decides, in each package; globs below the package. */
+/** The files with each package's decision logic, as globs relative to the package. */
 const cores: Readonly<Record<string, readonly string[]>> = {
   checkers: ['src/**/*.ts'],
   codec: ['src/**/*.ts'],
@@ -33,7 +34,7 @@ for (const core of name === undefined ? Object.keys(cores) : [name]) {
   process.stdout.write(`${core}: ${summaryOf(judged)}\n`);
 }
 
-/** What to mend in the arguments. Files may be of any package and are named from its folder. */
+/** Returns the problem with the arguments, if any. Files can be in any package, and are relative to its folder. */
 function mistakeIn(core: string, named: readonly string[]): string | undefined {
   if (!existsSync(`${packages}/${core}`)) return `there is no package ${core}`;
   if (named.length === 0 && !Object.hasOwn(cores, core))

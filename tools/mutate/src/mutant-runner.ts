@@ -3,7 +3,7 @@ import { TestRunner } from 'vitest';
 import type { RunnerTestCase as Test } from 'vitest';
 import type { Plan, TestEvent } from './plan.js';
 
-/** What the instrumented sources look at and write to. */
+/** The global state that the instrumented sources read and write. */
 interface Switches {
   activeMutant?: string | undefined;
   currentTestId?: string | undefined;
@@ -20,8 +20,8 @@ const ended = new Set(plan.ended);
 const tell = (event: TestEvent): void => appendFileSync(plan.events, `${JSON.stringify(event)}\n`);
 
 /**
- * Performs each test once as it is, then once under every mutant that it passes and nobody has noticed yet, and at last as it is
- * again. All happens in one process with its modules loaded once, which takes milliseconds a mutant instead of seconds.
+ * Runs each test unmutated, then under every undetected mutant that it covers, and finally unmutated again. Modules are
+ * loaded once in one process, so a mutant takes milliseconds instead of seconds.
  */
 export default class MutantRunner extends TestRunner {
   #covered: readonly string[] = [];
@@ -37,7 +37,7 @@ export default class MutantRunner extends TestRunner {
     if (ended.has(test.id)) test.mode = 'skip';
     this.#mutants = [];
     this.#spoilt = false;
-    // The last try ends by skipping.
+    // Repeat until the last attempt skips the test.
     test.repeats = Infinity;
   }
 
@@ -85,7 +85,7 @@ export default class MutantRunner extends TestRunner {
     const mutant = switches.activeMutant;
     switches.activeMutant = undefined;
     switches.hitCount = undefined;
-    // What is passed now is passed by modules that load.
+    // From here on, coverage comes from modules that are loading.
     switches.currentTestId = undefined;
     if (mutant !== undefined) {
       if (!failed) return;

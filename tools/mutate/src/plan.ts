@@ -1,26 +1,29 @@
 import type { Mutant } from '@stryker-mutator/api/core';
 
-/** What a run of the tests is told. */
+/** The input of a test run. */
 export interface Plan {
-  /** Sources with all mutants in them, each asleep, by absolute path. */
+  /** The instrumented sources, with all mutants inactive, by absolute path. */
   readonly sources: Readonly<Record<string, string>>;
-  /** File that the run adds its events to, a line of JSON each. */
+  /** The file to which the run appends its events, as JSON lines. */
   readonly events: string;
-  /** Ids of mutants that need no further try. */
+  /** The ids of mutants that already have a verdict. */
   readonly settled: readonly string[];
-  /** Tests that are through. */
+  /** The tests that have completed. */
   readonly ended: readonly string[];
-  /** A test that would work for longer under all that is left for it runs under none: each that it does not notice costs a whole run. */
+  /**
+   * A test is skipped if running it under all its remaining mutants would take more CPU time than this. Each mutant
+   * that it does not detect costs a full run of the test.
+   */
   readonly longestCpuMs: number;
 }
 
 export type TestEvent =
-  /** A test begins under a mutant; the last one before silence is the one that hangs. */
+  /** A test starts under a mutant. If events stop, the last such mutant is the one that hangs. */
   | { readonly kind: 'try'; readonly mutant: string }
   | { readonly kind: 'noticed'; readonly mutant: string; readonly test: string }
   /**
-   * The test is through; `covered` are the mutants whose places it passed, `spoilt` says that it fails without any mutant by now, `leftOut`
-   * that it was tried under none, as all that nobody has noticed yet would take too long.
+   * The test has completed. `covered` lists the mutants whose code it executed. `spoilt` means that it now fails
+   * without a mutant. `leftOut` means that it ran under no mutant, because the undetected ones would take too long.
    */
   | {
       readonly kind: 'ended';
@@ -30,7 +33,7 @@ export type TestEvent =
       readonly spoilt: boolean;
       readonly leftOut: boolean;
     }
-  /** Mutants that are passed while modules load. */
+  /** Mutants whose code runs while modules load. */
   | { readonly kind: 'static'; readonly mutants: readonly string[] };
 
 export type Verdict = 'noticed' | 'hangs' | 'survived' | 'not tested' | 'constant';

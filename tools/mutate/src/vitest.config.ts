@@ -7,7 +7,7 @@ import ShortFilesFirst from './short-files-first.js';
 const { sources } = JSON.parse(readFileSync(process.env['MUTATE_PLAN'] ?? '', 'utf8')) as Plan;
 const beside = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 
-/** The tests of one package alone, on its sources with mutants; its neighbours are taken as they were built. */
+/** Runs the tests of one package on its mutated sources. Other packages come from their builds. */
 export default defineConfig({
   plugins: [{ name: 'mutants', enforce: 'pre', transform: (_code, id) => sources[id] }],
   test: {
@@ -17,9 +17,9 @@ export default defineConfig({
     sequence: { sequencer: ShortFilesFirst },
     runner: beside('./mutant-runner.ts'),
     setupFiles: [beside('./first-failure.ts')],
-    // The runner has limits of its own, by what a test takes without a mutant.
+    // The runner sets its own limits, based on each test's duration without a mutant.
     testTimeout: 0,
-    // One thread: what hangs is ended with its process.
+    // Use one thread, so that killing the process also stops a test that hangs.
     pool: 'threads',
     maxWorkers: 1,
     isolate: false,

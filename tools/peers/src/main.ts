@@ -47,5 +47,5 @@ const failures = total(({ failed }) => failed.length);
 const skips = total(({ skipped }) => [...skipped.values()].reduce((sum, count) => sum + count, 0));
 const note = results.at(-1)?.closing;
 closingLine({ passed: total(({ passed }) => passed), failed: failures, skipped: skips, note });
-// A pipe holds 64 KiB: whoever reads slowly gets the rest before the end.
+// Flush before exiting. A pipe holds only 64 KiB, and its reader may be slow.
 process.stdout.write('', () => process.exit(failures === 0 ? 0 : 1));

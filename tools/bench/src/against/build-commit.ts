@@ -8,7 +8,7 @@ import { say } from '../measure/tables.js';
 /** The root of this checkout. */
 export const root = fileURLToPath(new URL('../../../..', import.meta.url));
 
-/** Returns the short hash of a commit. Throws an `Error` of one line if there is none. */
+/** Returns the short hash of a commit. Throws a one-line `Error` if the commit does not exist. */
 export function resolveCommit(name: string): string {
   const args = ['rev-parse', '--verify', '--quiet', '--short=12', '--end-of-options', `${name}^{commit}`];
   try {

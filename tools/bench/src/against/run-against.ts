@@ -25,7 +25,7 @@ function alternate(commit: string, otherTree: string, { name, rounds, roundArgs 
   const other = { label: commit, tree: otherTree, rounds: [] as TextTable[][] };
   const current = { label: 'this checkout', tree: root, rounds: [] as TextTable[][] };
   for (let round = 0; round < rounds; round += 1) {
-    // Neither is always first, on a machine that warms up or slows down.
+    // Alternate the order, so that a machine that warms up or slows down favours neither side.
     for (const side of round % 2 === 0 ? [other, current] : [current, other]) {
       say(`\n${name}, round ${round + 1} of ${rounds}: ${side.label}`);
       const tables = runRound(side.tree, roundArgs);

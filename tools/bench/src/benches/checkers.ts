@@ -16,7 +16,7 @@ import { say } from '../measure/tables.js';
 const [keys, operationsPerKey, clientsPerKey] = [10, 5_000, 20];
 const [listOperations, lists, sessions] = [100_000, 50, 20];
 
-/** How long verdicts on large histories take, beside porcupine's on the same one. */
+/** Measures the checkers on large histories, and porcupine on the same register history. */
 export async function checkers(): Promise<void> {
   const history = listHistory();
   const appends = timed(() => checkListAppend(history, { realTime: true }).result);
@@ -36,7 +36,7 @@ export async function checkers(): Promise<void> {
   );
 }
 
-/** In seconds of CPU: other programs do not count. */
+/** Measures in CPU seconds, so that other processes do not affect the result. */
 function timed<T>(work: () => T): { readonly result: T; readonly seconds: string } {
   const begin = process.cpuUsage();
   const result = work();
@@ -44,7 +44,7 @@ function timed<T>(work: () => T): { readonly result: T; readonly seconds: string
   return { result, seconds: ((user + system) / 1e6).toFixed(2) };
 }
 
-/** Sessions that run at the same time; each transaction takes place at one moment of its own. */
+/** Generates a history of concurrent sessions, in which each transaction takes effect at a distinct instant. */
 function listHistory(): ReturnType<TransactionRecorder['transactions']> {
   const random = new SeededRandom(1);
   const recorder = new TransactionRecorder({ time: () => 0, maxSteps: Infinity });
@@ -99,7 +99,10 @@ interface Running {
   answer: Answer | undefined;
 }
 
-/** Registers of few values, so that the zones of unique ones do not help: the search has to decide. */
+/**
+ * Generates a register history with few distinct values. The fast path for unique values does not apply, so the checker
+ * has to search.
+ */
 function registerHistory(): { recorder: HistoryRecorder; operations: Operation<Call, Answer>[] } {
   const random = new SeededRandom(1);
   const recorder = new HistoryRecorder({ time: () => 0 });
@@ -140,7 +143,7 @@ function registerHistory(): { recorder: HistoryRecorder; operations: Operation<C
   return { recorder, operations };
 }
 
-/** The program of `tools/peers` that judges histories; it gives up after 60 s. */
+/** Checks the history with the porcupine program of `tools/peers`, which times out after 60 s. */
 async function porcupine(
   operations: readonly Operation<Call, Answer>[],
 ): Promise<{ readonly result: string; readonly seconds: string } | undefined> {

@@ -8,19 +8,19 @@ import { printTable, ratio, say } from '../measure/tables.js';
 import type { Measurement } from '../measure/window.js';
 import { fillRaw, fillRawAnywhere, fillTxn, pdOf, startCluster } from './cluster.js';
 
-/** One operation of ours beside client-go's, on the same embedded cluster. */
+/** One operation, measured with our client and with client-go on the same embedded cluster. */
 interface Comparison {
-  /** The name that load generators and command line take. */
+  /** The operation's name for the load generators and the command line. */
   readonly operation: string;
   readonly title: string;
   readonly fill: (pd: readonly string[], valueBytes?: number) => Promise<void>;
-  /** Our client CPU by theirs, at 64 in flight. */
+  /** The goal for our client's CPU time as a multiple of client-go's, at 64 in flight. */
   readonly cpuGoal?: number;
-  /** Our p50 by theirs, at 1 in flight. */
+  /** The goal for our p50 as a multiple of client-go's, at 1 in flight. */
   readonly p50Goal?: number;
-  /** Further rows: ours and client-go's, each as it does not commit by default. */
+  /** The operations for two further rows, in which each client uses its non-default commit protocol. */
   readonly otherWays?: { readonly ours: string; readonly theirs: string };
-  /** It reads 100 keys: fewer calls make it warm. */
+  /** Whether each call reads 100 keys, so that the warm-up needs fewer calls. */
   readonly readsMany?: boolean;
   /** Callers compete for locks. Measured at 64 in flight if that is among the settings; the goals are throughput and p99. */
   readonly contended?: boolean;
@@ -35,7 +35,10 @@ const reads: readonly Comparison[] = [
   { operation: 'snapshot-scan', title: 'snapshot scan of 100', fill: fillTxn, ...many },
   { operation: 'snapshot-batch-get', title: 'snapshot batch get of 100', fill: fillTxn, ...many },
 ];
-/** Both commit as they do by default, ours by the shorter ways where they fit and client-go in two phases; and each the other way. */
+/**
+ * By default our client uses 1PC or async commit where possible, and client-go uses 2PC. Each is also measured with the
+ * other's protocol.
+ */
 const transactions: readonly Comparison[] = [
   { operation: 'snapshot-get', title: 'snapshot get', fill: fillTxn, cpuGoal: 0.6, p50Goal: 1 },
   { operation: 'begin-get', title: 'begin + get', fill: fillTxn, cpuGoal: 1 },

@@ -13,11 +13,11 @@ import { startMembers } from './etcd/clusters.js';
 const operations = ['get', 'put', 'watch'];
 const watchesPerKey = 100;
 const watchedKeys = 4;
-/** Calls or events before a measurement begins. */
+/** The number of calls or events in the warm-up. */
 const warmOperations = Number(process.env['BENCH_WARM_OPERATIONS'] ?? 20_000);
 const goals: Readonly<Record<string, number>> = { etcd3: 0.2, clientv3: 1 };
 
-/** The CPU of `etcd-client`, `etcd3` and clientv3 on one server. */
+/** Compares the CPU time of `etcd-client`, `etcd3` and clientv3 on one server. */
 export const etcdClient = {
   operations,
   async run(settings: Settings): Promise<void> {

@@ -8,7 +8,10 @@ import { printTable, ratio, say } from '../measure/tables.js';
 const requestBytes = 66;
 const responseBytes = 100;
 
-/** Unary calls by our HTTP/2, grpc-js, `node:http2` and grpc-go, on servers of three of them. */
+/**
+ * Measures unary calls with four clients (our HTTP/2, grpc-js, `node:http2` and grpc-go) against three servers (all but
+ * `node:http2`).
+ */
 export async function grpc({ seconds, rounds, inFlights }: Settings): Promise<void> {
   const go = buildGo('go-grpc');
   const serverCommands: Readonly<Record<string, readonly string[]>> = {
@@ -55,7 +58,7 @@ export async function grpc({ seconds, rounds, inFlights }: Settings): Promise<vo
   }
 }
 
-/** Each side against grpc-go, with grpc-go at the other end. */
+/** Compares our client and our server with grpc-go's, each with grpc-go at the other end. */
 function compare(results: readonly Result[]): void {
   const named = (name: string): Result | undefined => results.find((result) => result.name === name);
   const [ours, theirs, served] = [named('http2 to grpc-go'), named('grpc-go to grpc-go'), named('grpc-go to http2')];

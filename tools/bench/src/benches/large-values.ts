@@ -10,7 +10,7 @@ import { fillRaw, pdOf, startCluster } from './cluster.js';
 
 const largeCount = 100;
 
-/** What a client that reads large values costs another one that reads small ones. */
+/** Measures how a client that reads large values affects another client that reads small ones. */
 export async function largeValues({ seconds, rounds }: Settings): Promise<void> {
   const cluster = await startCluster();
   try {

@@ -10,7 +10,7 @@ import { fillRawAnywhere, pdOf, startCluster } from './cluster.js';
 const few = 4;
 const many = 4000;
 
-/** What a get costs when its key is in one of many regions. */
+/** Measures the cost of a get in a cluster with many regions. */
 export async function regions({ seconds, rounds, inFlights }: Settings): Promise<void> {
   const clusters = [await startCluster(few), await startCluster(many)] as const;
   try {

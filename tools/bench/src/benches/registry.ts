@@ -12,9 +12,9 @@ interface Bench {
   readonly about: string;
   /** Imports the benchmark. With `--against`, an older commit may lack what the other benchmarks import. */
   readonly load: () => Promise<BenchCode>;
-  /** Settings that apply unless the command line has others. */
+  /** Defaults that the command line can override. */
   readonly defaults?: Partial<Pick<Settings, 'inFlights' | 'seconds' | 'rounds'>>;
-  /** Whether a run without names leaves it out. */
+  /** Whether it runs only when selected by name. */
   readonly isOptIn?: boolean;
 }
 

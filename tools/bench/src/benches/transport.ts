@@ -8,7 +8,10 @@ import type { Measurement } from '../measure/window.js';
 import { fillRaw, pdOf, startCluster } from './cluster.js';
 import { wireSizes } from './wire-sizes.js';
 
-/** Our batched client against plain grpc-js: unary calls at 64 in flight, and a bare stream of equal frames at 256. */
+/**
+ * Compares our batching client with plain grpc-js: unary calls at 64 in flight, and a bare stream of equal frames at
+ * 256.
+ */
 export async function transport(settings: Settings): Promise<void> {
   const cluster = await startCluster();
   try {

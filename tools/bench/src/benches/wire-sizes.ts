@@ -1,7 +1,10 @@
 import { commands, encodeBatchRequest, encodeBatchResponse, kvrpcpb } from '@tikv-client/kvproto';
 import type { AnyCommand } from '@tikv-client/kvproto';
 
-/** Bytes of a raw get and of its answer, alone and packed: what echo servers and bare streams carry in their place. */
+/**
+ * The sizes in bytes of a raw get and its response, alone and batched in a frame. Echo servers and bare streams send
+ * payloads of these sizes.
+ */
 export interface WireSizes {
   readonly request: number;
   readonly response: number;
@@ -9,7 +12,10 @@ export interface WireSizes {
   readonly responseFrame: number;
 }
 
-/** As our client and the embedded cluster write them, with ids of a connection that has been up for a while. */
+/**
+ * Computes the sizes as our client and the embedded cluster encode them, with the request ids of a long-lived
+ * connection.
+ */
 export function wireSizes(keyBytes: number, valueBytes: number, perFrame: number): WireSizes {
   const request = kvrpcpb.RawGetRequest.fromPartial({
     context: {
@@ -24,7 +30,7 @@ export function wireSizes(keyBytes: number, valueBytes: number, perFrame: number
   const response = kvrpcpb.RawGetResponse.fromPartial({ value: new Uint8Array(valueBytes) });
   const ids = Array.from({ length: perFrame }, (_, index) => 1_000_000 + index);
   const { RawGet } = commands;
-  // The entries of a frame do not tell which command their messages belong to.
+  // A frame's entries are not typed by command.
   const command = RawGet as unknown as AnyCommand;
   return {
     request: RawGet.request.encode(request).length,

@@ -1,4 +1,5 @@
-// Load with requests of `node:http2`, as little as a gRPC client could do with it: IN_FLIGHT REQUEST_BYTES SECONDS ADDRESS
+// Load with `node:http2` requests, the minimum work of a gRPC client built on it.
+// Arguments: IN_FLIGHT REQUEST_BYTES SECONDS ADDRESS
 import { connect } from 'node:http2';
 import { closedLoop } from '../measure/closed-loop.js';
 

@@ -19,7 +19,7 @@ const measurement = await closedLoop(load.inFlight, Number(seconds), await prepa
 process.stdout.write(`${JSON.stringify({ ...measurement, packed: requestsPerFrame() })}\n`);
 void client.close();
 
-/** Over the whole run, from the client's own counters. */
+/** The average over the whole run, from the client's counters. */
 function requestsPerFrame(): number {
   const connections = client.debugSnapshot().stores.stores.flatMap((store) => store.connections);
   const sum = (figure: 'requestsSent' | 'framesSent'): number => connections.reduce((all, one) => all + one[figure], 0);

@@ -1,4 +1,5 @@
-// A grpc-js server that answers each message with one of a fixed size: RESPONSE_BYTES FRAME_RESPONSE_BYTES; prints its address.
+// A grpc-js server that responds to each message with a fixed size, and prints its address.
+// Arguments: RESPONSE_BYTES FRAME_RESPONSE_BYTES
 import * as grpc from '@grpc/grpc-js';
 
 const [responseBytes, frameResponseBytes] = process.argv.slice(2) as [string, string];

@@ -1,4 +1,5 @@
-// A server on our HTTP/2 that answers each unary call with a message of a fixed size: RESPONSE_BYTES; prints its address.
+// A server on our HTTP/2 that responds to each unary call with a fixed size, and prints its address.
+// Arguments: RESPONSE_BYTES
 import { createHttp2Listener } from '@tikv-client/http2';
 
 const response = Buffer.alloc(Number(process.argv[2]));

@@ -1,9 +1,9 @@
-/** A key as the load generators, ours and those in other languages, make it: 14 bytes. */
+/** A raw key of 14 bytes. The load generators in other languages build the same keys. */
 export function rawKey(index: number): Buffer {
   return Buffer.from(`bench/${digits(index)}`);
 }
 
-/** Neighbours in number lie all over the key space, so that the keys of one transaction fall into all regions. */
+/** Consecutive indexes are scattered over the key space, so that the keys of one transaction span all regions. */
 export function txnKey(index: number): Buffer {
   const key = Buffer.from(`??nch/${digits(index)}`);
   key.writeUInt16BE(Math.imul(index, 0x9e3779b1) >>> 16);

@@ -10,13 +10,13 @@ export interface Load {
   readonly value: Uint8Array;
 }
 
-/** Keys of one scan or batch get. */
+/** The number of keys in one scan or batch get. */
 const many = 100;
 /** Keys that all workers of the contention load compete for. */
 const hotKeys = 16;
 const twoPhases: BeginOptions = { onePhaseCommit: false, asyncCommit: false };
 
-/** What can be measured, by the names that the load generators take. */
+/** The operations that can be measured, by the names that the load generators accept. */
 export const operations: Readonly<Record<string, (client: TikvClient, load: Load) => Operation | Promise<Operation>>> =
   {
     get({ raw }, { keys }) {
@@ -47,7 +47,7 @@ export const operations: Readonly<Record<string, (client: TikvClient, load: Load
       },
     async 'snapshot-get'(client, { keys }) {
       const names = Array.from({ length: keys }, (_, index) => txnKey(index));
-      // client-go v2.0.7 keeps what batch gets have read, and nothing of single ones.
+      // client-go v2.0.7 caches the results of batch gets, but not of single gets.
       const snapshot = await client.snapshot({ cache: false });
       return async () => snapshot.get(anyOf(names));
     },
@@ -61,7 +61,7 @@ export const operations: Readonly<Record<string, (client: TikvClient, load: Load
       const snapshots = await snapshotEach(client, load);
       return async (worker) => {
         const snapshot = snapshots[worker];
-        // As new: a snapshot keeps what it has read.
+        // Clear the cache, because a snapshot keeps the values that it has read.
         snapshot?.cleanCache();
         return snapshot?.batchGet(list());
       };
@@ -82,7 +82,7 @@ export const operations: Readonly<Record<string, (client: TikvClient, load: Load
     'contention-2pc': (client, load) => contention(client, load, twoPhases),
   };
 
-/** Every worker walks through keys of its own, so that none meets another's locks. */
+/** Each worker cycles through its own keys, so that workers never meet each other's locks. */
 function transactions(
   client: TikvClient,
   { inFlight, keys, value }: Load,
@@ -121,7 +121,7 @@ async function snapshotEach(client: TikvClient, { inFlight }: Load): Promise<Sna
   return Promise.all(Array.from({ length: inFlight }, () => client.snapshot({ timestamp })));
 }
 
-/** Gives lists of keys in a row by number, which lie all over the key space. */
+/** Returns a generator of key lists. Their indexes are consecutive, so the keys are scattered over the key space. */
 function manyKeys(keys: number): () => Buffer[] {
   const names = Array.from({ length: keys + many }, (_, index) => txnKey(index % keys));
   return () => {

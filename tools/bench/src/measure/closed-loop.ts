@@ -1,7 +1,7 @@
 import { measured, warmUp } from './window.js';
 import type { Measurement } from './window.js';
 
-/** Keeps `inFlight` calls of `operation` going, each told which of them it is; measures after a warm-up. */
+/** Keeps `inFlight` calls of `operation` in flight, passing each its worker number. Measures after a warm-up. */
 export async function closedLoop(
   inFlight: number,
   seconds: number,

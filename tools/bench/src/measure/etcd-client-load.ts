@@ -24,7 +24,7 @@ export async function runEtcdClientLoad(connect: (endpoint: string) => LoadedCli
   process.stdout.write(`${JSON.stringify(measurement)}\n`, () => process.exit(0));
 }
 
-/** Returns a call that puts the key, and waits until each of its watches has seen that. */
+/** Returns a call that puts the key, and waits until every watch has received the event. */
 async function watchedPut(
   client: LoadedClient,
   key: string,

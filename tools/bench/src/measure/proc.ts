@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 
-/** CPU time of a process, in steps of 10 ms; 0 where it cannot be known. */
+/** The CPU time of a process in microseconds, with 10 ms resolution. 0 if it is unavailable. */
 export function cpuMicrosOf(pid: string | number | undefined): number {
   const stat = read(pid, 'stat');
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return (Number(fields[11] ?? 0) + Number(fields[12] ?? 0)) * 10_000;
 }
 
-/** Resident memory of a process, files that it has mapped included; 0 where it cannot be known. */
+/** The resident memory of a process, including mapped files. 0 if it is unavailable. */
 export function residentBytesOf(pid: string | number | undefined): number {
   return Number(/^VmRSS:\s+(\d+) kB/m.exec(read(pid, 'status'))?.[1] ?? 0) * 1024;
 }

@@ -7,12 +7,12 @@ import { fileURLToPath } from 'node:url';
 const benchFolder = fileURLToPath(new URL('../..', import.meta.url));
 const canPin = cpus().length > 1 && spawnSync('taskset', ['--version']).status === 0;
 
-/** Whether clients and servers get a core each. */
+/** Describes whether clients and servers are pinned to separate cores. */
 export function pinning(): string {
   return canPin ? 'clients on core 0, servers on core 1' : 'processes are not pinned (needs two cores and taskset)';
 }
 
-/** A server process; its first line of output says where it listens. */
+/** A server process. Its first line of output has its address. */
 export class ServerProcess {
   readonly firstLine: string;
   private readonly child: ChildProcess;
@@ -47,7 +47,10 @@ export class ServerProcess {
   }
 }
 
-/** Runs a client to its end and parses the line of JSON it prints last. The client reads the server's CPU time itself, with its own. */
+/**
+ * Runs a client until it exits, and parses its last line of JSON. The client measures the server's CPU time along with
+ * its own.
+ */
 export async function runClient<T>(
   server: Pick<ServerProcess, 'pid'>,
   command: readonly string[],
@@ -68,18 +71,18 @@ export async function runClient<T>(
     child.once('close', resolve);
   });
   if (code !== 0) throw new Error(`${command.join(' ')} exited with ${code}`);
-  // The Go client writes its log to the same place.
+  // The Go client also writes its log to this stream.
   const result = output.split('\n').findLast((line) => line.startsWith('{'));
   if (result === undefined) throw new Error(`${command.join(' ')} printed no result`);
   return JSON.parse(result) as T;
 }
 
-/** A program of `load/`, run from its source; workspace packages come from their builds. */
+/** The command line of a program in `load/`. It runs from source, with workspace packages from their builds. */
 export function script(name: string, ...args: readonly (string | number)[]): string[] {
   return [process.execPath, '--import', 'tsx', `src/load/${name}.ts`, ...args.map(String)];
 }
 
-/** The command on one core, where that can be had. */
+/** Pins a command to one core, if pinning is available. */
 export function pinned(command: readonly string[], core: number): readonly string[] {
   return canPin ? ['taskset', '-c', String(core), ...command] : command;
 }

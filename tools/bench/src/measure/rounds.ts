@@ -1,12 +1,12 @@
 import type { Measurement } from './window.js';
 
-/** One thing measured: a name and a way to measure it once. */
+/** An implementation under measurement: its name, and a function that measures it once. */
 export interface Contender {
   readonly name: string;
   measure(): Promise<Measurement>;
 }
 
-/** Medians over the rounds; the least and the most CPU tell how far the rounds lie apart. */
+/** The medians over the rounds. The minimum and maximum CPU time show the spread. */
 export interface Result {
   readonly name: string;
   readonly operationsPerSecond: number;
@@ -22,7 +22,7 @@ export interface Result {
   readonly serverBytes: number | undefined;
 }
 
-/** Measures every contender once a round, in turn, and takes the median of each figure. */
+/** Measures every contender once per round, in rotation, and takes the median of each figure. */
 export async function inRotation(contenders: readonly Contender[], rounds: number): Promise<Result[]> {
   const samples = contenders.map((): Measurement[] => []);
   for (let round = 0; round < rounds; round += 1) {

@@ -1,13 +1,15 @@
-/** What the flags of the command line set, for every benchmark alike. */
+/** The command-line settings that all benchmarks share. */
 export interface Settings {
   /** Measured time of one contender in one round. */
   readonly seconds: number;
   readonly rounds: number;
-  /** Calls kept under way, one table each. */
+  /** The numbers of calls in flight. Each gets a table. */
   readonly inFlights: readonly number[];
-  /** Over how many connections they go, one table each, where a benchmark leaves that open; undefined: as it likes. */
+  /**
+   * The numbers of connections, for benchmarks that can vary it. Each gets a table. Undefined: the benchmark's default.
+   */
   readonly connections?: readonly number[] | undefined;
-  /** Length of the values that are written and read; undefined: `valueBytes`. */
+  /** The size of the values that are written and read. Undefined: the constant `valueBytes`. */
   readonly valueBytes?: number | undefined;
   /** Which of a benchmark's operations to measure; undefined: all. */
   readonly operations?: ReadonlySet<string> | undefined;
@@ -21,7 +23,7 @@ export interface Settings {
 export const serverNames = ['etcd', 'memory', 'rocksdb', 'tikv'] as const;
 export type ServerName = (typeof serverNames)[number];
 
-/** Keys that the loads read and write. */
+/** The number of keys that the loads read and write. */
 export const recordCount = 10_000;
 export const valueBytes = 100;
 export const keyBytes = 'bench/00000000'.length;

@@ -35,7 +35,7 @@ export function printRows(head: readonly string[], rows: readonly (readonly stri
   process.stdout.write(`\n${table.toString()}\n`);
 }
 
-/** A dash for what was not measured. */
+/** Formats a number, or a dash if it was not measured. */
 export function figure(value: number | undefined, digits: number): string {
   return value !== undefined && Number.isFinite(value) && value > 0 ? value.toFixed(digits) : '-';
 }

@@ -1,11 +1,11 @@
 import { cpuMicrosOf } from './proc.js';
 
-/** What one measured client process prints. Micros are of CPU time, user and system. */
+/** The output of one measured client process. Fields that end in `Micros` are user plus system CPU time. */
 export interface Measurement {
   readonly operations: number;
   readonly seconds: number;
   readonly cpuMicros: number;
-  /** CPU time of the server in the same seconds; 0 where it cannot be known. */
+  /** The server's CPU time in the same interval. 0 if it is unavailable. */
   readonly serverCpuMicros: number;
   /** CPU time of an `etcd-tikv` sequencer behind the server, and of its TiKV cluster. Undefined if there is none. */
   readonly sequencerCpuMicros?: number | undefined;
@@ -13,20 +13,20 @@ export interface Measurement {
   /** Latency in microseconds; 0: not measured. */
   readonly p50: number;
   readonly p99: number;
-  /** Requests per frame, or puts per write of the log, where the contender packs. */
+  /** Requests per frame, or puts per WAL write, if the contender batches. */
   readonly packed?: number | undefined;
-  /** Resident memory of the servers at the end, added up; undefined: not read. */
+  /** The total resident memory of the servers at the end. Undefined if it was not read. */
   readonly serverBytes?: number | undefined;
 }
 
 const leastWarmUpMs = 1500;
 const longestWarmUpMs = 15_000;
-/** Operations on many keys need fewer. */
+/** The number of warm-up operations. Operations on many keys need fewer. */
 const warmOperations = Number(process.env['BENCH_WARM_OPERATIONS'] ?? 20_000);
 
 /**
- * Waits until code and connections are warm, by time and by operations: on a busy machine seconds alone may be too few
- * operations for the compiler.
+ * Waits until code and connections are warm. It requires both a duration and a number of operations, because a busy
+ * machine may complete too few operations for the JIT compiler in that time.
  */
 export async function warmUp(done: () => number): Promise<void> {
   const begin = performance.now();
@@ -37,7 +37,7 @@ export async function warmUp(done: () => number): Promise<void> {
   }
 }
 
-/** Lets `seconds` go by and returns what this process and the server used in them. */
+/** Waits for `seconds`, and returns the resources that this process and the server used in that time. */
 export async function measured(
   seconds: number,
 ): Promise<Pick<Measurement, 'seconds' | 'cpuMicros' | 'serverCpuMicros'>> {

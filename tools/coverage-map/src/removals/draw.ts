@@ -1,10 +1,13 @@
 import { createHash } from 'node:crypto';
 import type { Row } from '../coverage-map.js';
 
-/** What a removal names a case by. */
+/** The key by which a removal refers to a case. */
 export const caseOf = ({ file, test }: Row): string => `${file} ${test}`;
 
-/** So many of the rows that have tests, by a seed. A row that comes or goes changes one of them at most. */
+/**
+ * Samples `count` of the rows that have tests, by seed. Adding or removing a row changes at most one of the sampled
+ * rows.
+ */
 export function draw(rows: readonly Row[], seed: number, count: number): Row[] {
   const rankOf = (row: Row): string =>
     createHash('sha256')

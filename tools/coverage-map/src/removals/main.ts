@@ -1,5 +1,5 @@
-// Shows of 30 rows of the coverage map, drawn by a seed, that their tests fail once what they are about is taken out of the sources, and
-// pass with it: `npm run removals`.
+// `npm run removals`: for 30 sampled rows of the coverage map, checks that their tests fail when the behaviour is
+// removed from the sources, and pass when it is present.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -43,7 +43,7 @@ process.stdout.write(
 );
 process.exitCode = unnoticed === 0 ? 0 : 1;
 
-/** Each behaviour stays in its source, behind a switch. */
+/** Returns the sources with each behaviour behind a runtime switch. */
 function withSwitches(): Record<string, string> {
   const changed: Record<string, string> = {};
   for (const [index, { source, from, to }] of removals.entries()) {

@@ -1,12 +1,15 @@
 import { readFileSync } from 'node:fs';
 
-/** What a run of the tests is told. */
+/** The input of a test run. */
 export interface Plan {
-  /** Where the repository is. */
+  /** The root of the repository. */
   readonly root: string;
   /** Sources in which every behaviour has a switch, by absolute path. */
   readonly sources: Readonly<Record<string, string>>;
-  /** The tests to run, by their ids in the coverage map, each with the switch that is turned for it; -1: none. */
+  /**
+   * The tests to run, by their ids in the coverage map. Each maps to the number of the behaviour to remove, or -1 for
+   * none.
+   */
   readonly tests: Readonly<Record<string, number>>;
 }
 
@@ -15,5 +18,5 @@ export const planVariable = 'REMOVALS_PLAN';
 
 export const readPlan = (): Plan => JSON.parse(readFileSync(process.env[planVariable] ?? '', 'utf8')) as Plan;
 
-/** What sources look at: the number of the behaviour that is taken out now. */
+/** The global that the sources read. It holds the number of the currently removed behaviour. */
 export const switchName = '__removed__';

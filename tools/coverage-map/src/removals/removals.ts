@@ -1,10 +1,10 @@
-/** A behaviour that a case is about, as an expression in our sources, and what stands there without it. */
+/** The behaviour that a case tests, as an expression in our sources, and the replacement that removes it. */
 export interface Removal {
-  /** File and name of the case, as the coverage map has them. */
+  /** The case's file and name in the coverage map. */
   readonly of: string;
   readonly what: string;
   readonly source: string;
-  /** Stands in the source once. */
+  /** The expression. It must occur exactly once in the source. */
   readonly from: string;
   readonly to: string;
 }

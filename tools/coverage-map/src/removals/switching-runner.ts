@@ -5,7 +5,7 @@ import { readPlan, switchName } from './plan.js';
 
 const { root, tests } = readPlan();
 
-/** Runs the tests of the plan alone, each without its behaviour. */
+/** Runs only the tests in the plan, each with its behaviour removed. */
 export default class SwitchingRunner extends TestRunner {
   override async onBeforeRunTask(test: Test): Promise<void> {
     await super.onBeforeRunTask(test);

@@ -5,7 +5,7 @@ import { readPlan } from './plan.js';
 const { root, sources, tests } = readPlan();
 const conditions = ['source'];
 
-/** The files of the drawn tests, with everything read from its sources. */
+/** Runs the files of the sampled tests, with all packages loaded from source. */
 export default defineConfig({
   root,
   plugins: [{ name: 'switches', enforce: 'pre', transform: (_code, id) => sources[id] }],
@@ -15,7 +15,7 @@ export default defineConfig({
     environment: 'node',
     include: [...new Set(Object.keys(tests).map((id) => id.split(' :: ')[0] ?? id))],
     runner: fileURLToPath(new URL('switching-runner.ts', import.meta.url)),
-    // Without what it waits for a test may wait for ever.
+    // A test may wait forever for the removed behaviour.
     testTimeout: 20_000,
     isolate: false,
     dangerouslyIgnoreUnhandledErrors: true,

@@ -4,17 +4,17 @@ import type { Timeline, TimelineEvent } from '@tikv-client/test-harness';
 import type { Page } from 'playwright-core';
 import { writeDemo, writeFailingRun, writeSimulation } from './pages.js';
 
-/** A page that is made, then used as a person uses it. */
+/** A page that is generated and then used as a person would use it. */
 export interface BrowserCase {
   readonly id: string;
-  /** Writes the page into this folder, and tells its path. */
+  /** Writes the page into this folder, and returns its path. */
   readonly write: (folder: string) => string;
   readonly use: (page: Page) => Promise<void>;
 }
 
 type Section = Timeline['sections'][number];
 
-/** What the timeline of a simulation was drawn from. */
+/** Extracts the data from which a simulation's timeline is rendered. */
 function sectionIn(html: string): Section {
   const [, json = '[]'] = /id="sections">(.*?)<\/script>/s.exec(html) ?? [];
   const [section] = JSON.parse(json) as Section[];
@@ -24,13 +24,13 @@ function sectionIn(html: string): Section {
 
 const selected = (page: Page): Promise<string> => page.locator('#selected').innerText();
 
-/** When the event that is selected happened, in milliseconds. */
+/** The time of the selected event, in milliseconds. */
 function timeIn(text: string): number {
   const [, time, unit] = / at ([\d.]+) (m?s)/.exec(text) ?? [];
   return Number(time) * (unit === 's' ? 1_000 : 1);
 }
 
-/** As much of a browser's types as is needed here. */
+/** The subset of the DOM types that is needed here. */
 interface Canvas {
   readonly width: number;
   readonly height: number;
@@ -39,7 +39,7 @@ interface Canvas {
   };
 }
 
-/** Colours in a canvas: an empty one has one. */
+/** Counts the colours in a canvas. An empty canvas has one. */
 function coloursOf(page: Page, canvas: string): Promise<number> {
   return page
     .locator(canvas)
@@ -51,7 +51,7 @@ function coloursOf(page: Page, canvas: string): Promise<number> {
     });
 }
 
-/** The crash of a leader, and whoever leads next: places among the events. */
+/** Returns the event indexes of a leader's crash and of the next leader's election. */
 function leaderCrash({ events }: Section): { readonly crash: number; readonly next: number } | undefined {
   const leads = ({ kind, text }: TimelineEvent): boolean => kind === 'state' && text.startsWith('leads');
   for (const [crash, event] of events.entries()) {
@@ -63,7 +63,7 @@ function leaderCrash({ events }: Section): { readonly crash: number; readonly ne
   return undefined;
 }
 
-/** Which seeds have one changes with the code. */
+/** Searches for a seed with a leader crash, because code changes affect which seeds have one. */
 function writeLeaderCrash(folder: string): string {
   for (let seed = 2; seed <= 8; seed++) {
     const page = writeSimulation(folder, seed);
@@ -78,7 +78,7 @@ export const browserCases: readonly BrowserCase[] = [
     write: writeFailingRun,
     async use(page) {
       match(await page.locator('h1').innerText(), /1 failed/);
-      // It opens where something failed, and says what.
+      // The page opens at the failure, and describes it.
       match(await page.locator('#title').innerText(), /^T21/);
       match(await selected(page), /^B at .*UPDATE documents/);
       match(await page.locator('#failure').innerText(), /the second update.*statement\s+B: UPDATE.*expected.*actual/s);
@@ -109,7 +109,7 @@ export const browserCases: readonly BrowserCase[] = [
       const { lanes, events } = section;
       const nameOf = (place: number): string => lanes[events[place]?.lane ?? 0] ?? '';
 
-      // The first look at a long run is at its beginning: search for the crash.
+      // A long run opens at its start, so search for the crash.
       await page.getByRole('searchbox').fill(`${nameOf(crash)} crashes`);
       match(await page.locator('#found').innerText(), /^[1-9]\d* found$/);
       // The same member may have crashed before, as a follower.
@@ -121,7 +121,7 @@ export const browserCases: readonly BrowserCase[] = [
       }
       match(await selected(page), /: crashes$/);
 
-      // Then event by event, by keyboard, until somebody else leads.
+      // Then step through the events by keyboard until another member is the leader.
       await page.locator('#lanes').focus();
       const seen: string[] = [];
       for (let at = crash; at < next; at++) {

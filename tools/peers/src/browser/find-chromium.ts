@@ -4,7 +4,7 @@ import { PeerUnavailable } from '../runner/toolchains.js';
 
 const names = ['chromium', 'chromium-browser', 'google-chrome'];
 
-/** Distributions call it differently, and playwright-core brings none. */
+/** Finds the system's Chromium. Its name varies between distributions, and playwright-core does not include one. */
 export function findChromium(): string {
   const folders = (process.env['PATH'] ?? '').split(':');
   const found = names.flatMap((name) => folders.map((folder) => join(folder, name))).find((path) => existsSync(path));

@@ -7,7 +7,7 @@ import { formatRecording, parseRecording } from '@tikv-client/sql-session';
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const harness = 'packages/test-harness/src/cli/main.ts';
 
-/** Runs a program of this repository from its sources; it has to end with this code. */
+/** Runs a program of this repository from source. It must exit with `exitCode`. */
 function run(program: string, flags: readonly string[], exitCode: number): void {
   const command = ['--conditions=source', '--import', 'tsx', program, ...flags];
   const { status, stdout, stderr } = spawnSync(process.execPath, command, { cwd: root, encoding: 'utf8' });
@@ -15,7 +15,7 @@ function run(program: string, flags: readonly string[], exitCode: number): void 
     throw new Error(`${program} exited with ${status}, not ${exitCode}: ${`${stdout}${stderr}`.slice(-800)}`);
 }
 
-/** A run of tests on a server that loses an update: T21 fails, others pass. */
+/** Writes the report of a run on a server that loses an update. T21 fails, and the other tests pass. */
 export function writeFailingRun(folder: string): string {
   const recording = parseRecording(
     readFileSync(join(root, 'packages/sql-test/test/recordings/mariadb-10.11.jsonl'), 'utf8'),
@@ -33,7 +33,7 @@ export function writeFailingRun(folder: string): string {
   return page;
 }
 
-/** What a simulated cluster of etcd-raft did under a seed. */
+/** Writes the timeline of a simulated etcd-raft cluster for one seed. */
 export function writeSimulation(folder: string, seed: number): string {
   const page = join(folder, `etcd-seed-${seed}.html`);
   run('e2e/simulation/main.ts', ['--scenario', 'etcd', '--seed', String(seed), '--report', page], 0);

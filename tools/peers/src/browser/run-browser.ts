@@ -12,7 +12,7 @@ import { findChromium } from './find-chromium.js';
 
 const screenshots = fileURLToPath(new URL('../../../../reports/browser', import.meta.url));
 
-/** Our HTML reports, opened and used in a real browser. Screenshots of what it showed stay in `reports/browser`. */
+/** Opens and uses our HTML reports in a real browser. Screenshots are saved in `reports/browser`. */
 export async function runBrowser(): Promise<PeerResult> {
   const browser = await chromium.launch({ executablePath: findChromium() });
   const folder = mkdtempSync(join(tmpdir(), 'peers-browser-'));

@@ -14,7 +14,7 @@ Stddev too high: 0.110000s
 FAIL
 `;
 
-test('the figures are the same words whether the check passed or failed', () => {
+test('the figures have the same format whether the check passed or failed', () => {
   expect(readCheckPerf(good, 0)).toEqual({
     passed: true,
     figures: '151 writes/s, slowest 12.3 ms, deviation 0.7 ms',
@@ -25,14 +25,14 @@ test('the figures are the same words whether the check passed or failed', () => 
   });
 });
 
-test('a check that never began has failed, with what etcdctl said', () => {
+test('a check that never started fails with the message of etcdctl', () => {
   expect(readCheckPerf('Error: context deadline exceeded\n', 1)).toEqual({
     passed: false,
     figures: 'no figures: Error: context deadline exceeded',
   });
 });
 
-test('who passed is told for both servers, and ours fails only where etcd passes', () => {
+test('the outcome is reported for both servers, and ours fails only where etcd passes', () => {
   const [pass, fail] = [readCheckPerf(good, 0), readCheckPerf(bad, 1)];
   const outcome = (ours: typeof pass, theirs: typeof pass): string =>
     compareCheckPerf('l/memory', ours, theirs).verdict.outcome;

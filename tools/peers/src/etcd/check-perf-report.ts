@@ -1,13 +1,13 @@
 import type { Verdict } from '../runner/peer-result.js';
 
-/** What `etcdctl check perf` found on one server. */
+/** The result of `etcdctl check perf` on one server. */
 export interface CheckPerfOutcome {
   readonly passed: boolean;
-  /** Throughput, the slowest request, how far requests lie apart, and whatever else was wrong. */
+  /** The throughput, the slowest request, the standard deviation of the latency, and any other problem. */
   readonly figures: string;
 }
 
-/** `output`: all that etcdctl has printed; `exitCode`: 0 when the check has passed. */
+/** Parses etcdctl's complete output. `exitCode` is 0 if the check passed. */
 export function readCheckPerf(output: string, exitCode: number): CheckPerfOutcome {
   const lines = output.split(/[\r\n]+/).map((line) => line.trim());
   const find = (pattern: RegExp): string | undefined =>
@@ -22,7 +22,7 @@ export function readCheckPerf(output: string, exitCode: number): CheckPerfOutcom
   return { passed: exitCode === 0, figures: [...figures, ...errors].join(', ') };
 }
 
-/** Ours has to pass where etcd does: a machine or a disk that is too slow for etcd shows nothing. */
+/** Our server must pass wherever etcd does. A failure on a machine or disk that is too slow for etcd proves nothing. */
 export function compareCheckPerf(
   id: string,
   ours: CheckPerfOutcome,

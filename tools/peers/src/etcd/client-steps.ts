@@ -8,16 +8,16 @@ import type { EtcdProgram } from './etcd-servers.js';
 import { followerOf, leaderOf } from './leader.js';
 import { comparesFrontEnds, frontEndProgram, ourProgram } from './our-program.js';
 
-/** A client of etcd that somebody else wrote, and what its users do with it. */
+/** A third-party etcd client, and the steps that its users perform. */
 export interface ClientUser {
-  /** In this order. Of three members the leader is killed before the one named `afterKill`. */
+  /** The steps, in order. In a three-member cluster, the leader is killed before the step named by `afterKill`. */
   readonly steps: readonly string[];
-  /** Resolves to what the step's user saw, as JSON; rejects when the client did. `endpoints` are those of members that live. */
+  /** Resolves to the step's observations as JSON, and rejects if the client does. `endpoints` are the live members. */
   perform(step: string, endpoints: readonly string[]): Promise<string>;
   close(): Promise<void>;
 }
 
-/** What was begun in the step before goes on in this one. */
+/** This step continues the operations that the previous step started. */
 const afterKill = 'go on';
 
 /** Runs the steps on one and on three members of etcd and `etcd-raft`, and optionally on three front ends of `etcd-tikv`. Results must match. */
@@ -43,7 +43,7 @@ export async function compareClient(
   return summary({ name: '', about: '' }, version, verdicts);
 }
 
-/** A client in a process of its own, which reads the names of steps. */
+/** Runs a client in a separate process, which reads step names from its input. */
 export async function clientProcess(command: DriverCommand): Promise<ClientUser> {
   const driver = await Driver.start(command);
   return {
@@ -59,7 +59,7 @@ export async function clientProcess(command: DriverCommand): Promise<ClientUser>
 
 type Answers = ReadonlyMap<string, { readonly answer: string } | { readonly failure: string }>;
 
-/** A step that fails on both sides shows nothing. */
+/** A step that fails on both servers proves nothing. */
 function judge(id: string, theirs: object, ours: object | undefined): Verdict {
   const [expected, answer] = [JSON.stringify(theirs), JSON.stringify(ours)];
   if (expected === answer && 'answer' in theirs) return { id, outcome: 'passed' };

@@ -7,7 +7,7 @@ import { freePorts } from '@tikv-client/simulator';
 import { Disconnections } from '../runner/disconnections.js';
 import { writeCertificates } from './certificates.js';
 
-/** How an etcd is started; flags follow. */
+/** The command that starts an etcd-compatible server. Flags are appended to it. */
 export interface EtcdProgram {
   readonly name: string;
   readonly command: readonly [string, ...string[]];
@@ -22,18 +22,18 @@ interface Storage {
   stop(): Promise<void>;
 }
 
-/** By their names without dashes. */
+/** Flag values, by name without the dashes. */
 export type EtcdFlags = Readonly<Record<string, string>>;
 
 interface Member {
   readonly endpoint: string;
-  /** Where the same is served over TLS. */
+  /** The same member's TLS endpoint. */
   readonly secureEndpoint: string;
   flags: EtcdFlags;
   process: ChildProcess;
 }
 
-/** Members of one cluster, each a process, started as anybody starts etcd. */
+/** The members of one cluster. Each is a process that is started with etcd's usual flags. */
 export class EtcdServers {
   #program: EtcdProgram;
   readonly #members: Member[] = [];
@@ -51,18 +51,18 @@ export class EtcdServers {
     return this.#members.map(({ endpoint }) => endpoint);
   }
 
-  /** The base of URLs over TLS, and whom to trust there. */
+  /** Returns a member's base URL for TLS, and the CA to trust. */
   secure(endpoint: string): { readonly url: string; readonly authority: string } {
     const { secureEndpoint } = this.#members.find((member) => member.endpoint === endpoint)!;
     return { url: `https://${secureEndpoint}`, authority: join(this.#folder, 'ca.crt') };
   }
 
-  /** Of the members' processes. */
+  /** The members' process ids. */
   get pids(): readonly number[] {
     return this.#members.flatMap(({ process: { pid } }) => (pid === undefined ? [] : [pid]));
   }
 
-  /** Resolves when every member says that it serves clients. */
+  /** Resolves when every member has logged that it serves clients. */
   static async start(program: EtcdProgram, size: number): Promise<EtcdServers> {
     const folder = mkdtempSync(join(tmpdir(), 'peers-etcd-'));
     await writeCertificates(folder);
@@ -98,8 +98,8 @@ export class EtcdServers {
   }
 
   /**
-   * Ends all members, the one at `last` after the others, and starts another program in their place: with their flags, but on the data
-   * directories that `takeOver` makes of theirs.
+   * Stops all members, with the one at `last` after the others, and starts another program with the same flags.
+   * `takeOver` converts each data directory for it.
    */
   async replace(
     program: EtcdProgram,
@@ -122,14 +122,14 @@ export class EtcdServers {
     await this.#untilReady();
   }
 
-  /** Takes a member down without a word. */
+  /** Kills a member with SIGKILL. */
   async kill(endpoint: string): Promise<void> {
     const place = this.#members.findIndex((member) => member.endpoint === endpoint);
     const [member] = this.#members.splice(place, 1);
     if (member !== undefined) await end(member.process, 'SIGKILL');
   }
 
-  /** Takes a member down, by default without a word, and starts it again on its data. */
+  /** Stops a member, by default with SIGKILL, and restarts it on its data. */
   async restart(endpoint: string, signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     const member = this.#members.find((other) => other.endpoint === endpoint)!;
     await end(member.process, signal);
@@ -171,7 +171,7 @@ export function untilReady(child: ChildProcess, name: string): Promise<void> {
   });
 }
 
-/** The version of its storage, which is part of answers, is settled a moment after etcd began to serve. */
+/** Waits for the storage version, which appears in responses. etcd sets it shortly after it starts serving. */
 async function untilVersionKnown(endpoint: string): Promise<void> {
   for (let attempt = 0; attempt < 200; attempt += 1) {
     const { storage } = (await (await fetch(`http://${endpoint}/version`)).json()) as { readonly storage: string };

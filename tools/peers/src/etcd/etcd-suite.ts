@@ -8,25 +8,28 @@ import { ourProgram } from './our-program.js';
 
 const version = '3.7.1';
 const suiteModule = `go.etcd.io/etcd/tests/v3@v${version}`;
-/** What it is written for in the same repository, and would take newer ones of. */
+/** The suite's dependencies in etcd's repository. They are pinned, because Go would otherwise pick newer versions. */
 const siblings = ['api', 'client/pkg', 'client', 'etcdctl', 'etcdutl', 'pkg', 'server'].map(
   (name) => `go.etcd.io/etcd/${name}/v3@v${version}`,
 );
-/** Parts of the module that need more than etcd's programs, and a file that needs one of them. */
+/** Parts of the module that need more than etcd's binaries, and a file that depends on one of those parts. */
 const elsewhere = ['integration', 'robustness', 'antithesis', 'e2e/leader_snapshot_no_proxy_test.go'];
-/** For one test with all its clusters. Most take some seconds; sixteen clusters that each have to settle take longer. */
+/** The timeout of one test. Most take a few seconds, but a test that starts sixteen clusters takes longer. */
 const testSeconds = 180;
 
-/** Of etcd's end-to-end tests: what clients do, whatever the cluster is; and etcdctl, HTTP, flags and certificates. */
+/**
+ * A package of etcd's end-to-end tests. `common` tests clients on any cluster. `e2e` tests etcdctl, HTTP, flags and
+ * certificates.
+ */
 export type SuitePackage = 'common' | 'e2e';
 
-/** Why tests are not run, by their names or by those of their parts (`TestWatch/PeerTLS`). */
+/** The reason for each exclusion, by the name of a test or subtest (`TestWatch/PeerTLS`). */
 type Exclusions = Readonly<Record<string, string>>;
 
 interface Outcome {
   readonly passed: boolean;
   readonly skipped: boolean;
-  /** The first lines that say what went wrong. */
+  /** The first lines that describe the failure. */
   readonly failure: string;
 }
 
@@ -35,14 +38,14 @@ interface SuiteTest {
   readonly part: SuitePackage;
   readonly binaries: string;
   readonly name: string;
-  /** Parts of it that are left out. */
+  /** The subtests that are excluded. */
   readonly without: readonly string[];
 }
 
 /**
- * etcd's own end-to-end tests, with our server under the name of `etcd`: they start it with their flags, wait for its log and judge it by
- * what etcdctl prints. Each runs in a process of its own that is ended when its time is up. `PEERS_CASES=TestAuth,TestKV` runs those that
- * begin so.
+ * Runs etcd's end-to-end tests with our server installed as `etcd`. They start it with their flags, wait for its log,
+ * and check etcdctl's output. Each test runs in a separate process that is killed on timeout.
+ * `PEERS_CASES=TestAuth,TestKV` selects tests by prefix.
  */
 export async function runEtcdSuite(part: SuitePackage): Promise<PeerResult> {
   const { etcdctl, etcdutl } = buildEtcd();
@@ -91,7 +94,7 @@ export async function runEtcdSuite(part: SuitePackage): Promise<PeerResult> {
   };
 }
 
-/** As `-test.skip` takes them. */
+/** Returns a test's excluded subtests, as patterns for `-test.skip`. */
 function partsOf(exclusions: Exclusions, test: string): readonly string[] {
   const parts = Object.keys(exclusions).filter((name) => name.startsWith(`${test}/`) || name.startsWith('*/'));
   return parts.map((name) => name.replace('*/', `${test}/`));
@@ -120,7 +123,7 @@ async function runTest({ suite, part, binaries, name, without }: SuiteTest): Pro
   for await (const chunk of child.stdout) output += String(chunk);
   clearTimeout(limit);
   endGroup(child);
-  // What the assertion says, or why there was no cluster to begin with.
+  // The assertion's message, or the reason why the cluster did not start.
   const said =
     output.match(/Error: [\s\S]*?(?=\n\s+Test:)|_test\.go:\d+: could not .*|e2e\.go:\d+: .*|^panic: .*/gm) ?? [];
   return {
@@ -130,7 +133,7 @@ async function runTest({ suite, part, binaries, name, without }: SuiteTest): Pro
   };
 }
 
-/** The module of etcd's tests is written for etcd's own repository; a copy without its local paths builds anywhere. */
+/** etcd's test module refers to local paths in etcd's repository. A copy without those references builds anywhere. */
 function buildSuite(): string {
   const folder = join(cacheFolder, 'etcd-suite');
   if (existsSync(join(folder, 'e2e.test'))) return folder;

@@ -5,17 +5,25 @@ import { join } from 'node:path';
 import { splitScenarios } from './scenarios.js';
 import type { Transcript } from './scenarios.js';
 
-/** Members come in the order of their ids; leases in that of the time they have left, which the leader alone knows. */
+/**
+ * Commands whose output order varies. Members are sorted by id, and leases by remaining TTL, which only the leader
+ * knows.
+ */
 const unordered = /^(?:-w \w+ )?(?:member|lease list|endpoint \w+ --cluster)/;
 
 export const formats: readonly string[] = ['simple', 'json', 'fields', 'table'];
-/** How long a command may go on that has to be interrupted. */
+/** How long a command that must be interrupted may run. */
 const patienceMs = 10_000;
 
 /**
- * Runs a list of etcdctl commands against one member. A line is a command as in a shell; what follows ` | ` is its input. With `each` in
- * front it runs once in each of the formats. `$REV` is the revision at which the scenario began. What follows ` ... ` is the text, or the time, after which a command is interrupted that would go on for ever.
- * The output is kept without what every cluster has its own of: ids, terms, sizes, times, ports.
+ * Runs a list of etcdctl commands against one member. Each line is a command in shell syntax, with these extensions:
+ *
+ * - The text after ` | ` is its standard input.
+ * - A leading `each` runs it once in each output format.
+ * - `$REV` is the revision at which the scenario started.
+ * - The text or duration after ` ... ` specifies when to interrupt a command that would run forever.
+ *
+ * Cluster-specific values are removed from the output: ids, terms, sizes, times and ports.
  */
 export async function runEtcdctl(
   etcdctl: string,
@@ -85,7 +93,7 @@ function run(
     child.stderr.on('data', (chunk: Buffer) => errors.push(chunk));
     child.stdin.on('error', () => undefined);
     child.stdin.write(input);
-    // Who reads commands ends with them.
+    // A command that reads its input exits at the end of it.
     if (until === undefined) child.stdin.end();
     child.once('error', reject);
     child.once('close', (code, signal) => {
@@ -96,14 +104,14 @@ function run(
   });
 }
 
-/** Words as a shell takes them apart, with simple and double quotes. */
+/** Splits a command into words as a shell does, honouring single and double quotes. */
 function wordsOf(command: string): string[] {
   return [...command.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)].map(
     ([, double, single, plain]) => double ?? single ?? plain ?? '',
   );
 }
 
-/** Of a member, whose port is its own; those that a request names are above them. */
+/** Matches a member's address, whose port varies between clusters. Ports that requests name are above this range. */
 export const ownAddress = /127\.0\.0\.1:(?:[12]\d|3[0-2])\d{3}\b/g;
 
 export function withoutOwn(output: string): string {
@@ -112,9 +120,9 @@ export function withoutOwn(output: string): string {
       .replaceAll(ownAddress, 'HOST')
       .replaceAll(/0x[\da-f]+(?=\/)/g, 'POINTER')
       .replaceAll(/(?<=LocalAddr: ')[^']*/g, 'HOST')
-      // A table is as wide as what stands in it.
+      // A table's width depends on its content.
       .replaceAll(/[─ ]*([┌┬┐├┼┤└┴┘│])[─ ]*/g, '$1')
-      // What `endpoint status` tells of sizes and of the log, in its own format and in tables.
+      // The sizes and log positions in `endpoint status`, in its simple format and in tables.
       .replaceAll(/(?<=3\.7\.0[,│] ?)[\d.]+ \w+([,│] ?)[\d.]+ \w+([,│] ?)\d+%/g, 'SIZE$1SIZE$2N%')
       .replaceAll(/(?<=(?:true|false)([,│] ?)(?:true|false)[,│] ?)\d+[,│] ?\d+[,│] ?\d+/g, 'N$1N$1N')
       .replaceAll(/ *\b[\da-f]{13,16}\b/g, ' ID')
@@ -127,7 +135,7 @@ export function withoutOwn(output: string): string {
       .replaceAll(/│[\d.]+(?:µs|ms|s)│/g, '│T│')
       .replaceAll(/took[" :=]+[\d.]+(?:µs|ms|s)/g, 'took T')
       .replaceAll(/"ts":"[^"]*"/g, '"ts":T')
-      // Of a snapshot.
+      // A snapshot's size.
       .replaceAll(/"size":"[^"]*"/g, '"size":N')
   );
 }

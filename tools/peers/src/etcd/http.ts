@@ -5,30 +5,34 @@ import { splitScenarios } from './scenarios.js';
 import type { Transcript } from './scenarios.js';
 import { patienceMs, WebSocketTalk } from './web-socket.js';
 
-/** After what was waited for, a stream that goes on is listened to for so long. */
+/** How long an open stream is still read after the expected text has arrived. */
 const quietMs = 700;
-/** How an answer travels, and when. */
+/** Headers that describe only the transport and the time of a response. */
 const uncompared = new Set(['connection', 'content-length', 'date', 'keep-alive', 'transfer-encoding']);
 /**
- * What etcd's gateway passes on of the answers that it gets itself. It asks through a port of its member, in plain text or over TLS by the
- * chance of each start, and the one over TLS has these headers more. On refusals and empty answers all of them are such.
+ * Headers that etcd's gateway forwards from its internal gRPC call. That call goes to a plain-text or a TLS port of its
+ * member, chosen at random on each start, and only the TLS port adds these headers. On errors and empty responses, all
+ * forwarded headers vary like this.
  */
 const ofEtcdsOwnPort = /^grpc-metadata-(?:access-control-|trailer)/;
 
-/** Where a member is asked, and how curl connects. */
+/** A member's URL, and how curl connects to it. */
 export interface HttpWay {
-  /** What the names of scenarios begin with. */
+  /** The prefix of the scenario names. */
   readonly name: string;
   readonly url: string;
   readonly flags: readonly string[];
-  /** File of the authority that has signed the member's certificate. */
+  /** The path of the CA certificate that signed the member's certificate. */
   readonly authority?: string | undefined;
 }
 
 /**
- * Runs a list of HTTP requests with curl against one member: `METHOD PATH BODY`, one a line; `authorized` at its end stands for the token
- * that was answered last, ` with NAME: VALUE` for a header, and `TOKEN` in it for the same token. What follows ` ... ` is the text that an
- * answer which goes on is read up to, or how long it is read. `OPEN PATH`, `SAY MESSAGE`, `HEAR` and `CLOSE CODE` go over a WebSocket.
+ * Runs a list of HTTP requests with curl against one member. Each line is `METHOD PATH BODY`, with these extensions:
+ *
+ * - A trailing `authorized` sends the token that was returned last.
+ * - ` with NAME: VALUE` adds a header, in which `TOKEN` represents the same token.
+ * - The text or duration after ` ... ` specifies how far a streaming response is read.
+ * - `OPEN PATH`, `SAY MESSAGE`, `HEAR` and `CLOSE CODE` use a WebSocket.
  */
 export async function runHttp(list: string, way: HttpWay): Promise<Transcript> {
   const transcript = new Map<string, string>();
@@ -67,15 +71,15 @@ export async function runHttp(list: string, way: HttpWay): Promise<Transcript> {
   return transcript;
 }
 
-/** `big(N)` stands for N bytes in base64. */
+/** Expands `big(N)` to N bytes in base64. */
 function fill(body: string): string {
   return body.replace(/big\((\d+)\)/, (_, bytes: string) => Buffer.alloc(Number(bytes), 'x').toString('base64'));
 }
 
 async function ask(args: readonly string[], body: string, until: string | undefined): Promise<string> {
-  // Without a pause before bodies that curl thinks large.
+  // The empty `Expect` header stops curl from pausing before large bodies.
   const child = spawn('curl', ['-sSiN', '-H', 'Expect:', ...args], { stdio: ['pipe', 'pipe', 'inherit'] });
-  // Who is refused may be told before all is sent.
+  // The server may reject a request before the whole body is sent.
   child.stdin.on('error', () => undefined);
   child.stdin.end(body);
   const time = /^(\d+)ms$/.exec(until ?? '')?.[1];
@@ -91,7 +95,7 @@ async function ask(args: readonly string[], body: string, until: string | undefi
   return output;
 }
 
-/** Status, headers and body. */
+/** Normalizes a response's status, headers and body for comparison. */
 function comparable(answer: string): string {
   const end = answer.indexOf('\r\n\r\n');
   const [status = '', ...headers] = answer.slice(0, end).split('\r\n');
@@ -106,8 +110,8 @@ function comparable(answer: string): string {
 }
 
 /**
- * etcd lists its checks in another order each time, and its leases on all members but the leader, where none has a time left to sort by.
- * Members are in the order of their ids.
+ * Sorts lists whose order varies. etcd lists its health checks in random order. It does the same for leases on
+ * followers, which have no remaining TTL to sort by. Members are ordered by their ids.
  */
 function inOrder(text: string): string {
   if (text.startsWith('[+]')) return text.split('\n').toSorted().join('\n');
@@ -122,7 +126,7 @@ function inOrder(text: string): string {
     .replace(/(?<="leases":\[).*?(?=\])/, (list) => list.split(',').toSorted().join(','));
 }
 
-/** Without the ids and sizes that every cluster has its own of, and without blanks: Go's library puts them by chance of the build. */
+/** Removes cluster-specific ids and sizes. Also removes spaces, which Go's protobuf library varies between builds. */
 function withoutOwn(text: string): string {
   return (
     text
@@ -133,9 +137,9 @@ function withoutOwn(text: string): string {
       .replaceAll(ownAddress, 'HOST')
       .replaceAll(/("(?:blob|remaining_bytes|hash|token)"):(?:"[^"]*"|\d+)/g, '$1:N')
       .replaceAll(/"TTL":"\d+"(?=,"grantedTTL")/g, '"TTL":"N"')
-      // Either of its two ends is the first to notice that the time is over.
+      // Either end of the stream may notice the timeout first.
       .replaceAll('stream terminated by RST_STREAM with error code:CANCEL', 'context deadline exceeded')
-      // However many pieces a snapshot has.
+      // The number of chunks in a snapshot varies.
       .replaceAll(/^(.*"blob".*\n)+/gm, '$1')
       .replaceAll(/"(raft_term|raftTerm|raftIndex|raftAppliedIndex|dbSize|dbSizeInUse)":"\d+"/g, '"$1":"N"')
   );

@@ -2,12 +2,14 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 
 const run = promisify(execFile);
-/** Says nothing to a cluster without authentication. */
+/** A cluster without authentication ignores these credentials. */
 const asRoot = ['--user', 'root:secret'];
-/** A machine may be busy with others; an election takes a second or two. */
+/** An election takes a second or two, but the machine may be heavily loaded. */
 const patienceMs = 60_000;
 
-/** A member that does not lead, unless it is the only one. Waits until one leads and confirms writes. */
+/**
+ * Returns a follower, or the leader if it is the only member. Waits until there is a leader and the cluster is healthy.
+ */
 export async function followerOf(etcdctl: string, endpoints: readonly string[]): Promise<string> {
   return until(endpoints, async () => {
     const leader = await leaderNow(etcdctl, endpoints);
@@ -19,7 +21,7 @@ export async function followerOf(etcdctl: string, endpoints: readonly string[]):
   });
 }
 
-/** The member that leads. Waits until one does. */
+/** Returns the leader, waiting until there is one. */
 export async function leaderOf(etcdctl: string, endpoints: readonly string[]): Promise<string> {
   return until(endpoints, () => leaderNow(etcdctl, endpoints));
 }
@@ -35,9 +37,9 @@ async function until(endpoints: readonly string[], look: () => Promise<string | 
 
 async function leaderNow(etcdctl: string, endpoints: readonly string[]): Promise<string | undefined> {
   const args = ['endpoint', 'status', '-w', 'json', ...asRoot, '--endpoints', endpoints.join(',')];
-  // It fails when one of them does not answer, and tells what the others say.
+  // The command fails if a member does not respond, but still prints the status of the others.
   const { stdout } = await run(etcdctl, args).catch((error: { readonly stdout?: string }) => error);
-  // Ids have 64 bits: they are compared as text.
+  // Ids have 64 bits, so they are compared as text.
   for (const status of (stdout ?? '').split('"Endpoint":').slice(1)) {
     const id = /"member_id":(\d+)/.exec(status)?.[1];
     if (id !== undefined && id === /"leader":(\d+)/.exec(status)?.[1]) return /"([^"]+)"/.exec(status)?.[1];

@@ -7,32 +7,32 @@ import { followerOf } from './leader.js';
 
 const run = promisify(execFile);
 const writers = 32;
-/** Between two things that an operator does. */
+/** The pause between two operator actions. */
 const settledMs = 500;
 
-/** What clients noticed, as the driver prints it. */
+/** The clients' observations, as the driver prints them. */
 interface LoadOutcome {
   readonly writes: number;
-  /** By what the caller was told. */
+  /** The number of failed calls, by error message. */
   readonly errors: Readonly<Record<string, number>>;
   readonly lost: number;
   readonly doubled: number;
-  /** Changes that a watch did not tell, or not once. */
+  /** The number of changes that a watch missed or repeated. */
   readonly unwatched: number;
   readonly leaseEnded: boolean;
   readonly longestMs: number;
 }
 
 export interface RestartOutcome {
-  /** How many commands etcdctl was given, and what it said of those that failed. */
+  /** The number of etcdctl commands. `failures` counts those that failed, by message. */
   readonly commands: number;
   readonly failures: Readonly<Record<string, number>>;
   readonly load: LoadOutcome;
 }
 
 /**
- * All of three members are stopped by SIGTERM and started again, one after the other, then the leader is moved, and all that for some
- * rounds. Meanwhile clientv3 writes from many callers, watches and keeps a lease, and etcdctl writes once and again.
+ * In each of several rounds, restarts the three members one at a time with SIGTERM, and then transfers the leadership.
+ * Meanwhile clientv3 writes from many callers, watches and renews a lease, and etcdctl writes repeatedly.
  */
 export async function restartUnderLoad(
   program: EtcdProgram,

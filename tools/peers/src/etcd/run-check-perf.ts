@@ -49,7 +49,10 @@ async function checkPerf(program: EtcdProgram, etcdctl: string, load: string): P
   }
 }
 
-/** What the tool itself can do on this machine: it paces its writes by timers, and has a connection for each of its clients. */
+/**
+ * Runs the check against a no-op server, to find the tool's own limit on this machine. The tool paces its writes with
+ * timers, and opens a connection for each client.
+ */
 async function checkPerfOfNothing(etcdctl: string, load: string): Promise<CheckPerfOutcome> {
   const paths = ['Range', 'Put', 'DeleteRange'].map((method) => `/etcdserverpb.KV/${method}`);
   const unary = Object.fromEntries(paths.map((path) => [path, () => new Uint8Array()]));

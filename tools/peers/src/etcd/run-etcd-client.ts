@@ -8,14 +8,18 @@ import { runVitest } from '../runner/vitest.js';
 import type { EtcdProgram } from './etcd-servers.js';
 import { comparesFrontEnds, frontEndProgram, ourProgram } from './our-program.js';
 
-/** Its subfolder `embedded` is left out: those tests decide about single packets, or use what only the embedded cluster can do. */
+/**
+ * Its subfolder `embedded` is omitted, because those tests control single packets or need other features of the
+ * embedded cluster.
+ */
 const tests = 'e2e/etcd/client';
-/** The tests wait for leases and elections much more than they work. */
+/** The tests spend most of their time waiting for leases and elections. */
 const workers = 3;
 
 /**
- * The tests of `etcd-client`, on etcd itself and on our servers: three members that are processes, killed and started again, behind proxies
- * that hold packets back and break connections. With `ETCD_BIN` they run only on the `etcd` in that folder.
+ * Runs the tests of `etcd-client` on etcd and on our servers. The three members are processes that the tests kill and
+ * restart, behind proxies that delay packets and break connections. With `ETCD_BIN`, the tests run only on the `etcd`
+ * in that folder.
  */
 export async function runEtcdClient(): Promise<PeerResult> {
   const other = process.env['ETCD_BIN'];
@@ -24,7 +28,7 @@ export async function runEtcdClient(): Promise<PeerResult> {
   // Vitest's projects ignore `--exclude`, so the files are named.
   const files = readdirSync(join(peersFolder, '../..', tests)).filter((name) => name.endsWith('.test.ts'));
   const args = [...files.map((name) => `${tests}/${name}`), `--maxWorkers=${workers}`];
-  // Their own limits are for a simulated clock; here members are processes that have to start.
+  // The tests' own timeouts assume a simulated clock. Here the members are processes that take time to start.
   args.push('--testTimeout=180000', '--hookTimeout=180000');
   const verdicts: Verdict[] = [];
   const notes: string[] = [];

@@ -15,14 +15,16 @@ import { comparesFrontEnds, engineNames, frontEndProgram, ourProgram } from './o
 import { firstDifference, scriptsIn, splitScenarios, uncitedRules } from './scenarios.js';
 import type { Transcript } from './scenarios.js';
 
-/** etcd refuses changes of members until its peers have been connected for so long. */
+/** etcd rejects membership changes until its peers have been connected for this long. */
 const settledMs = 5_200;
 
 /**
- * The same requests go to etcd and to our server, from etcdctl, from scripts of gRPC requests and from the recipes of clientv3. A scenario
- * has passed when both answered alike, ours on every engine. One member alone is killed and started again; of three the leader is killed
- * between the two halves of the scripts, and in the end a second one. With `withFrontEnds`, `etcd-tikv` runs beside them, with a front
- * end for each member.
+ * Sends the same requests to etcd and to our server, from etcdctl, scripts of gRPC requests and clientv3's recipes. A
+ * scenario passes if our responses equal etcd's on every engine.
+ *
+ * A single member is killed and restarted. In a three-member cluster, the leader is killed between the two halves of
+ * the scripts, and a second member at the end. With `withFrontEnds`, `etcd-tikv` also runs, with one front end for each
+ * member.
  */
 export function runEtcd(size: 1 | 3, withFrontEnds: boolean): Promise<PeerResult> {
   const binaries = buildEtcd();
@@ -62,13 +64,13 @@ async function answersOf(
     let endpoint = await followerOf(binaries.etcdctl, servers.endpoints);
     const driver = (args: readonly string[]): Promise<Transcript> => runDriver(binaries.driver, endpoint, args);
     const { url, authority } = servers.secure(endpoint);
-    // First, while both clusters have the same history to the last number.
+    // These run first, while both clusters still have identical histories and revisions.
     const answers = [
       await driver(['-exact', hashList]),
       ...(size === 1
         ? [await runHttp(httpList, { name: 'http', url: `http://${endpoint}`, flags: ['--http1.1'] })]
         : []),
-      // Our server takes HTTP/1.1 from who offers both, etcd HTTP/2.
+      // If a client offers both protocols, our server picks HTTP/1.1 and etcd picks HTTP/2.
       await runHttp(httpList, {
         name: 'https',
         url,

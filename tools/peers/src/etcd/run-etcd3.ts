@@ -6,13 +6,13 @@ import { compareClient } from './client-steps.js';
 
 interface User {
   readonly client: Etcd3;
-  /** Members that live: who logs in is told what the last one of the list has said, even if that is nothing. */
+  /** The live members. A failed login reports the error of the last host in the list, even if that host is down. */
   hosts: string[];
-  /** What is held while a member is killed. */
+  /** The resources that are held while a member is killed. */
   held?: { readonly lease: Lease; readonly lock: Lock; readonly puts: AsyncIterator<[IKeyValue]> };
 }
 
-/** What users of the client do, in this order. What a step answers must be the same on both servers. */
+/** The steps that users of the client perform, in order. Each step must return the same result on both servers. */
 const steps: Readonly<Record<string, (user: User) => Promise<unknown>>> = {
   keys: async ({ client }) => {
     for (const key of ['a1', 'a3', 'a2']) await client.put(key).value(`of ${key}`);
@@ -102,7 +102,8 @@ const steps: Readonly<Record<string, (user: User) => Promise<unknown>>> = {
       await client.user(user).addRole(role);
     }
     await client.auth.authEnable();
-    // One host at a time: a client refused by all of them tells what the last one said, and that may be the one killed.
+    // Try one host at a time. A client that all hosts reject reports the last host's error, and that may be the killed
+    // one.
     const get = async (key: string, username: string, password: string): Promise<unknown> => {
       let answer: unknown;
       for (const host of hosts) {

@@ -13,8 +13,9 @@ import { ServerScene } from './server-scene.js';
 const list = join(peersFolder, 'cases/etcd/flags.txt');
 
 /**
- * Servers are started with flags, right and wrong ones, and asked with etcdctl and curl: what they say has to be what etcd says. A line of
- * the list is one of a shell, in a folder with certificates, or `serve FLAGS`, which takes the place of the server before.
+ * Starts servers with valid and invalid flags, and queries them with etcdctl and curl. Our output must match etcd's.
+ * Each line of the list is a shell command, which runs in a folder with certificates, or `serve FLAGS`, which replaces
+ * the running server.
  */
 export async function runFlags(): Promise<PeerResult> {
   const { etcd, etcdctl } = buildEtcd();
@@ -53,7 +54,7 @@ export async function runFlags(): Promise<PeerResult> {
   }
 }
 
-/** Ours may tell more of why it did not start than etcd does: after etcd's words and a colon. */
+/** Our startup errors may add detail after etcd's text and a colon. This removes that detail. */
 function asFarAsEtcd(theirs: string, ours: string | undefined): string | undefined {
   const expected = theirs.split('\n');
   const cut = (line: string, place: number): string => {
@@ -66,7 +67,7 @@ function asFarAsEtcd(theirs: string, ours: string | undefined): string | undefin
 async function answersOf(open: () => Promise<ServerScene>, scenarios: Transcript): Promise<Transcript> {
   const transcript = new Map([...scenarios.keys()].map((name) => [name, '']));
   const waiting = scenarios.entries();
-  // Most of the time goes by while servers elect themselves.
+  // Run in parallel, because most of the time is spent waiting for elections.
   const lanes = Array.from({ length: lanesPerSide }, async () => {
     for (const [name, lines] of waiting) transcript.set(name, await answerOf(await open(), lines));
   });
@@ -87,10 +88,10 @@ async function answerOf(scene: ServerScene, lines: string): Promise<string> {
 
 const lanesPerSide = 3;
 const exchanged = "tokens/each server takes the other's";
-/** How tokens are signed, and with which of the keys. */
+/** The key file for each token signing algorithm. */
 const signatures = { HS512: 'ec', RS256: 'rsa', PS384: 'rsa', ES256: 'ec', EdDSA: 'ed' };
 
-/** A token that one server has signed is shown to the other, which has the same key. */
+/** Presents a token that one server has signed to the other server, which has the same key. */
 async function exchangeTokens(
   sides: readonly [() => Promise<ServerScene>, () => Promise<ServerScene>],
 ): Promise<{ readonly method: string; readonly answer: string }[]> {

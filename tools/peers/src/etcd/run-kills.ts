@@ -17,8 +17,9 @@ interface KillRun {
 }
 
 /**
- * On each engine members of three are killed under 32 writers, watches and leases, and started again on their data. No confirmed write may
- * be lost, no answer be older than an earlier one, no watch miss or repeat a change, no lease end early.
+ * On each engine, kills and restarts members of a three-member cluster under 32 writers, watches and leases. No
+ * acknowledged write may be lost, and no response may be older than an earlier one. No watch may miss or repeat a
+ * change, and no lease may expire early.
  */
 export async function runKills(length: 'short' | 'long'): Promise<PeerResult> {
   const kills = killCounts[length];
@@ -29,7 +30,7 @@ export async function runKills(length: 'short' | 'long'): Promise<PeerResult> {
     const result = await killMembers(engine, kills);
     notes.push(`${engine}: ${kills} kills, ${result.operations} operations, ${result.changes ?? 0} changes`);
     if (!result.ok) failed.push({ id: `kill/${engine}`, detail: result.error ?? '' });
-    // The program has judged it already, by the order of revisions: this is a second opinion.
+    // The driver has already checked the history by the order of its revisions. This is an independent check.
     const judgement = result.history === undefined ? 'ok' : await porcupine.judge(result.history);
     if (judgement !== 'ok') failed.push({ id: `linearizable/${engine}`, detail: `porcupine says ${judgement}` });
   }

@@ -8,8 +8,8 @@ const program = fileURLToPath(new URL('../../../../e2e/etcd/large/main.ts', impo
 const sizes = { short: { mebibytes: 512, keys: 100_000 }, long: { mebibytes: 2_048, keys: 1_000_000 } };
 
 /**
- * A member with a small heap serves values that would not fit into it, also after it was killed; three members compact, defragment,
- * snapshot and hash many keys, and keep their leader meanwhile.
+ * Checks two things. A member with a small heap serves more data than fits in it, also after it was killed. Three
+ * members compact, defragment, snapshot and hash many keys without losing their leader.
  */
 export async function runLarge(length: 'short' | 'long'): Promise<PeerResult> {
   const { mebibytes, keys } = sizes[length];

@@ -7,8 +7,9 @@ import { restartUnderLoad } from './restart-under-load.js';
 const rounds = { short: 3, long: 10 };
 
 /**
- * An operator moves the leader and restarts all members of three by SIGTERM, one after the other, while clientv3 writes from many callers,
- * watches and keeps a lease, and etcdctl writes once and again. On ours no call may fail; what etcd's clients meet is told beside it.
+ * Transfers the leadership and restarts three members one at a time with SIGTERM. Meanwhile clientv3 writes from many
+ * callers, watches and renews a lease, and etcdctl writes repeatedly. No call may fail on our server. The failures on
+ * etcd are reported for comparison.
  */
 export async function runRestarts(length: 'short' | 'long'): Promise<PeerResult> {
   const binaries = buildEtcd();

@@ -1,10 +1,10 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** What one server answered to the scenarios of a list, by name. */
+/** One server's output for each scenario of a list, by scenario name. */
 export type Transcript = ReadonlyMap<string, string>;
 
-/** Cuts a list, or what was printed for one, at the lines `= name`. */
+/** Splits a list, or its output, at the lines `= name`. */
 export function splitScenarios(text: string): Transcript {
   const scenarios = new Map<string, string>();
   for (const part of `\n${text}`.split('\n= ').slice(1)) {
@@ -14,7 +14,7 @@ export function splitScenarios(text: string): Transcript {
   return scenarios;
 }
 
-/** The first line in which two answers differ, undefined when there is none. */
+/** Describes the first line in which two outputs differ. Undefined if they are equal. */
 export function firstDifference(theirs: string, ours: string | undefined): string | undefined {
   if (ours === undefined) return 'ours did not run it';
   const theirLines = theirs.split('\n');
@@ -32,7 +32,7 @@ export function scriptsIn(folder: string): readonly string[] {
   return names.sort().map((name) => join(folder, name));
 }
 
-/** Rules that no scenario cites in a line `# rule, rule`, and citations of rules that are not there. */
+/** Returns the rules that no scenario cites in a line `# rule, rule`, and the citations of unknown rules. */
 export function uncitedRules(folders: readonly string[], rulesFile: string): { id: string; detail: string }[] {
   const rules = Object.keys(JSON.parse(readFileSync(rulesFile, 'utf8')) as Record<string, string>);
   const lines = folders.flatMap(scriptsIn).flatMap((file) => readFileSync(file, 'utf8').split('\n'));

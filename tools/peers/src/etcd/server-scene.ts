@@ -8,7 +8,7 @@ import { end } from './etcd-servers.js';
 import type { EtcdProgram } from './etcd-servers.js';
 import { withoutOwn } from './etcdctl.js';
 
-/** A server that neither serves nor ends by then is told to. */
+/** A server that has neither started serving nor exited after this long is stopped. */
 const startMs = 60_000;
 const stepSeconds = 60;
 
@@ -45,7 +45,7 @@ export class ServerScene {
     });
   }
 
-  /** What a line comes to, without what every cluster has its own of. `serve FLAGS` takes the place of the server before. */
+  /** Runs a line and returns its output without cluster-specific values. `serve FLAGS` replaces the running server. */
   async run(line: string): Promise<string> {
     const answer = line.startsWith('serve')
       ? await this.#serve(line)
@@ -66,18 +66,18 @@ export class ServerScene {
   }
 }
 
-/** Go's library puts blanks into JSON by chance of the build. */
+/** Go's protobuf library varies the spaces in its JSON between builds. */
 function withoutBlanks(text: string): string {
   return text.replaceAll(/([,:]) (?=["{[])/g, '$1');
 }
 
-/** The flags of a line, variables filled in. Quotes keep blanks. */
+/** Splits a line into flags and substitutes variables. Quotes preserve spaces. */
 function wordsOf(line: string, environment: Readonly<Record<string, string | undefined>>): string[] {
   const filled = line.replaceAll(/\$([A-Z_]+)/g, (_, name: string) => environment[name] ?? '');
   return [...filled.matchAll(/(?:'[^']*'|[^\s'])+/g)].slice(1).map(([word]) => word.replaceAll("'", ''));
 }
 
-/** One member; what is given last counts, so a scenario can name every flag. */
+/** Starts one member. The last occurrence of a flag wins, so a scenario can override any flag. */
 function start(
   { command: [program, ...first] }: EtcdProgram,
   flags: readonly string[],
@@ -97,7 +97,7 @@ function start(
   return spawn(program, [...first, ...own, ...flags], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
 }
 
-/** `ready`, or how the process ended: its code and the last error that it told. */
+/** Resolves to `ready`, or to the exit code and the last logged error if the process exits. */
 function beginning(child: ChildProcess): Promise<string> {
   return new Promise((resolve, reject) => {
     let log = '';
@@ -117,7 +117,7 @@ function beginning(child: ChildProcess): Promise<string> {
   });
 }
 
-/** A wrong flag is told in plain text, before the usage; all else in the log. */
+/** An invalid flag is reported in plain text before the usage. All other errors are in the log. */
 function reasonIn(log: string): string {
   const lines = log.split('\n');
   const told = lines.findLast((line) => line.startsWith('{') && line.includes('"error":"'));

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { WebSocket } from 'ws';
 
-/** No answer takes longer. */
+/** The timeout for any response. */
 export const patienceMs = 20_000;
 
-/** What is said to one member over WebSockets, one at a time, and what it answers. */
+/** An exchange of messages with one member, over one WebSocket at a time. */
 export class WebSocketTalk {
   readonly #url: string;
   readonly #ca: Buffer | undefined;
@@ -17,7 +17,7 @@ export class WebSocketTalk {
     this.#ca = authority === undefined ? undefined : readFileSync(authority);
   }
 
-  /** Answers with the chosen protocol, or with the status of a refusal. */
+  /** Resolves to the negotiated protocol, or to the HTTP status of a rejection. */
   async open(path: string, given: readonly string[]): Promise<string> {
     this.end();
     const headers = Object.fromEntries(given.map((header) => header.split(': ', 2) as [string, string]));
@@ -46,7 +46,9 @@ export class WebSocketTalk {
     this.#socket?.send(message);
   }
 
-  /** What is answered, up to the message that has a text in it, for so long (`300ms`), or up to the end. */
+  /**
+   * Receives messages until one contains the text `until`, for a duration such as `300ms`, or until the socket closes.
+   */
   async hear(until = 'closed '): Promise<readonly string[]> {
     const time = /^(\d+)ms$/.exec(until)?.[1];
     const end = new Promise<boolean>((resolve) => setTimeout(resolve, Number(time ?? patienceMs), true).unref());
@@ -58,7 +60,7 @@ export class WebSocketTalk {
     }
   }
 
-  /** Says goodbye with a code, or without one, and answers with the code that comes back. */
+  /** Closes the socket with an optional code, and resolves to the code that the server returns. */
   async close(code: string): Promise<string> {
     this.#socket?.close(code === '' ? undefined : Number(code));
     return (await this.hear()).join('\n');

@@ -7,7 +7,7 @@ interface Outcome {
   readonly response: Uint8Array | undefined;
 }
 
-/** A case throws when the server at the other end does not do what gRPC says. */
+/** An interoperability case. It throws if the server violates the gRPC specification. */
 export interface InteropCase {
   readonly id: string;
   run(channel: Channel): Promise<void>;
@@ -44,7 +44,7 @@ function atOnce(count: number, run: (i: number) => Promise<void>): Promise<unkno
   return Promise.all(Array.from({ length: count }, (_, i) => run(i)));
 }
 
-/** Sends all messages, ends, and gives what came back. */
+/** Sends all messages, half-closes the stream, and returns the responses. */
 function converse(channel: Channel, method: string, messages: readonly Uint8Array[]): Promise<Uint8Array[]> {
   return new Promise((resolve, reject) => {
     const received: Uint8Array[] = [];
@@ -112,7 +112,7 @@ export function interopCases(): readonly InteropCase[] {
         const calls = atOnce(1000, async () =>
           expectCode(await call(channel, 'Never', Buffer.alloc(0), { deadline }), StatusCode.DEADLINE_EXCEEDED),
         );
-        // A server that says nothing at all until then would be taken for gone.
+        // A server that sent nothing at all before the deadline would be considered dead.
         await echo(channel, 1);
         await calls;
       },

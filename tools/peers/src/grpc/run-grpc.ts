@@ -14,7 +14,7 @@ import { buildGo, goModule } from '../runner/toolchains.js';
 import { interopCases } from './interop-cases.js';
 import { serveInterop } from './interop-server.js';
 
-/** Our HTTP/2 and grpc-go at both ends, over plain text and TLS. */
+/** Tests our HTTP/2 against grpc-go, as both client and server, over plain text and TLS. */
 export async function runGrpc(): Promise<PeerResult> {
   const peer = buildGo('grpc/go');
   const certificates = await makeCertificates();

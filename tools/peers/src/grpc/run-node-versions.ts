@@ -13,7 +13,7 @@ const versions = [22, 24];
 const bunVersion = '1.5.0';
 const denoVersion = '2.8';
 
-/** Sockets, TLS and timers are Node's, and change with it. */
+/** Tests other runtime versions, because the behaviour of sockets, TLS and timers differs between them. */
 export async function runNodeVersions(): Promise<PeerResult> {
   const verdicts: Verdict[] = [];
   for (const version of versions) {

@@ -1,25 +1,25 @@
 import type { Model } from '@tikv-client/checkers';
 
-/** Every operation that histories here have; which of them occur is the history's affair. */
+/** The input of any operation. Each kind of history uses a subset of the operations. */
 export interface JudgedInput {
   readonly op: 'get' | 'put' | 'append' | 'create' | 'delete' | 'compareAndSwap' | 'push' | 'pop';
-  /** Of a register, a key or a queue. */
+  /** The name of the register, key or queue. */
   readonly key: string;
   readonly value?: string | undefined;
-  /** What a `compareAndSwap` replaces. */
+  /** The value that a `compareAndSwap` expects. */
   readonly expected?: string | undefined;
 }
 
 export interface JudgedOutput {
-  /** Of `get` and `pop`; null: nothing is there. */
+  /** The result of `get` and `pop`. Null means absent or empty. */
   readonly value?: string | null | undefined;
-  /** Of `create`, `delete` and `compareAndSwap`: whether it took effect. */
+  /** Whether a `create`, `delete` or `compareAndSwap` took effect. */
   readonly done?: boolean | undefined;
 }
 
 export type ModelName = 'kv' | 'queue';
 
-/** Keys that are there or not. A register is one of them. */
+/** The model of keys that may be absent. A register is a single such key. */
 const kv: Model<string | null, JudgedInput, JudgedOutput> = {
   initial: null,
   partOf: ({ key }) => key,
@@ -58,7 +58,7 @@ const queue: Model<readonly string[], JudgedInput, JudgedOutput> = {
   },
 };
 
-/** The models of `checkers` that say what the program in `tools/peers/programs/checkers/porcupine` says. */
+/** The `checkers` models that are equivalent to those in `tools/peers/programs/checkers/porcupine`. */
 export const models: Readonly<Record<ModelName, Model<unknown, JudgedInput, JudgedOutput>>> = {
   kv: kv as Model<unknown, JudgedInput, JudgedOutput>,
   queue: queue as Model<unknown, JudgedInput, JudgedOutput>,

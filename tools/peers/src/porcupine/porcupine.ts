@@ -8,10 +8,10 @@ import { buildGo } from '../runner/toolchains.js';
 import { models } from './models.js';
 import type { JudgedInput, JudgedOutput, ModelName } from './models.js';
 
-/** One operation as both judges are given it. Call and return are places in the order of all of them. */
+/** One operation as both checkers receive it. Its call and return are positions in the order of all events. */
 export interface JudgedOperation {
   readonly input: JudgedInput;
-  /** Null: it was never answered, and may take effect at any later time, or never. */
+  /** Null if no response arrived. The operation may then take effect at any later time, or never. */
   readonly output: JudgedOutput | null;
   readonly call: number;
   readonly return: number | null;
@@ -25,7 +25,7 @@ export interface JudgedHistory {
 type Judgement = 'ok' | 'violation' | 'unknown';
 const judgements: Readonly<Record<string, Judgement>> = { Ok: 'ok', Illegal: 'violation', Unknown: 'unknown' };
 
-/** porcupine, in a process that judges history after history. */
+/** A porcupine process that checks one history after another. */
 export class Porcupine {
   readonly #child: ChildProcessByStdio<Writable, Readable, null>;
   readonly #answers: AsyncIterator<string>;
@@ -47,7 +47,7 @@ export class Porcupine {
   }
 }
 
-/** What `checkers` says of the same history. */
+/** Checks the same history with `checkers`. */
 function judgeWithCheckers({ model, operations }: JudgedHistory): Judgement {
   const all = operations.map(({ input, output, call, return: end }): Operation<JudgedInput, JudgedOutput> => {
     const known =
@@ -57,7 +57,7 @@ function judgeWithCheckers({ model, operations }: JudgedHistory): Judgement {
   return checkModel(all, models[model]).result;
 }
 
-/** Both judgements, and undefined when they are one. */
+/** Describes both verdicts if they differ, and otherwise returns undefined. */
 export async function difference(
   porcupine: Porcupine,
   history: JudgedHistory,

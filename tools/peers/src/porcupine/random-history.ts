@@ -3,7 +3,7 @@ import { models } from './models.js';
 import type { JudgedInput, JudgedOutput } from './models.js';
 import type { JudgedHistory, JudgedOperation } from './porcupine.js';
 
-/** What a history is one of: a register, several keys, a queue. */
+/** The kinds of history: a register, several keys, or a queue. */
 export const historyKinds = ['register', 'kv', 'queue'] as const;
 export type HistoryKind = (typeof historyKinds)[number];
 
@@ -21,8 +21,8 @@ interface Running {
 }
 
 /**
- * Several clients of a system that is right, or that was told to give one wrong answer: `isSpoilt`. A wrong answer can still be
- * explained by another order, so what the history is worth is for others to say.
+ * Generates a history of several clients on a correct system. With `isSpoilt`, one response is corrupted. Another order
+ * may still explain that response, so only the checkers can decide whether the history is linearizable.
  */
 export function randomHistory(random: Random, kind: HistoryKind, isSpoilt: boolean): JudgedHistory {
   const clients = 2 + random.below(4);
@@ -58,7 +58,7 @@ export function randomHistory(random: Random, kind: HistoryKind, isSpoilt: boole
       states.set(input.key, after);
       return output;
     }
-    // A value that was appended to: not among the short ones.
+    // A value that was appended to is not among the short candidate values.
     const output = { value: before as string };
     states.set(input.key, system.step(before, input, output));
     return output;
@@ -81,7 +81,7 @@ function drawInput(random: Random, kind: HistoryKind): JudgedInput {
   return { op: ops[random.below(ops.length)]!, key, value: draw(), expected: draw() };
 }
 
-/** Gives one operation another answer. */
+/** Corrupts the response of one operation. */
 function spoil(random: Random, operations: JudgedOperation[]): void {
   const answered = operations.flatMap(({ input: { op }, output }, at) =>
     output === null || op === 'put' || op === 'append' || op === 'push' ? [] : [at],

@@ -13,7 +13,7 @@ const generated = 1_000;
 const simulated = 30;
 const simulation = fileURLToPath(new URL('../../../../e2e/simulation/main.ts', import.meta.url));
 
-/** Random histories, and what clients saw in simulated etcd clusters: porcupine and `checkers` must say the same of each. */
+/** Checks that porcupine and `checkers` agree on random histories, and on histories from simulated etcd clusters. */
 export async function runPorcupine(): Promise<PeerResult> {
   const porcupine = new Porcupine();
   const counts = { ok: 0, violation: 0, unknown: 0 };

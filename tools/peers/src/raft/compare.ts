@@ -4,22 +4,22 @@ import { difference } from './difference.js';
 import type { EtcdRaft, Outcome, ScriptLine } from './etcd-raft.js';
 import { randomScript } from './random-script.js';
 
-/** etcd's ends the process when a wish for another leader goes round; ours passes it on. */
+/** etcd's raft panics when a leader transfer request is forwarded more than once. Ours forwards it. */
 const robustWhere = /^term should not be set when sending MsgTransferLeader/;
 
 export interface RandomRun {
-  /** What etcd's raft printed differently, with the script that leads there. */
+  /** The difference in the output of etcd's raft, with the script that reproduces it. */
   readonly difference: string | undefined;
   readonly commands: number;
 }
 
-/** Lets ours and etcd's raft perform the random script of a seed. */
+/** Runs the random script of a seed on our Raft and on etcd's, and compares the output. */
 export async function compareRandomScript(etcd: EtcdRaft, seed: number, length: number): Promise<RandomRun> {
   const { lines, outcomes } = randomScript(seed, length);
   return { difference: firstDifference(lines, outcomes, await etcd.perform(lines)), commands: lines.length };
 }
 
-/** Holds what a script of ours expects against what etcd's raft prints. */
+/** Compares the expected output of one of our scripts with the output of etcd's raft. */
 export async function compareScriptFile(etcd: EtcdRaft, file: string): Promise<string | undefined> {
   const commands = parseScript(readFileSync(file, 'utf8'), { name: file }).flatMap((section) => section.commands);
   const lines = commands.map(({ name, args, input }) => {

@@ -1,4 +1,4 @@
-/** Two outputs of one command as a reader compares them: `-` expected, `+` printed, with some of the equal lines around. */
+/** Formats a diff of one command's output, with context lines. `-` marks expected lines, and `+` actual ones. */
 export function difference(expected: string, printed: string): string {
   const left = expected.split('\n');
   const right = printed.split('\n');

@@ -8,10 +8,10 @@ export interface ScriptLine {
   readonly input: string;
 }
 
-/** What a command printed, or why etcd's tests would have ended at it. */
+/** A command's output, or the reason why etcd's tests would have aborted at it. */
 export type Outcome = { readonly output: string } | { readonly aborted: string };
 
-/** etcd's own Raft, in a process that performs scripts: `tools/peers/programs/raft/go`. */
+/** etcd's raft in a process that runs scripts: `tools/peers/programs/raft/go`. */
 export class EtcdRaft {
   readonly #child: ChildProcessByStdio<Writable, Readable, null>;
   readonly #answers: AsyncIterator<string>;
@@ -21,7 +21,7 @@ export class EtcdRaft {
     this.#answers = createInterface({ input: this.#child.stdout })[Symbol.asyncIterator]();
   }
 
-  /** Performs a script in a world of its own. After an aborted command there is no further outcome. */
+  /** Runs a script in a new environment. An aborted command is the last outcome. */
   async perform(script: readonly ScriptLine[]): Promise<readonly Outcome[]> {
     this.#child.stdin.write(`${JSON.stringify(script)}\n`);
     const { value, done } = await this.#answers.next();
@@ -36,7 +36,7 @@ export class EtcdRaft {
   }
 }
 
-/** Go's protobuf library prints one blank or two between fields, by chance of the build. */
+/** Go's protobuf library prints one or two spaces between fields, depending on the build. */
 function oneBlank(output: string): string {
   return output.replace(/^(.* not in the ConfState )(.*)$/gm, (_, before: string, state: string) => {
     return before + state.replaceAll('  ', ' ');

@@ -9,7 +9,7 @@ import { judgeScript } from './judge.js';
 
 const random = { from: 1, count: 1_000, length: 80 };
 
-/** Performs the scripts that come with etcd's raft, where the Go module cache has them. */
+/** Runs the test scripts of etcd's raft, from the Go module cache. */
 export async function runRaft(): Promise<PeerResult> {
   const { folder, version } = raftModule();
   const files = ['testdata', 'confchange/testdata', 'quorum/testdata'].flatMap((each) => filesOf(join(folder, each)));
@@ -22,7 +22,7 @@ export async function runRaft(): Promise<PeerResult> {
   return { ...result, closing: `${result.passed} of ${result.cases}` };
 }
 
-/** Holds ours against etcd's raft where etcd's scripts do not go. */
+/** Compares our Raft with etcd's in situations that etcd's scripts do not cover. */
 export async function runRaftRandom(): Promise<PeerResult> {
   const etcd = new EtcdRaft(buildGo('raft/go'));
   const failed: Failure[] = [];

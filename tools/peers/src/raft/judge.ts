@@ -3,7 +3,7 @@ import { parseScript, ScriptMismatchError } from '@tikv-client/simulator';
 import { readFileSync } from 'node:fs';
 import { difference } from './difference.js';
 
-/** Performs a script of etcd's Raft with ours. Gives the first difference, or undefined when there is none. */
+/** Runs one of etcd's Raft scripts on our Raft. Returns the first difference, or undefined if there is none. */
 export async function judgeScript(file: string): Promise<string | undefined> {
   let where = file;
   try {

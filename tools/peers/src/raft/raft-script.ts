@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { closingLine } from '../../../closing-line.js';
 import { judgeScript } from './judge.js';
 
-// npm runs scripts in the root of the repository, wherever it was called.
+// npm runs scripts in the repository's root, so resolve paths against the directory in which npm was called.
 const files = process.argv.slice(2).map((file) => resolve(process.env['INIT_CWD'] ?? '.', file));
 if (files.length === 0) {
   process.stderr.write('usage: npm run raft-script -- FILE…\n');
@@ -17,5 +17,5 @@ for (const file of files) {
   process.stdout.write(`${difference}\n\n`);
 }
 closingLine({ passed: files.length - failed, failed, skipped: 0 });
-// A pipe holds 64 KiB: whoever reads slowly gets the rest before the end.
+// Flush before exiting. A pipe holds only 64 KiB, and its reader may be slow.
 process.stdout.write('', () => process.exit(failed === 0 ? 0 : 1));

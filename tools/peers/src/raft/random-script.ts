@@ -3,13 +3,13 @@ import { SeededRandom } from '@tikv-client/runtime';
 import { parseScript } from '@tikv-client/simulator';
 import type { Outcome, ScriptLine } from './etcd-raft.js';
 
-/** A script and what came of it with ours. */
+/** A script and its outcomes on our Raft. */
 export interface RandomScript {
   readonly lines: readonly ScriptLine[];
   readonly outcomes: readonly Outcome[];
 }
 
-/** Writes a script by chance while performing it, so that most of its commands make sense where they stand. */
+/** Generates a random script while running it, so that most commands make sense in the state that they meet. */
 export function randomScript(seed: number, length: number): RandomScript {
   const author = new Author(new SeededRandom(seed));
   const lines: ScriptLine[] = [];
@@ -21,7 +21,7 @@ export function randomScript(seed: number, length: number): RandomScript {
       lines.push(next);
     } catch (error) {
       const aborted = (error as Error).message;
-      // etcd's would go on for ever.
+      // Omit a command that never stabilizes, because etcd's raft would loop forever on it.
       if (!aborted.startsWith('not stable')) {
         outcomes.push({ aborted });
         lines.push(next);
@@ -62,7 +62,7 @@ class Author {
     return 1 + this.#below(this.#env.members.length);
   }
 
-  /** Most often one that leads. */
+  /** Picks a member, usually a leader. */
   #leader(): number {
     const leaders = this.#env.members.filter(({ node }) => node.status().raftState === 'StateLeader');
     return leaders.length === 0 || this.#chance(0.1) ? this.#id() : Number(this.#pick(leaders).id);

@@ -3,13 +3,13 @@ import { createInterface } from 'node:readline';
 import type { Verdict } from './peer-result.js';
 
 /**
- * Clients that a server of ours disconnected, or that gave a connection up, by the server's log. Most clients dial again and say nothing:
- * all cases pass then, so this is one of its own.
+ * Finds broken client connections in the log of one of our servers, whichever side closed them. Most clients redial
+ * silently and pass every case, so this check is a separate case.
  */
 export class Disconnections {
   readonly #lines: string[] = [];
 
-  /** Reads a server's log, and hands it on to ours unless told otherwise. */
+  /** Reads a server's log, and by default copies it to standard error. */
   follow(log: Readable, isTold = true): void {
     createInterface({ input: log }).on('line', (line) => {
       if (isTold) process.stderr.write(`${line}\n`);
@@ -17,7 +17,7 @@ export class Disconnections {
     });
   }
 
-  /** How often, and the log of the first; empty when there was none. */
+  /** Returns the number of disconnections and the first one's log line. Empty if there was none. */
   report(): string {
     const [first] = this.#lines;
     return first === undefined ? '' : `${this.#lines.length} times, first ${first}`;

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 
-/** A driver's answer to one step. */
+/** A driver's response to one step. */
 export interface Reply {
   readonly ok: boolean;
   readonly error?: string;

@@ -1,11 +1,11 @@
 import type { ChildProcess } from 'node:child_process';
 
-/** Ends a process that was started `detached`, and all that it has started: tests that fail leave servers behind. */
+/** Kills a process that was started `detached`, and all its descendants. Failed tests can leave servers behind. */
 export function endGroup(child: ChildProcess): void {
   if (child.pid === undefined) return;
   try {
     process.kill(-child.pid, 'SIGKILL');
   } catch {
-    // They have all ended.
+    // They have all exited.
   }
 }

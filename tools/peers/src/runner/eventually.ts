@@ -1,8 +1,8 @@
-/** A machine may be busy with others, and a lease of a dead program has to end first. */
+/** The machine may be heavily loaded, and a killed program's lease may have to expire first. */
 const patienceMs = 90_000;
 const pauseMs = 200;
 
-/** Repeats what fails, or answers false, until it does not. Rejects with the last reason when that takes too long. */
+/** Repeats `attempt` while it rejects or returns false. Rejects with the last reason on timeout. */
 export async function eventually(what: string, attempt: () => Promise<boolean>): Promise<void> {
   let reason = 'the condition never held';
   for (const end = Date.now() + patienceMs; Date.now() < end;) {

@@ -41,7 +41,7 @@ test('lanes run together, a job without one runs after them, and results keep th
   expect(results[0]?.skipped).toEqual(new Map([['why', 2]]));
 });
 
-test('a job that ends its process fails, and the jobs after it still run', async () => {
+test('a job that makes its process exit fails, and the jobs after it still run', async () => {
   const { results } = await run([{ name: 'first' }, { name: 'crash' }, { name: 'last' }]);
   expect(results.map(({ name, failed }) => [name, failed])).toEqual([
     ['first', []],

@@ -29,7 +29,7 @@ export async function runInLanes(
     let left = jobs.filter((job) => job.lane === lane);
     while (left.length > 0) {
       const exit = await runWorker(worker, left, record);
-      // A job that ends its worker fails alone, and a new worker runs the jobs after it.
+      // If a job crashes its worker, only that job fails, and a new worker runs the remaining jobs.
       const [crashed, ...rest] = left.filter(({ name }) => !results.has(name));
       if (crashed !== undefined) record(notRun(crashed, `its process exited with ${exit}`));
       left = rest;

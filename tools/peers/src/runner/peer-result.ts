@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { peersFolder } from './toolchains.js';
 
-/** What became of one case. */
+/** The outcome of one case. */
 export type Verdict = { readonly id: string } & (
   | { readonly outcome: 'passed' }
   | { readonly outcome: 'failed'; readonly detail: string }
   | { readonly outcome: 'skipped'; readonly reason: string }
 );
 
-/** What `npm run peers` shows of one peer or job. */
+/** The result of one peer or job, as `npm run peers` shows it. */
 export interface PeerResult {
   readonly name: string;
   readonly about: string;
@@ -17,10 +17,10 @@ export interface PeerResult {
   readonly cases: number;
   readonly passed: number;
   readonly failed: readonly { readonly id: string; readonly detail: string }[];
-  /** Reason to number of cases. */
+  /** The number of skipped cases, by reason. */
   readonly skipped: ReadonlyMap<string, number>;
   readonly notes: readonly string[];
-  /** What the run ends with when there is nothing behind it. */
+  /** A note for the run's closing line, used if this is the last job. */
   readonly closing?: string;
   readonly seconds: number;
 }
@@ -35,7 +35,7 @@ export function verdictOf(id: string, detail: string | undefined): Verdict {
   return detail === undefined ? { id, outcome: 'passed' } : { id, outcome: 'failed', detail };
 }
 
-/** Adds the verdicts on one peer up. */
+/** Summarizes the verdicts of one peer. */
 export function summary(
   { name, about }: Pick<PeerResult, 'name' | 'about'>,
   version: string,
@@ -57,7 +57,7 @@ export function notRun(job: Pick<PeerResult, 'name' | 'about'>, detail: string):
   return { ...summary(job, '-', [{ id: 'start', outcome: 'failed', detail }]), cases: 0 };
 }
 
-/** Cases that a peer fails for a reason found in its own source: case to reason. */
+/** The cases that a peer fails because of a bug in its own source, each with the reason. */
 export function knownDefects(peer: string): Readonly<Record<string, string>> {
   const all = JSON.parse(readFileSync(join(peersFolder, 'known-defects.json'), 'utf8')) as Record<
     string,

@@ -7,15 +7,17 @@ import { join } from 'node:path';
 import { freePorts } from '@tikv-client/simulator';
 import { cacheFolder, PeerUnavailable } from '../runner/toolchains.js';
 
-/** How a program that speaks MySQL's protocol is installed, called and started. */
+/** How a MySQL-compatible server is installed, named and started. */
 interface Distribution {
   readonly program: string;
-  /** What its version has in it, and that of no other program of the same name. */
+  /** Matches its version text, and not that of another program with the same name. */
   readonly version: RegExp;
-  /** Where it comes from, for whoever lacks it. */
+  /** Where to get it, for the message if it is missing. */
   readonly from: string;
   readonly flags: readonly string[];
-  /** Makes an empty data folder, whose `root` has no password. Absent: the server itself does. */
+  /**
+   * The program that initializes a data directory with a passwordless `root`. If absent, the server does that itself.
+   */
   readonly installer?: string;
   readonly initialize: readonly string[];
 }
@@ -45,21 +47,24 @@ export interface DatabaseOptions {
   /** Default `mariadb`. */
   readonly product?: DatabaseProduct | undefined;
   /**
-   * When the log reaches the disk: at every commit (`1`), or about once a second (`0`), which is faster and loses acknowledged
-   * commits with the process. Default `0`.
+   * When the log is flushed: at every commit (`1`), or about once a second (`0`). `0` is faster, but loses acknowledged
+   * commits if the process is killed. Default `0`.
    */
   readonly flushAtCommit?: 0 | 1 | undefined;
-  /** Default: a free one. */
+  /** Default: a free port. */
   readonly port?: number | undefined;
 }
 
-/** MariaDB's folders begin like this, MySQL's do not. */
+/** A new MariaDB data directory already has this schema and user. MySQL's does not. */
 const firstStatements = `CREATE DATABASE IF NOT EXISTS test;
 CREATE USER IF NOT EXISTS root@127.0.0.1;
 GRANT ALL ON *.* TO root@127.0.0.1 WITH GRANT OPTION;
 `;
 
-/** Debian keeps servers where ordinary users have no path to; one that is meant for the peers alone is in their cache. */
+/**
+ * Debian installs servers outside the PATH of ordinary users. A server that is installed only for the peers is in their
+ * cache.
+ */
 const environment = {
   ...process.env,
   PATH: [process.env['PATH'], '/usr/sbin', '/sbin', join(cacheFolder, 'mysql/bin')].join(':'),
@@ -76,7 +81,7 @@ function findProgram({ program, version, from }: Distribution): string {
   return found;
 }
 
-/** A database server of this machine's, as a process with a folder of its own. */
+/** A locally installed database server, run as a process with a separate data directory. */
 export class DatabaseServer implements AsyncDisposable {
   readonly port: number;
   readonly #distribution: Distribution;
@@ -109,7 +114,9 @@ export class DatabaseServer implements AsyncDisposable {
     ];
   }
 
-  /** Resolves when it takes connections; it has an empty schema `test` and a user `root` without a password. */
+  /**
+   * Resolves when the server accepts connections. It has an empty schema `test` and a user `root` without a password.
+   */
   static async start({ product = 'mariadb', port, flushAtCommit = 0 }: DatabaseOptions = {}): Promise<DatabaseServer> {
     const distribution = distributions[product];
     const program = findProgram(distribution);
@@ -129,12 +136,15 @@ export class DatabaseServer implements AsyncDisposable {
     return `mysql://root@127.0.0.1:${this.port}/test`;
   }
 
-  /** Starts it in the foreground, on the same data: for who ends and starts it in our place, when it is killed here. */
+  /**
+   * The command that starts the server in the foreground on the same data. After `kill`, a caller can use it to manage
+   * the server itself.
+   */
   get command(): string {
     return [this.#program, ...this.#flags].join(' ');
   }
 
-  /** Starts it again on the same data. */
+  /** Restarts the server on the same data. */
   async restart(): Promise<void> {
     await this.#end('SIGTERM');
     const child = spawn(this.#program, this.#flags, { stdio: ['ignore', 'ignore', 'pipe'], env: environment });
@@ -150,7 +160,7 @@ export class DatabaseServer implements AsyncDisposable {
     }
   }
 
-  /** Ends the process without a word. */
+  /** Kills the process with SIGKILL. */
   kill(): Promise<void> {
     return this.#end('SIGKILL');
   }
@@ -187,13 +197,13 @@ export class DatabaseServer implements AsyncDisposable {
     if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
     const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()));
     child.kill(signal);
-    // One that is paused hears nothing before.
+    // A paused process handles no signal until it is resumed.
     child.kill('SIGCONT');
     await ended;
   }
 }
 
-/** It refuses to run as root unless it is told to. */
+/** The server refuses to run as root without this flag. */
 function asRoot(): readonly string[] {
   return process.getuid?.() === 0 ? ['--user=root'] : [];
 }
@@ -201,7 +211,7 @@ function asRoot(): readonly string[] {
 function takesConnections(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(port, '127.0.0.1');
-    // The first byte of its greeting: a port that only listens is not ready.
+    // Wait for the first byte of the greeting, because an open port does not mean that the server is ready.
     socket.once('data', () => {
       socket.destroy();
       resolve(true);

@@ -3,7 +3,7 @@ import { freePorts } from '@tikv-client/simulator';
 import { openSqlServer, SqlError } from '@tikv-client/sql-session';
 import type { SqlCase } from './sql-case.js';
 
-/** What `SqlServer` promises of every server, on a real one. */
+/** Checks the guarantees of `SqlServer` on a real server. */
 export const driverCases: readonly SqlCase[] = [
   {
     id: 'values are exact',

@@ -11,7 +11,7 @@ import type { SqlCase } from './sql-case.js';
 /** Runs the manual's TypeScript and Python tests that kill their server, exactly as printed. */
 async function runKillers(product: DatabaseProduct, flushAtCommit: 0 | 1): Promise<readonly HarnessResult[]> {
   await using server = await DatabaseServer.start({ product, flushAtCommit });
-  // From here on it is the program's to start.
+  // From here on, the harness starts the server.
   await server.kill();
   const folder = mkdtempSync(join(tmpdir(), 'peers-killers-'));
   try {
@@ -51,7 +51,7 @@ export const faultCases = (product: DatabaseProduct): readonly SqlCase[] => [
     id: 'the same tests fail where commits are not flushed',
     async run() {
       const results = await runKillers(product, 0);
-      // The log is written about once a second, and may have been just before the end of one of them.
+      // The log is flushed about once a second, so one of the tests may pass by chance.
       match(results.find(({ outcome }) => outcome === 'failed')?.reason ?? 'none failed', /orders/);
     },
   },

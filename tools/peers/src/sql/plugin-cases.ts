@@ -4,7 +4,7 @@ import { runHarness } from './run-harness.js';
 import type { HarnessResult } from './run-harness.js';
 import type { SqlCase } from './sql-case.js';
 
-/** Runs a file of handlers by the program, on this server. */
+/** Runs a file of Python handlers with the harness on this server. */
 function runPlugins(file: string, { address }: SqlServer): readonly HarnessResult[] {
   const target = ['--target', address.replace(/\/\w+$/, '')];
   return runHarness(['python', `test/plugins/${file}`, ...target, '--timeout', '5s']);

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Where the harness lives, and the program runs. */
+/** The harness's package folder, which is also its working directory. */
 export const harnessFolder = fileURLToPath(new URL('../../../../packages/test-harness', import.meta.url));
 
 export interface HarnessResult {
@@ -14,7 +14,7 @@ export interface HarnessResult {
   readonly failure?: { readonly kind: string; readonly message: string };
 }
 
-/** What became of each test that the program runs with these words. */
+/** Runs the harness with these arguments, and returns each test's result. */
 export function runHarness(words: readonly string[]): readonly HarnessResult[] {
   const folder = mkdtempSync(join(tmpdir(), 'peers-harness-'));
   const json = join(folder, 'result.json');

@@ -14,17 +14,17 @@ import type { DatabaseProduct } from './database-server.js';
 /** The version of each server that its table was measured with. */
 const measured = { mariadb: 'mariadb-10.11', mysql: 'mysql-9.6' } as const satisfies Record<DatabaseProduct, string>;
 
-/** What each test came to, measured once and reviewed: how many assertions held, or that it was skipped. */
+/** The path of the reviewed table of expected results: each test's number of assertions, or that it was skipped. */
 const expectationsOf = (product: DatabaseProduct): string => join(peersFolder, `cases/sql/${measured[product]}.json`);
-/** What the harness replays in its own tests. */
+/** The path of the recording that the harness replays in its own tests. */
 const recordingOf = (product: DatabaseProduct): string =>
   join(peersFolder, `../../packages/sql-test/test/recordings/${measured[product]}.jsonl`);
 
 type Expected = Readonly<Record<string, number | 'skipped'>>;
 
 /**
- * The suites of the harness on a real server: each test has to come to what the server's table says. With PEERS_RECORD=1 table and recording
- * are written anew.
+ * Runs the harness's suites on a real server. Each result must match the server's table. PEERS_RECORD=1 rewrites the
+ * table and the recording.
  */
 export async function runSuites(product: DatabaseProduct): Promise<PeerResult> {
   await using process_ = await DatabaseServer.start({ product });
@@ -52,7 +52,7 @@ export async function runSuites(product: DatabaseProduct): Promise<PeerResult> {
   };
 }
 
-/** The same on a TiDB that TIDB_URL names: no distribution has one to start. */
+/** Runs the suites on the TiDB at TIDB_URL. No distribution packages a TiDB that could be started here. */
 export async function runSuitesOnTidb(): Promise<PeerResult> {
   const url = process.env['TIDB_URL'];
   const about = { name: 'tidb', about: '' };
@@ -61,7 +61,7 @@ export async function runSuitesOnTidb(): Promise<PeerResult> {
   await using server = await openSqlServer(url);
   const results = await runAll(server);
   return {
-    // By its own word: any server of this protocol can be tried.
+    // Use the product that the server reports, because the URL can point to any MySQL-compatible server.
     ...summary(
       { name: server.product, about: '' },
       server.version,
@@ -73,7 +73,7 @@ export async function runSuitesOnTidb(): Promise<PeerResult> {
   };
 }
 
-/** A replay may end a wait as soon as it was seen: that a statement waited is no difference here. */
+/** A replay may end a wait as soon as it is observed, so whether a statement waited is ignored here. */
 function describeComparison({ changes, answers }: RunComparison): string {
   const bare = (answer: string): string => answer.replaceAll('waits, then ', '');
   const others = changes.filter((change) => change.answers.some(({ before, now }) => bare(before) !== bare(now)));

@@ -32,7 +32,7 @@ export const sessionCases: readonly SqlCase[] = [
       await s.A.query('INSERT INTO payment VALUES (1)');
       const outcome = await s.A.start('COMMIT', { loseResponse: true }).outcome();
       equal(outcome.ok, false);
-      // The row is there, or will be: whoever inserts it again waits for the truth.
+      // The row is committed or about to be. A second insert waits for the outcome, and then fails.
       equal((await s.B.start('INSERT INTO payment VALUES (1)').outcome()).ok, false);
       await s.A.reconnect();
       deepEqual((await s.A.query('SELECT id FROM payment')).rows, [{ id: 1 }]);
@@ -45,7 +45,7 @@ export const sessionCases: readonly SqlCase[] = [
       const env = { PATH: process.env['PATH'], HOME: process.env['HOME'], SQL_URL: server.address };
       const cwd = fileURLToPath(new URL('../../../../examples', import.meta.url));
       for (const runner of ['vitest', 'jest', 'node']) {
-        // A test that fails ends its runner with a code, and this call with all that it printed.
+        // A failing test makes the runner exit with an error, and this call reject with the runner's output.
         await promisify(execFile)('npm', ['run', `test:${runner}`], { cwd, env });
       }
     },

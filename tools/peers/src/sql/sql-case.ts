@@ -6,7 +6,7 @@ export interface SqlPlace {
   readonly process: DatabaseServer;
 }
 
-/** Something that must hold on a real server. It throws when it does not. */
+/** A check on a real server. It throws if it fails. */
 export interface SqlCase {
   readonly id: string;
   run(place: SqlPlace): Promise<void>;

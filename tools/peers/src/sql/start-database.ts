@@ -1,4 +1,5 @@
-// Starts a server to try things on, and prints its address: `npx tsx tools/peers/src/sql/start-database.ts mariadb|mysql [port]`. Ctrl-C ends it.
+// Starts a server for experiments and prints its address. Ctrl-C stops it.
+// Usage: `npx tsx tools/peers/src/sql/start-database.ts mariadb|mysql [port]`
 import { DatabaseServer } from './database-server.js';
 
 const [product = 'mariadb', port] = process.argv.slice(2);

@@ -6,7 +6,7 @@ import { DatabaseServer } from './database-server.js';
 import type { DatabaseProduct } from './database-server.js';
 import type { SqlCase } from './sql-case.js';
 
-/** What each server has to be told before the workloads' promises hold. */
+/** The settings that each server needs for the workloads' invariants to hold. */
 const strict: Readonly<Record<DatabaseProduct, RunSqlWorkloadOptions>> = {
   mariadb: { prepare: ['SET SESSION innodb_snapshot_isolation = ON'] },
   mysql: { prepare: ['SET SESSION TRANSACTION ISOLATION LEVEL SERIALIZABLE'] },
@@ -16,13 +16,13 @@ function findingsOf({ invariants }: SqlWorkloadResult): string {
   return invariants.flatMap(({ findings }) => findings).join('\n');
 }
 
-/** What must hold, and what has to be found: both on the same server. */
+/** Creates a case that expects no violation, or one that matches `finding`. Both kinds run on the same server. */
 function judged(id: string, make: () => SqlWorkload, options: RunSqlWorkloadOptions, finding?: RegExp): SqlCase {
   return {
     id,
     async run({ server }) {
       const result = await runSqlWorkload(server, make(), options);
-      // Of a thousand or more; conflicts refuse many.
+      // At least a thousand operations are attempted, but many fail with conflicts.
       ok(result.operations.done > 100, `only ${result.operations.done} operations were done`);
       if (finding === undefined) equal(findingsOf(result), '');
       else match(findingsOf(result), finding);
@@ -30,7 +30,7 @@ function judged(id: string, make: () => SqlWorkload, options: RunSqlWorkloadOpti
   };
 }
 
-/** Kills the server in the middle of a workload, and starts it again on its data. */
+/** Kills the server during a workload, and restarts it on its data. */
 async function killed(product: DatabaseProduct, flushAtCommit: 0 | 1): Promise<SqlWorkloadResult> {
   await using process = await DatabaseServer.start({ product, flushAtCommit });
   await using server = await openSqlServer(process.url);
@@ -47,7 +47,7 @@ async function killed(product: DatabaseProduct, flushAtCommit: 0 | 1): Promise<S
 
 export const workloadCases = (product: DatabaseProduct): readonly SqlCase[] => [
   ...Object.entries(sqlWorkloads).map(([name, make]) => judged(`workload ${name}`, make, strict[product])),
-  // REPEATABLE READ of InnoDB is less than snapshot isolation, and the checker knows.
+  // InnoDB's REPEATABLE READ is weaker than snapshot isolation, and the checker must detect that.
   judged(
     'REPEATABLE READ is no snapshot isolation',
     sqlWorkloads['append']!,

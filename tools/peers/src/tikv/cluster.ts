@@ -4,12 +4,12 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { Disconnections } from '../runner/disconnections.js';
 
-/** PEERS_SERVER names another server program to run the peers against, such as a bundle of one being worked on. */
+/** PEERS_SERVER names another server program to run the peers against, such as a development bundle. */
 const cli =
   process.env['PEERS_SERVER'] ??
   fileURLToPath(new URL('../../../../packages/embedded-tikv/dist/cli/main.js', import.meta.url));
 
-/** An embedded cluster in a process of its own, driven through its admin calls. */
+/** An embedded cluster in a separate process, controlled through its admin API. */
 export class Cluster {
   readonly pd: readonly string[];
   readonly stores: readonly { readonly id: number; readonly addr: string; readonly status: string }[];
@@ -56,7 +56,7 @@ export class Cluster {
     return text === '' ? undefined : JSON.parse(text);
   }
 
-  /** The regions as they are now, borders in hex digits. */
+  /** The current regions, with their boundaries in hex. */
   async regions(): Promise<unknown> {
     return (await fetch(`http://${this.pd[0]}/embedded/v1/regions`)).json();
   }

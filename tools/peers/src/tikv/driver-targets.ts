@@ -2,7 +2,7 @@ import { bytesOf } from '@tikv-client/workloads';
 import type { Pair, RawTarget, TransactionHandle, TxnReads, TxnTarget } from '@tikv-client/workloads';
 import type { Driver, Reply } from '../runner/driver.js';
 
-/** A step that a driver refused, or did not live to answer. */
+/** A step that the driver rejected, or that got no response because the driver exited. */
 class StepFailed extends Error {
   override readonly name = 'StepFailed';
   readonly code: string;
@@ -13,7 +13,7 @@ class StepFailed extends Error {
   }
 }
 
-/** Sends steps to whichever process is the client at the time. */
+/** Sends a step to the client's current process, which changes on a restart. */
 export type Send = (step: Record<string, unknown>) => Promise<Reply>;
 
 export function sendTo(driver: () => Promise<Driver>): Send {
@@ -26,7 +26,7 @@ async function sure(send: Send, step: Record<string, unknown>, code = 'FAILED'):
   return reply;
 }
 
-/** Raw keys by a client that somebody else wrote, as the harness's workloads see them. */
+/** Adapts a third-party client's raw API to the harness's workloads. */
 export function driverRawTarget(send: Send): Pick<RawTarget, 'get' | 'put' | 'delete'> {
   return {
     get: async (key) => fromHex((await sure(send, { op: 'get', key: hex(key) }))['value']),
@@ -35,7 +35,7 @@ export function driverRawTarget(send: Send): Pick<RawTarget, 'get' | 'put' | 'de
   };
 }
 
-/** Transactions by a client that somebody else wrote. `name` begins the names of its transactions. */
+/** Adapts a third-party client's transactions to the harness's workloads. `name` prefixes the transaction names. */
 export function driverTxnTarget(send: Send, name: string): TxnTarget {
   let count = 0;
   const readsOf = (txn: string): TxnReads => ({
@@ -56,7 +56,7 @@ export function driverTxnTarget(send: Send, name: string): TxnTarget {
     const txn = `${name}/${count++}`;
     const begun = await sure(send, { op: 'begin', txn, pessimistic: mode === 'pessimistic' });
     let commitTs: bigint | undefined;
-    // Nobody waits for writes that stay in the client; the commit hears of those that failed.
+    // Buffered writes are not awaited individually. The commit reports any that failed.
     const writes: Promise<unknown>[] = [];
     const write = (step: Record<string, unknown>): void => void writes.push(send({ txn, ...step }));
     const getForUpdate = async (key: Uint8Array): Promise<Uint8Array | undefined> =>
@@ -72,7 +72,7 @@ export function driverTxnTarget(send: Send, name: string): TxnTarget {
       delete: (key) => write({ op: 'delete', key: hex(key) }),
       getForUpdate,
       async batchGetForUpdate(keys) {
-        // In one order everywhere, so that sessions wait for each other but seldom in a circle.
+        // Lock in the same order everywhere, so that sessions wait for each other but seldom deadlock.
         const found: Pair[] = [];
         for (const key of keys.toSorted((a, b) => Buffer.compare(a, b))) {
           const value = await getForUpdate(key);
@@ -90,7 +90,7 @@ export function driverTxnTarget(send: Send, name: string): TxnTarget {
           commitTs = timestamp(reply['commitTs']);
           return;
         }
-        // A conflict is a refusal; whatever else happens to a commit may have happened after it took effect.
+        // A conflict is a definite failure. After any other error, the commit may have taken effect.
         const code = /conflict/i.test(String(reply.error)) ? 'KEY_WRITE_CONFLICT' : 'UNDETERMINED';
         throw new StepFailed('commit', String(reply.error), code);
       },

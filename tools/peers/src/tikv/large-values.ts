@@ -15,7 +15,7 @@ const keyOf = ({ prefix }: Values, index: number): string => `${prefix}/${String
 const keysOf = (values: Values): string[] => Array.from({ length: values.count }, (_, index) => keyOf(values, index));
 const timeoutMs = 120_000;
 
-/** Every call that reads many values; each resolves to how many came back whole. */
+/** Every call that reads many values. Each resolves to the number of values that arrived intact. */
 const readers: Readonly<Record<string, (client: TikvClient, values: Values) => Promise<number>>> = {
   'raw.batchGet': async ({ raw }, values) => whole(await raw.batchGet(keysOf(values), { timeoutMs }), values),
   'raw.scan': async ({ raw }, values) => wholePairs(await raw.scan(range(values), { timeoutMs }), values),
@@ -45,7 +45,10 @@ const sets: readonly Values[] = [
   { prefix: 'tens-of-thousands', count: 10_000, bytes: 100 * kibibyte },
 ];
 
-/** Values that no single answer could carry, read back by every reading call with default options beside a client with small ones. */
+/**
+ * Reads more data than one response can carry, with every reading call and default options, while another client reads
+ * small values.
+ */
 export async function runLargeValues(): Promise<PeerResult> {
   const failed: { id: string; detail: string }[] = [];
   const notes: string[] = [];
@@ -100,7 +103,7 @@ async function write(client: TikvClient, values: Values, api: 'raw' | 'txn'): Pr
   }
 }
 
-/** Another client that reads small values, one after the other, until it is told to stop. */
+/** Runs a second client that reads small values sequentially until it is stopped. */
 async function watchBystander(
   pd: readonly string[],
   api: 'raw' | 'txn',

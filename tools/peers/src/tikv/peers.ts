@@ -5,7 +5,7 @@ import { buildGo, buildJava, buildPython, buildRust, peersFolder, programsFolder
 
 export type ApiVersion = 'v1' | 'v1ttl' | 'v2';
 
-/** What makes an embedded cluster one of that version. */
+/** The flags that start an embedded cluster with this API version. */
 export function apiFlags(api: ApiVersion): readonly string[] {
   if (api === 'v2') return ['--api-version', '2'];
   return api === 'v1ttl' ? ['--enable-ttl'] : [];
@@ -18,11 +18,14 @@ export interface Peer {
   readonly list: 'raw' | 'txn';
   /** The clusters to run on, one after the other. */
   readonly apis: readonly ApiVersion[];
-  /** Whether it runs the cases of single commands, too: those judge a server, and few clients can send them. */
+  /** Whether it also runs the single-command cases. Those test the server, and few clients can send them. */
   readonly commands?: boolean;
-  /** Runs only when it is asked for by name. */
+  /** Whether it runs only when selected by name. */
   readonly long?: boolean;
-  /** Builds what is needed and says how to start the driver; throws `PeerUnavailable` when its tools are not here. */
+  /**
+   * Builds the driver and returns a function that creates its command. Throws `PeerUnavailable` if its toolchain is
+   * missing.
+   */
   prepare(): (pd: readonly string[], api: ApiVersion) => DriverCommand;
 }
 
@@ -64,7 +67,7 @@ function python(peer: PeerList): Peer {
   };
 }
 
-/** Its client takes minutes to build. */
+/** The Rust client takes minutes to build. */
 function rust(peer: PeerList): Peer {
   return {
     ...peer,
@@ -79,7 +82,7 @@ function rust(peer: PeerList): Peer {
 
 function ours(peer: PeerList, flags: readonly string[] = []): Peer {
   const program = fileURLToPath(new URL(peer.list === 'raw' ? 'raw/ours.ts' : 'txn/ours-txn.ts', import.meta.url));
-  // PEERS_FROM_SOURCE=1 takes our client from its sources, which saves a build while working on it.
+  // PEERS_FROM_SOURCE=1 runs our client from source, which saves a build during development.
   const conditions = process.env['PEERS_FROM_SOURCE'] === '1' ? ['--conditions=source'] : [];
   const node = [...conditions, '--import', 'tsx', program];
   return {

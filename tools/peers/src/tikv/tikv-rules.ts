@@ -3,7 +3,10 @@ import { readFileSync } from 'node:fs';
 const list = new URL('../../../../packages/percolator/docs/tikv-rules.md', import.meta.url);
 const line = /^- `([\d.]+\/[^`]+)`: (.*)$/gm;
 
-/** The rules that cases have to cite: those that are theirs, and what they cite of the others. By name, from the list of what TiKV does. */
+/**
+ * Returns, by name, the TiKV rules that a case list must cite: those that `isTheirs` selects, and any others that it
+ * already cites.
+ */
 export function rulesOf(
   cases: readonly { readonly rules: readonly string[] }[],
   isTheirs: (name: string) => boolean,
@@ -16,7 +19,7 @@ export function rulesOf(
   return Object.fromEntries(all.filter(([name]) => isTheirs(name) || cited.has(name)));
 }
 
-/** Whether a rule is about raw keys. The checks of regions are for all keys, but for the one of entries that are too large. */
+/** Whether a rule is about raw keys. Region checks apply to all keys, except for the check of oversized entries. */
 export function isRawRule(name: string): boolean {
   return /^6\.[45]\//.test(name) || name === '7.1/20';
 }

@@ -4,18 +4,18 @@ import type { Cluster } from './cluster.js';
 import { peers } from './peers.js';
 import type { ApiVersion } from './peers.js';
 
-/** One of two clients at work on the same keys. */
+/** One of two clients that work on the same keys. */
 export interface Side {
   readonly name: string;
   readonly command: DriverCommand;
   driver: Promise<Driver>;
   readonly version: string;
-  /** Pieces of work that have ended. */
+  /** The number of completed units of work. */
   done: number;
   killed: boolean;
 }
 
-/** How to start a client by its name among the peers. */
+/** Returns the command that starts a client, by its peer name. */
 export function commandOf(name: string, pd: readonly string[], api: ApiVersion): DriverCommand {
   const peer = peers.find((candidate) => candidate.name === name);
   if (peer === undefined) throw new Error(`no peer ${name}`);
@@ -29,7 +29,7 @@ export async function startSide(name: string, pd: readonly string[], api: ApiVer
 }
 
 export interface Disturbance {
-  /** Where regions are split, one after the other, as borders have them. */
+  /** The successive split keys, encoded as region boundaries. */
   readonly borders: readonly Uint8Array[];
   /** The share of the work that is done, 0 to 1. */
   readonly progress: () => number;

@@ -7,17 +7,20 @@ import type { ToolLoad, Width } from './loads.js';
 import { megabytes } from './report.js';
 import { runTool } from './tool.js';
 
-/** Every member carries out every put, and V8 has optimized what that takes after some 15,000 of them. */
+/** Every member applies every put, and V8 has optimized that path after about 15,000 of them. */
 const warmOperations = Number(process.env['BENCH_WARM_OPERATIONS'] ?? 30_000);
-/** Of these, the first are measured by themselves: what a server costs that has just been started. */
+/** The first operations of the warm-up are measured separately, as the cost on a newly started server. */
 const coldOperations = 4_000;
 /** The warm-up always uses many clients, because one would take minutes. */
 const warmingWidth: Width = { clients: 64, connections: 8 };
-/** Of fewer, CPU time in steps of 10 ms and the slowest hundredth say little: one call in flight on a slow disk takes longer. */
+/**
+ * With fewer operations, p99 and CPU time (which has 10 ms resolution) are unreliable. Reaching this number can extend
+ * a run with one call in flight on a slow disk.
+ */
 const leastOperations = 1_000;
 /** V8 optimizes the code again when the load changes between one caller and many. */
 const warmOperationsOfWidth = 4_000;
-/** What ranges look among. */
+/** The number of keys that are stored for range requests to read. */
 const keysToRead = 1_000;
 
 /** Stores the keys that a read needs, runs the load until the servers are warm, and prints its initial cost. */
@@ -31,7 +34,10 @@ export async function warmUp(tool: string, cluster: Cluster, load: ToolLoad): Pr
   say(`${cluster.name}: ${first}, ${megabytes(serverBytes)} MB resident after ${warmOperations}`);
 }
 
-/** The tool takes a number of requests and no time: a run that warms the servers up, and then each one, says how many fit into the next. */
+/**
+ * The tool takes a request count, not a duration. Each run's count is estimated from the previous run, starting with a
+ * warm-up.
+ */
 export function contender(tool: string, cluster: Cluster, width: Width, seconds: number, load: ToolLoad): Contender {
   let last: Measurement | undefined;
   return {

@@ -14,7 +14,10 @@ import { printCompared, summarize } from './report.js';
 import type { Compared } from './report.js';
 import { buildTool } from './tool.js';
 
-/** `etcd-raft` with each engine beside etcd, on one core: throughput under etcd's benchmark tool, then footprint and growth. */
+/**
+ * Compares each engine of `etcd-raft` with etcd on one core: throughput under etcd's benchmark tool, then footprint and
+ * growth.
+ */
 export const etcd = {
   operations: [...loads, ...probes].map(({ operation }) => operation),
   async run({ operations, inFlights, connections = [8], ...settings }: Settings): Promise<void> {
@@ -34,7 +37,7 @@ export const etcd = {
   },
 };
 
-/** Each load has servers of its own: what others have left behind would weigh on its memory. */
+/** Each load gets new servers, because data from earlier loads would inflate their memory. */
 async function compare(
   tool: string,
   load: Load,

@@ -15,7 +15,10 @@ export interface Verdict {
 
 type Figures = Pick<Result, 'serverMicros' | 'p50'>;
 
-/** A single caller feels latency, so its goal is a p50 no worse than etcd's. Concurrent callers are limited by CPU. */
+/**
+ * A single caller is limited by latency, so its goal is a p50 no worse than etcd's. Concurrent callers are limited by
+ * CPU.
+ */
 export function compareWithEtcd(
   engine: Verdict['engine'],
   { clients }: Pick<Width, 'clients'>,

@@ -1,4 +1,4 @@
-/** What etcd's benchmark tool sends. */
+/** The requests that etcd's benchmark tool sends. */
 export interface ToolLoad {
   /** The tool's command and its flags. */
   readonly request: readonly string[];
@@ -7,18 +7,18 @@ export interface ToolLoad {
   readonly watchersPerKey?: number;
 }
 
-/** One way of asking a cluster, as etcd's benchmark tool has it. */
+/** One named load of etcd's benchmark tool. */
 export interface Load extends ToolLoad {
-  /** As `--operations` has it. */
+  /** The name for `--operations`. */
   readonly operation: string;
   readonly members: number;
   readonly title: string;
 }
 
-/** As etcd's own performance guide has them, on fewer keys. */
+/** The sizes from etcd's performance guide, with fewer keys. */
 const values = ['--key-size=8', '--val-size=256', '--key-space-size=10000'];
 export const puts = ['put', ...values, '--sequential-keys'];
-/** One of the keys that `puts` writes lies there. */
+/** A range that contains exactly one of the keys that `puts` writes. */
 export const oneKey = ['range', 'b', 'c'];
 
 const requests = [
@@ -33,7 +33,7 @@ const requests = [
   { operation: 'txn-put', title: 'transactions of one put', request: ['txn-put', ...values], writes: true },
 ];
 
-/** In the order in which they run. */
+/** The loads, in the order in which they run. */
 export const loads: readonly Load[] = [
   ...requests.map((request) => ({ ...request, members: 1, title: `${request.title}, one member` })),
   ...requests.map((request) => ({
@@ -44,13 +44,13 @@ export const loads: readonly Load[] = [
   })),
 ];
 
-/** How many clients of the tool share how many connections. */
+/** The number of the tool's clients, and of the connections that they share. */
 export interface Width {
   readonly clients: number;
   readonly connections: number;
 }
 
-/** Every number of clients over every number of connections, without connections that no client would use. */
+/** Returns every combination of client and connection counts, omitting connections that no client would use. */
 export function widths(clientCounts: readonly number[], connectionCounts: readonly number[]): Width[] {
   const all = clientCounts.flatMap((clients) =>
     connectionCounts.map((connections) => ({ clients, connections: Math.min(clients, connections) })),

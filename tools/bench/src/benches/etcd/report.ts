@@ -4,7 +4,7 @@ import { perCoreGoals } from './goals.js';
 import type { Verdict } from './goals.js';
 import type { Load, Width } from './loads.js';
 
-/** One load at one width: etcd first, then each engine of ours, with what these are worth. */
+/** The results of one load at one width: etcd first, then each of our engines, with their comparisons to etcd. */
 export interface Compared {
   readonly load: Load;
   readonly width: Width;

@@ -14,13 +14,13 @@ Latency distribution:
   99.9% in 0.01 secs.
 `;
 
-test('times are read however small they are', () => {
+test('very small times are parsed', () => {
   const { seconds, p50, p99, failures } = readToolReport(report);
   expect([seconds, p50, p99]).toEqual([1.25, expect.closeTo(85), expect.closeTo(3000)]);
   expect(failures).toEqual([]);
 });
 
-test('calls that failed are told by their reason', () => {
+test('failed calls are reported by reason', () => {
   const errors = `
 Error distribution:
   [3]	etcdserver: leader changed
@@ -32,7 +32,7 @@ Error distribution:
   ]);
 });
 
-test('a run without a single answer is no measurement', () => {
+test('a run without any response is not a measurement', () => {
   expect(() => readToolReport('\nError distribution:\n  [9]\tcontext deadline exceeded\n')).toThrow(
     'deadline exceeded',
   );

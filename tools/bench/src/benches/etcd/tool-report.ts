@@ -1,10 +1,10 @@
-/** What etcd's benchmark tool says at its end. */
+/** The final report of etcd's benchmark tool. */
 export interface ToolReport {
   readonly seconds: number;
   /** Latency in microseconds. */
   readonly p50: number;
   readonly p99: number;
-  /** Calls that ended in an error, by its text; they count in none of the other figures. */
+  /** The failed calls, by error text. They are excluded from the other figures. */
   readonly failures: readonly { readonly count: number; readonly reason: string }[];
 }
 

@@ -15,7 +15,7 @@ export function buildTool(): string {
   return buildGoTool('go-etcd', 'go.etcd.io/etcd/v3/tools/benchmark')!;
 }
 
-/** Runs etcd's benchmark tool to its end, and tells what `total` requests cost the servers meanwhile. */
+/** Runs etcd's benchmark tool with `total` requests, and returns their cost on the servers. */
 export async function runTool(
   tool: string,
   cluster: Cluster,
@@ -29,7 +29,7 @@ export async function runTool(
   const [program = tool, ...args] = pinned([tool, ...flags, ...request, count], 0);
   const commitsBefore = await cluster.countCommits();
   const cpuUsed = startCpuMeter(cluster);
-  // Meanwhile the servers' logs are read: one that cannot write what it has to say stands still.
+  // Run asynchronously so that the servers' logs keep being read. A server blocks when its log pipe is full.
   const { stdout } = await promisify(execFile)(program, args, { maxBuffer: 64 << 20 });
   const cpu = cpuUsed();
   const serverBytes = pids.reduce((sum, pid) => sum + residentBytesOf(pid), 0);

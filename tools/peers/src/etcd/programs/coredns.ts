@@ -13,7 +13,7 @@ import type { ProgramSurroundings, RunningProgram } from './run-program.js';
 
 const run = promisify(execFile);
 
-/** The name server CoreDNS, which reads a key for each question. */
+/** Runs the name server CoreDNS, which reads a key for each DNS query. */
 export function runCoreDns(): Promise<PeerResult> {
   const program = buildGo('etcd/coredns');
   return runProgram('1.15.0', (surroundings) => startCoreDns(program, surroundings));
@@ -21,7 +21,7 @@ export function runCoreDns(): Promise<PeerResult> {
 
 async function startCoreDns(program: string, surroundings: ProgramSurroundings): Promise<RunningProgram> {
   const { endpoints, folder, etcdctl } = surroundings;
-  // The reservation is a UDP socket there, and questions come by UDP.
+  // Release the reservation first: it is a UDP socket on that port, and DNS queries use UDP.
   const reserved = await reservePort();
   reserved.release();
   const servers = endpoints.map((endpoint) => `http://${endpoint}`).join(' ');

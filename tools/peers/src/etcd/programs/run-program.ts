@@ -8,16 +8,16 @@ import { EtcdServers } from '../etcd-servers.js';
 import { leaderOf } from '../leader.js';
 import { takeOver } from './take-over.js';
 
-/** What users of a program do, in this order. Each rejects when they do not get what they want. */
+/** The actions of a program's users, in order. Each rejects if its result is wrong. */
 type Deeds = Readonly<Record<string, () => Promise<void>>>;
 
 /** A program that keeps its state in etcd. It runs from the first stage to the last. */
 export interface RunningProgram {
-  /** While etcd serves it. */
+  /** The actions while etcd is the server. */
   readonly onEtcd: Deeds;
-  /** After etcd-raft has taken etcd's place. */
+  /** The actions after etcd-raft has replaced etcd. */
   readonly onOurs: Deeds;
-  /** After the leader of three members was killed. */
+  /** The actions after the leader of the three members was killed. */
   readonly afterKill: Deeds;
   stop(): Promise<void>;
 }
@@ -25,14 +25,14 @@ export interface RunningProgram {
 export interface ProgramSurroundings {
   /** `HOST:PORT` of three members. */
   readonly endpoints: readonly string[];
-  /** An empty one, which is removed afterwards. */
+  /** An empty directory, which is removed afterwards. */
   readonly folder: string;
   readonly etcdctl: string;
 }
 
 /**
- * Starts a program on three members of etcd 3.7.1, puts etcd-raft in etcd's place with its data while the program runs, and kills the leader
- * then. Nobody touches the program meanwhile.
+ * Starts a program on three members of etcd 3.7.1. While it runs, replaces etcd with etcd-raft on the same data, and
+ * then kills the leader. The program is never restarted or reconfigured.
  */
 export async function runProgram(
   version: string,

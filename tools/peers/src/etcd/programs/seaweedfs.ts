@@ -9,10 +9,10 @@ import { runProgram } from './run-program.js';
 import type { ProgramSurroundings, RunningProgram } from './run-program.js';
 
 const version = '4.18';
-/** Longer files are kept beside etcd, with their places in it. */
+/** Larger files are stored outside etcd, which holds only their locations. */
 const shortFile = 4_096;
 
-/** The file server SeaweedFS, which keeps its folders in etcd. */
+/** Runs the file server SeaweedFS, which stores its directories in etcd. */
 export function runSeaweedFs(): Promise<PeerResult> {
   const program = installFromConda(`seaweedfs-${version}`, `seaweedfs=${version}`, 'weed');
   return runProgram(version, (surroundings) => startSeaweedFs(program, surroundings));
@@ -40,7 +40,10 @@ async function startSeaweedFs(program: string, { endpoints, folder }: ProgramSur
   ]);
   const url = `http://127.0.0.1:${ports[names.indexOf('filer.port')]}`;
 
-  /** Its connections forget a time limit of their last request, and end a later one by it: each request has one of its own. */
+  /**
+   * Uses a new connection for each request. SeaweedFS does not clear a request's deadline, which would abort a later
+   * request on that connection.
+   */
   const ask = (path: string, init: RequestInit = {}): Promise<Response> =>
     fetch(`${url}/${path}`, { ...init, headers: { accept: 'application/json', connection: 'close' } });
   const sizes = { short: 100, long: 3 * shortFile };

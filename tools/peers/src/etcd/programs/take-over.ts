@@ -7,7 +7,10 @@ import { ourProgram } from '../our-program.js';
 
 const run = promisify(execFile);
 
-/** Stops etcd, its leader last, takes over what that has in its data directory, and starts etcd-raft with the flags of each member. */
+/**
+ * Stops etcd with its leader last, converts the data in the leader's directory, and starts etcd-raft with each member's
+ * flags.
+ */
 export async function takeOver(servers: EtcdServers, etcdctl: string): Promise<void> {
   const leader = await leaderOf(etcdctl, servers.endpoints);
   await servers.replace(ourProgram(), leader, (members, last) =>

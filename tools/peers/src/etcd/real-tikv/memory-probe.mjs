@@ -1,4 +1,5 @@
-// Preloaded into a server that runs with `--expose-gc`. It answers each IPC message with the process's memory in bytes.
+// Preloaded into a server that runs with `--expose-gc`. It responds to each IPC message with the process's memory in
+// bytes.
 process.on('message', () => {
   const { rss } = process.memoryUsage();
   // The second collection frees what finalizers of the first have released.

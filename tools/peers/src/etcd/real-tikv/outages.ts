@@ -94,8 +94,8 @@ async function killSequencer(frontEnds: FrontEndProcess[]): Promise<void> {
 }
 
 /**
- * Strikes while a client writes, watches and renews a lease. The lease must last until its renewals stop, and the watch
- * must deliver every revision and every acknowledged write. Returns the longest time between two writes.
+ * Injects a fault while a client writes, watches and renews a lease. The lease must last until its renewals stop, and
+ * the watch must deliver every revision and every acknowledged write. Returns the longest time between two writes.
  */
 async function survive(frontEnds: readonly FrontEndProcess[], fault: Fault): Promise<number> {
   await using etcd = createEtcdClient({ endpoints: frontEnds.map(({ endpoint }) => endpoint), timeoutMs: 60_000 });

@@ -4,7 +4,9 @@ import type { PeerResult } from '../../runner/peer-result.js';
 
 const millionKeys = 1_000_000;
 const hundredMegabytes = 100 * 1024 * 1024;
-/** What the client may add to the input while a batch is under way: a packed copy of it, its window of batches in flight, and young garbage. */
+/**
+ * The memory that the client may use beyond its input: a packed copy of it, the batches in flight, and young garbage.
+ */
 const memoryLimitBytes = 200 * 1024 * 1024;
 
 interface BulkCase {
@@ -18,7 +20,7 @@ const bulkCases: readonly BulkCase[] = [
   { id: '100 MB in one call', keys: 1_600, valueBytes: hundredMegabytes / 1_600 },
 ];
 
-/** Batches far beyond what one request may carry, written and read back in one call each. */
+/** Writes and reads back batches far larger than one request can carry, in one call each. */
 export async function runBulk(): Promise<PeerResult> {
   const failed: { id: string; detail: string }[] = [];
   const notes: string[] = [];
@@ -88,7 +90,7 @@ function valueOf(index: number, length: number): Buffer {
   return value;
 }
 
-/** The largest resident set above the one at the start, sampled while work goes on. */
+/** Samples the peak growth of the resident set until `stop` is called. */
 function watchMemory(): { stop(): number } {
   const base = process.memoryUsage.rss();
   let most = base;

@@ -11,14 +11,17 @@ export type Text =
   | { readonly fill: readonly [string, number] }
   | { readonly prefixStart: true }
   | { readonly prefixEnd: true }
-  /** An empty key: no border. */
+  /** An empty key, which means unbounded. */
   | { readonly none: true };
 
 type Pairs = readonly (readonly [Text, Text])[];
 
 export interface Expectation {
   readonly ok?: true;
-  /** The step must fail; one of the texts must be part of the error's (clients may refuse in their own words). */
+  /**
+   * The step must fail. If texts are given, the error must contain one of them, because clients word their errors
+   * differently.
+   */
   readonly error?: true | readonly string[];
   readonly value?: Text | null;
   readonly values?: readonly (Text | null)[];
@@ -30,11 +33,11 @@ export interface Expectation {
   readonly checksumOf?: Pairs;
   /** How a transaction was committed: 2pc, async_commit or 1pc. */
   readonly mode?: string;
-  /** How many regions were made. */
+  /** The number of regions that were created. */
   readonly made?: number;
   /** The keys that are locked. */
   readonly locks?: readonly Text[];
-  /** What a command's reply has: protobuf's JSON, compared field by field. */
+  /** The expected reply of a command as protobuf JSON, compared field by field. */
   readonly reply?: unknown;
 }
 
@@ -72,7 +75,10 @@ export function loadCases(folder: string): CaseList {
   return { rules: rulesOf(cases, isRawRule), cases };
 }
 
-/** Problems of the list itself: a citation of a rule that is not there, a rule no case cites, an id used twice, a step that expects nothing. */
+/**
+ * Validates the list. It reports citations of unknown rules, rules that no case cites, duplicate ids, and steps without
+ * an expectation.
+ */
 export function listProblems({ rules, cases }: CaseList): string[] {
   const problems: string[] = [];
   const cited = new Set<string>();
@@ -93,7 +99,7 @@ export function listProblems({ rules, cases }: CaseList): string[] {
   return problems;
 }
 
-/** The prefix that keeps a case's keys apart from every other case's. */
+/** The prefix that separates a case's keys from those of other cases. */
 export function prefixOf(testCase: Case): string {
   return `${testCase.id}/`;
 }
@@ -116,7 +122,7 @@ export function valueBytes(text: Text): Buffer {
   throw new Error(`not a value: ${JSON.stringify(text)}`);
 }
 
-/** A step with its keys and values as hex digits: what a driver is sent. */
+/** Encodes a step for a driver, with its keys and values in hex. */
 export function wireStep(step: Step, prefix: string): Record<string, unknown> {
   const { expect: _judgedHere, key, value, prev, keys, pairs, ranges, start, end, ...options } = step;
   const sent: Record<string, unknown> = { ...options };

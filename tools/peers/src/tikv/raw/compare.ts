@@ -3,7 +3,7 @@ import type { Expectation, Text } from './case-list.js';
 import type { Reply } from '../../runner/driver.js';
 import { crc64Xor } from './crc64.js';
 
-/** What is wrong with a reply; undefined when it meets the expectation. */
+/** Describes how a reply differs from the expectation. Undefined if it matches. */
 export function mismatch(
   reply: Reply,
   expectation: Expectation,
@@ -47,7 +47,7 @@ function wantedFields(expectation: Expectation, prefix: string, keyspace: Uint8A
   if (expectation.previous !== undefined) wanted['previous'] = value(expectation.previous);
   if (expectation.ttl !== undefined) wanted['ttl'] = expectation.ttl;
   if (expectation.checksumOf !== undefined) {
-    // A checksum is over keys as the store has them: with the prefix of their keyspace.
+    // A checksum covers the keys as they are stored, including their keyspace prefix.
     const pairs = expectation.checksumOf.map(
       ([k, v]) => [Buffer.concat([keyspace, keyBytes(k, prefix)]), valueBytes(v)] as const,
     );

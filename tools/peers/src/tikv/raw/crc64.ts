@@ -1,4 +1,7 @@
-/** CRC-64/XZ (reflected ECMA-182 polynomial, initial value and final XOR all ones), written apart from the server's own. */
+/**
+ * CRC-64/XZ (reflected ECMA-182 polynomial, initial value and final XOR all ones), implemented independently of the
+ * server's.
+ */
 const table = Array.from({ length: 256 }, (_, index) => {
   let crc = BigInt(index);
   for (let bit = 0; bit < 8; bit += 1) crc = crc & 1n ? (crc >> 1n) ^ 0xc96c5795d7870f42n : crc >> 1n;
@@ -13,7 +16,7 @@ function crc64(...parts: readonly Uint8Array[]): bigint {
   return crc ^ 0xffffffffffffffffn;
 }
 
-/** What RawChecksum answers: the XOR of the sums of every pair. */
+/** The expected result of RawChecksum: the XOR of the checksums of all pairs. */
 export function crc64Xor(pairs: readonly (readonly [Uint8Array, Uint8Array])[]): bigint {
   return pairs.reduce((sum, [key, value]) => sum ^ crc64(key, value), 0n);
 }

@@ -14,7 +14,7 @@ const callsPerSession = 400;
 const splits = 12;
 const keys = Array.from({ length: 24 }, (_, at) => `mixed/${String(at).padStart(3, '0')}`);
 
-/** What both clients can do without repeating a write that may have been applied. */
+/** The calls that both clients can make without retrying a write that may have been applied. */
 const mix: RawCallMix = [
   ['get', 4],
   ['put', 4],
@@ -22,8 +22,8 @@ const mix: RawCallMix = [
 ];
 
 /**
- * A Go and a TypeScript client write and read the same keys at once while regions split under them, and each is killed once in the middle.
- * Both histories stand on this process's clock: a call that its client did not live to answer stays open and may have happened or not.
+ * A Go and a TypeScript client write and read the same keys concurrently while regions split. Each is killed once. Both
+ * histories use this process's clock, and a call whose client was killed has an unknown outcome.
  */
 export async function runMixed(): Promise<PeerResult> {
   const cluster = await Cluster.start(['--stores', '3', '--regions', '2', '--enable-ttl']);
@@ -50,7 +50,8 @@ export async function runMixed(): Promise<PeerResult> {
     const problems = invariants
       .filter(({ result }) => result !== 'held')
       .map(({ name, findings }) => [name, ...findings].join('\n'));
-    // A client that is killed at work leaves calls open; none open would mean that the kill came too late to count.
+    // Killing a busy client leaves calls without a response. If there are none, the kill came too late to test
+    // anything.
     if (open === 0 || sides.some(({ killed }) => !killed)) problems.push('no client was killed during a call');
     return {
       name: 'mixed',
@@ -74,7 +75,7 @@ export async function runMixed(): Promise<PeerResult> {
 
 function targetOf(side: Side | undefined): RawTarget {
   if (side === undefined) throw new Error('there is no client');
-  // The mix asks for nothing else.
+  // The mix uses no other call.
   return driverRawTarget(sendTo(() => side.driver)) as RawTarget;
 }
 
@@ -84,7 +85,7 @@ async function runSession(side: Side, name: string, recorder: HistoryRecorder): 
   const target = targetOf(side);
   for (let written = 0; written < callsPerSession; written += 1) {
     const call = randomRawCall(random, keys, () => `${name}-${written}`, mix);
-    // What fails stays open in the history.
+    // A failed call has an unknown outcome in the history.
     await session.perform(target, call).catch(() => undefined);
     side.done += 1;
   }

@@ -11,13 +11,13 @@ const untilLimitMs = 10_000;
 export interface RawArena {
   readonly driver: Driver;
   readonly cluster: CaseCluster;
-  /** How region borders name a key. */
+  /** Encodes a key as it appears in region boundaries. */
   readonly border: (key: Uint8Array) => Uint8Array;
-  /** What the store puts before every key. */
+  /** The prefix that the store adds to every key. */
   readonly keyspace: Uint8Array;
 }
 
-/** Runs one case: each step is sent to the driver and judged here; `split` goes to the cluster itself. */
+/** Runs one case. Each step is sent to the driver and checked here, except `split`, which goes to the cluster. */
 export async function runCase(
   testCase: Case,
   arena: RawArena,
@@ -53,7 +53,7 @@ async function runStep(step: Step, prefix: string, arena: RawArena): Promise<str
   }
 }
 
-/** Reads until the expectation holds: the way to wait for an expiry without knowing how late it is noticed. */
+/** Reads until the expectation holds, to wait for an expiry whose exact time is unknown. */
 async function readUntil(step: Step, prefix: string, { driver, keyspace }: RawArena): Promise<string | undefined> {
   const limit = Date.now() + untilLimitMs;
   for (;;) {
@@ -68,7 +68,7 @@ function judge(reply: Reply, step: Step, prefix: string, keyspace: Uint8Array): 
   return mismatch(reply, step.expect, prefix, keyspace);
 }
 
-/** The first thing a case needs that a driver does not offer. */
+/** Returns the first operation that a case needs and the driver lacks. */
 function missingOperation(steps: readonly Step[], offered: readonly string[]): string | undefined {
   for (const step of steps.flatMap((outer) => outer.steps ?? [outer])) {
     const op = step.op === 'until' ? 'get' : step.op;

@@ -7,10 +7,13 @@ import { knownDefects, summary } from '../../runner/peer-result.js';
 import type { CasesResult, Verdict } from '../../runner/peer-result.js';
 import { runCase } from './run-cases.js';
 
-/** Raw cases that say something else under API v2: case to reason. */
+/** The raw cases that do not apply under API v2, each with the reason. */
 const notUnderV2 = { 'get/key-of-8192-bytes': 'under API v2 the prefix counts as part of the key' };
 
-/** Runs the whole raw case list with one client, on each cluster it is for. Under API v2 the cases are those of a store with TTL. */
+/**
+ * Runs the raw case list with one client, on each cluster that it supports. Under API v2 it uses the cases for a store
+ * with TTL.
+ */
 export async function runPeer(
   peer: Peer,
   cases: readonly Case[],

@@ -22,7 +22,7 @@ interface LeaseRequest {
 }
 
 interface PooledCluster {
-  /** Tests that ask for the same key can use the same cluster. */
+  /** Tests that request the same key can use the same cluster. */
   readonly key: string;
   readonly cluster: RealCluster;
 }

@@ -61,7 +61,7 @@ export class PdApi {
     if (leader?.store_id === storeId) return true;
     await this.#call('operators', { name: 'transfer-leader', region_id: regionId, to_store_id: storeId }).catch(
       (error: unknown) => {
-        // PD refuses a store that has just restarted or resumed, until its next heartbeats.
+        // PD rejects a store that has just restarted or resumed, until its next heartbeats.
         if (!String(error).includes('target leader is not allowed')) throw error;
       },
     );

@@ -20,7 +20,7 @@ enable-telemetry = false
 
 /**
  * A store's configuration. It reduces memory, disk, thread and file usage. Timing is the default, except for store
- * heartbeats: PD takes a store for down, and gives it no replicas, until the first one.
+ * heartbeats: until the first one, PD considers a store down and gives it no replicas.
  */
 export function storeConfig(api: ApiVersion): string {
   return `

@@ -1,12 +1,15 @@
 import type { RpcCall, RpcInterceptor, Transaction } from 'tikv-client';
 
-/** Where a client dies: when all locks of a commit in two phases are written, when the primary is committed, or after an async commit. */
+/**
+ * The point at which a client crashes: after all prewrites of a 2PC, after the commit of the primary, or after an async
+ * commit.
+ */
 export type Stage = 'prewrite' | 'primary' | 'async';
 
-/** Stops a transaction in the middle of its commit, as a client that dies there does: from then on nothing of it reaches a store. */
+/** Simulates a client crash during a commit. After that point, no request of the transaction reaches a store. */
 export class Abandonment implements RpcInterceptor {
   readonly name = 'abandonment';
-  /** Commits that may still be sent; undefined: the transaction is not abandoned. */
+  /** The number of commit requests that may still be sent. Undefined if the transaction is not abandoned. */
   #commits: number | undefined;
   #isDead = false;
   #die: () => void = () => {};
@@ -26,11 +29,11 @@ export class Abandonment implements RpcInterceptor {
     return next(call);
   }
 
-  /** Resolves when the transaction has got so far and its locks stand. */
+  /** Resolves when the transaction has reached that stage, leaving its locks in place. */
   async commit(txn: Transaction, after: Stage): Promise<void> {
     this.#commits = after === 'primary' ? 1 : 0;
     const committing = txn.commit();
-    // After the primary and after an async commit the caller is told; before the primary nobody ever is.
+    // `commit()` resolves after the primary's commit or an async commit. It never does if the client crashes earlier.
     if (after === 'prewrite') await Promise.race([committing, this.#death]);
     else await committing;
     this.#isDead = true;

@@ -2,7 +2,10 @@ import { keyBytes, valueBytes } from '../raw/case-list.js';
 import type { Text } from '../raw/case-list.js';
 import type { Timestamps } from './timestamps.js';
 
-/** JSON of a command's request or reply, with kvproto's field names. In the case files keys and values are text and timestamps have names. */
+/**
+ * A command's request or reply as JSON, with kvproto's field names. In the case files, keys and values are text, and
+ * timestamps are named.
+ */
 export type Json = string | number | boolean | null | readonly Json[] | { readonly [field: string]: Json };
 
 const keyFields = new Set([
@@ -20,7 +23,7 @@ const keyFields = new Set([
 ]);
 const valueFields = new Set(['value', 'values', 'short_value']);
 
-/** A request as protobuf's JSON has it: bytes in base 64, 64 bit integers as text. */
+/** Converts a request to protobuf JSON, with bytes in base64 and 64-bit integers as strings. */
 export function toWire(json: Json, prefix: string, timestamps: Timestamps, field = ''): Json {
   if (json === null) return null;
   if (keyFields.has(field) && !Array.isArray(json)) return keyBytes(json as Text, prefix).toString('base64');
@@ -34,7 +37,10 @@ export function toWire(json: Json, prefix: string, timestamps: Timestamps, field
   );
 }
 
-/** What is wrong with a reply, and where; undefined when it has all that is expected and no error besides. */
+/**
+ * Describes where a reply differs from the expectation. Undefined if it has every expected field and no unexpected
+ * error.
+ */
 export function replyProblem(reply: Json, expected: Json, prefix: string, timestamps: Timestamps): string | undefined {
   for (const field of ['region_error', 'error', 'errors']) {
     const got = (reply as Record<string, Json>)[field];
@@ -121,7 +127,7 @@ function first<Item>(
   return undefined;
 }
 
-/** A scalar as text; whatever is none has none. */
+/** Converts a scalar to text. Any other value becomes an empty string. */
 function plain(json: Json | undefined): string {
   return json === undefined || json === null || typeof json === 'object' ? '' : String(json);
 }

@@ -1,4 +1,4 @@
-// Writes so many rows in one pipelined transaction and tells what it took: ROWS HOST:PORT...
+// Writes ROWS rows in one pipelined transaction, and prints the cost. Arguments: ROWS HOST:PORT...
 import { createTikvClient } from 'tikv-client';
 import { importedKey, importedValue } from './imported-rows.js';
 
@@ -8,7 +8,7 @@ const timeoutMs = 1_200_000;
 const begin = performance.now();
 await using client = await createTikvClient({ pd, timeoutMs, startTimeoutMs: 60_000 });
 const txn = await client.beginPipelined();
-// In no order, as imports come.
+// Write the rows out of order, as real imports do.
 const step = 7919;
 for (let at = 0; at < rows; at += 1) {
   const row = (at * step) % rows;

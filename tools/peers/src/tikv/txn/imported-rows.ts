@@ -1,9 +1,9 @@
-/** Keys are as long as they are in their order. */
+/** Keys are zero-padded, so that they sort by row number. */
 export function importedKey(row: number): string {
   return `import/${String(row).padStart(9, '0')}`;
 }
 
-/** 100 bytes that say which row they belong to. */
+/** A value of 100 bytes that identifies its row. */
 export function importedValue(row: number): string {
   return `row ${row} `.padEnd(100, '.');
 }

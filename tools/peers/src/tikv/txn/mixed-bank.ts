@@ -24,13 +24,13 @@ const workloads = [
   listAppend({ lists }),
 ] as const;
 
-/** As the drivers call them. */
+/** The commit protocols, by the names that the drivers use. */
 const waysOfCommitting = ['1pc', 'async_commit', '2pc'] as const;
 
 /**
- * A Go and a TypeScript client move money between the same accounts and append to the same lists, half of the sessions of each pessimistic
- * and half optimistic, each transaction in another way of committing, while regions split. Each is killed once with locks held, and is started again only when the other has resolved
- * them.
+ * A Go and a TypeScript client transfer money between the same accounts and append to the same lists while regions
+ * split. Half of each client's sessions are pessimistic, and the commit protocol varies by transaction. Each client is
+ * killed once while it holds locks, and restarts only after the other has resolved them.
  */
 export async function runMixedBank(): Promise<PeerResult> {
   const cluster = await Cluster.start(['--stores', '3', '--regions', '2']);
@@ -96,7 +96,7 @@ export async function runMixedBank(): Promise<PeerResult> {
   }
 }
 
-/** Transfers and appends, and after every fourth a snapshot of everything. */
+/** Runs transfers and appends, and reads a snapshot of all keys after every fourth. */
 async function runSession(
   side: Side,
   index: number,
@@ -111,14 +111,14 @@ async function runSession(
   const style = { mode: index % 2 === 0 ? 'pessimistic' : 'optimistic', ends: 'caller', locks: true } as const;
   for (let round = 0; round < transactionsPerSession; round += 1) {
     const workload = workloads[random.below(3) === 0 ? 1 : 0];
-    // The history says how it failed.
+    // The history records the failure.
     await session.run(target, workload.draw(random), style).catch(() => undefined);
     if (round % 4 === 3) await session.observe(target, workloads, { byScan: false }).catch(() => undefined);
     side.done += 1;
   }
 }
 
-/** Draws for each transaction which ways of committing it may take, and counts those that were taken. */
+/** Picks the allowed commit protocols of each transaction at random, and counts the protocols that were used. */
 function inAnyWay(send: Send, random: SeededRandom, ways: Map<string, number>): Send {
   return async (step) => {
     const drawn = step['op'] === 'begin' ? { asyncCommit: random.below(3) > 0, onePc: random.below(3) > 0 } : {};
@@ -129,7 +129,7 @@ function inAnyWay(send: Send, random: SeededRandom, ways: Map<string, number>): 
   };
 }
 
-/** How many elements a client read that the other had appended. */
+/** The number of elements that a client read and the other client had appended. */
 function elementsOfOthers(side: Side, history: readonly Transaction[]): number {
   return history
     .filter(({ process, outcome }) => outcome === 'ok' && String(process).startsWith(`${side.name}/`))
@@ -137,7 +137,10 @@ function elementsOfOthers(side: Side, history: readonly Transaction[]): number {
     .filter((element) => !String(element).startsWith(`${side.name}/`)).length;
 }
 
-/** Kills a client that holds locks on two accounts; while it is away only the other client can resolve them. Resolves to their number. */
+/**
+ * Kills a client that holds locks on two accounts, so that only the other client can resolve them. Resolves to the
+ * number of locks.
+ */
 async function killWithLocks(side: Side, observe: Send): Promise<number> {
   const old = await side.driver;
   const keys = [accounts[3], accounts[11]].map((key) => hex(key ?? ''));
@@ -156,7 +159,7 @@ async function killWithLocks(side: Side, observe: Send): Promise<number> {
   const doomed = new Set(keys);
   const left = (await locked()).filter((key) => doomed.has(key)).length;
   const limit = Date.now() + locksLimitMs;
-  // Others lock these accounts again and again: each must be seen free once.
+  // Other sessions keep locking these accounts, so each only has to be seen unlocked once.
   while (doomed.size > 0 && Date.now() < limit) {
     const now = new Set(await locked());
     for (const key of doomed) if (!now.has(key)) doomed.delete(key);

@@ -63,14 +63,14 @@ const operations = [
   'collectGarbage',
 ];
 
-/** What a transaction may do whose step says nothing of it: all that the client does by itself, unless the command line names one way. */
+/** The commit protocols for a step that specifies none: the client's defaults, unless the command line selects one. */
 const ways = {
   default: {},
   '2pc': { asyncCommit: false, onePhaseCommit: false },
   async: { asyncCommit: true, onePhaseCommit: false },
   '1pc': { asyncCommit: false, onePhaseCommit: true },
 } as const;
-/** The ways by the names that the case lists have for them. */
+/** The commit protocols' names in the case lists. */
 const modeNames = { '2pc': '2pc', async: 'async_commit', '1pc': '1pc' } as const;
 
 const [apiVersion, ...rest] = process.argv.slice(2) as ['v1' | 'v2', ...string[]];
@@ -90,7 +90,7 @@ const { version } = JSON.parse(
 const open = new Map<string, Transaction | Snapshot>();
 const abandonments = new Map<string, Abandonment>();
 
-// A client in DEFAULT refuses to collect garbage that other keyspaces may have locks on.
+// A client in the DEFAULT keyspace rejects garbage collection, because other keyspaces may have locks.
 const offered = apiVersion === 'v2' ? operations.filter((op) => op !== 'collectGarbage') : operations;
 emit({ ready: true, peer: 'tikv-client (ours)', version, ops: offered });
 const running = new Set<Promise<void>>();
@@ -154,7 +154,7 @@ async function execute(step: SentStep): Promise<Record<string, unknown>> {
   return read(from, step) ?? write(from as Transaction, step);
 }
 
-/** A case that wants one way means that one alone. */
+/** A case that enables one commit protocol disables the other. */
 function wayOf({ asyncCommit, onePc }: SentStep): { asyncCommit?: boolean; onePhaseCommit?: boolean } {
   if (asyncCommit === undefined && onePc === undefined) return {};
   return { asyncCommit: asyncCommit === true, onePhaseCommit: onePc === true };

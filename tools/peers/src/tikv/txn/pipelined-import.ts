@@ -8,11 +8,11 @@ import { Cluster } from '../cluster.js';
 import { commandOf } from '../two-clients.js';
 import { importedKey, importedValue } from './imported-rows.js';
 
-/** PEERS_ROWS: fewer, while working on it. */
+/** PEERS_ROWS sets a smaller number during development. */
 const rows = Number(process.env['PEERS_ROWS'] ?? 1_000_000);
-/** Of the importing process, all of Node included. */
+/** The memory limit of the importing process, including Node itself. */
 const mostMegabytes = 320;
-/** JavaScript's own memory in it, MB: what is flushed has to be let go of. */
+/** The limit of its JavaScript heap in MB. It forces the client to release the rows that it has flushed. */
 const heapLimitMb = 128;
 const page = 10_000;
 const program = fileURLToPath(new URL('import-program.ts', import.meta.url));
@@ -23,7 +23,7 @@ interface Imported {
   readonly seconds: number;
 }
 
-/** A million rows in one transaction of ours, more than its process may hold at a time, read back by client-go. */
+/** Our client writes a million rows in one transaction, more than fit in its memory. client-go reads them back. */
 export async function runPipelinedImport(): Promise<PeerResult> {
   const cluster = await Cluster.start(['--stores', '1', '--regions', '4']);
   const notes: string[] = [];
@@ -58,12 +58,12 @@ export async function runPipelinedImport(): Promise<PeerResult> {
   };
 }
 
-/** Every row, in order, with its own value; undefined when all are right. */
+/** Checks that every row is present, in order and with the right value. Returns the problem, or undefined. */
 async function readBack(reader: Driver): Promise<string | undefined> {
   const hex = (text: string): string => Buffer.from(text).toString('hex');
   const end = hex('import0');
   for (let from = 0; from <= rows; from += page) {
-    // On a slow machine all of them take longer than a snapshot is kept.
+    // On a slow machine, reading all rows takes longer than a snapshot is retained.
     const opened = await reader.send({ op: 'snapshot', txn: 'all' });
     if (!opened.ok) return `no snapshot: ${opened.error}`;
     const reply = await reader.send({ op: 'scan', txn: 'all', start: hex(importedKey(from)), end, limit: page });

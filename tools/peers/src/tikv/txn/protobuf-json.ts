@@ -8,7 +8,10 @@ const root = new protobuf.Root();
 root.resolvePath = (_origin, file) => (file.startsWith('/') ? file : `${folder}/${file}`);
 root.loadSync('kvrpcpb.proto', { keepCase: true });
 
-/** JSON as protobuf has it, with the field names of the proto files: bytes in base 64, 64 bit integers and enums as text. */
+/**
+ * Options for protobuf JSON with the proto files' field names: bytes in base64, and 64-bit integers and enums as
+ * strings.
+ */
 const asText = { longs: String, enums: String, bytes: String, defaults: true } as const;
 
 function written(type: string, json: object): Uint8Array {

@@ -14,7 +14,7 @@ import type { TxnCase, TxnStep } from './txn-case-list.js';
 
 const eventuallyLimitMs = 15_000;
 
-/** A driver that can be killed and started again. */
+/** A driver that can be killed and restarted. */
 export class Client {
   driver: Driver;
   private readonly command: DriverCommand;
@@ -36,14 +36,17 @@ export class Client {
 
 export interface Arena {
   readonly cluster: CaseCluster;
-  /** How this cluster's region borders name transaction keys. */
+  /** Encodes transactional keys as they appear in this cluster's region boundaries. */
   readonly codec: KeyspaceCodec;
   readonly client: Client;
-  /** Undefined where no other client can be had: cases that need it are skipped. */
+  /** Undefined if no second client is available. Cases that need one are then skipped. */
   readonly other: Client | undefined;
 }
 
-/** Runs one transaction case. The runner knows the expectations, evaluates timestamps and disturbs the cluster; drivers do the rest. */
+/**
+ * Runs one transaction case. The runner checks expectations, evaluates timestamps and injects faults. The drivers do
+ * the rest.
+ */
 export async function runTxnCase(
   testCase: TxnCase,
   arena: Arena,
@@ -156,7 +159,7 @@ class CaseRun {
   }
 
   private judge(reply: Reply, expect: Expectation = { ok: true }): string | undefined {
-    // Some clients commit in the way they are told to and do not say which it was.
+    // Some clients use the requested commit protocol but do not report it.
     const { mode: _notTold, ...others } = expect;
     const saysMode = this.arena.client.driver.greeting.ops.includes('mode');
     const problem = mismatch(reply, saysMode ? expect : others, this.prefix);
@@ -181,14 +184,14 @@ class CaseRun {
   }
 }
 
-/** Locks are looked at, and timestamps drawn, by the other client, so that every client can be tested with them. */
+/** The other client inspects locks and fetches timestamps, so that such cases work with every client under test. */
 function needsOther({ by, op, names }: TxnStep): boolean {
   return by === 'other' || op === 'locks' || (op === 'tso' && names !== undefined);
 }
 
 const flags = ['pessimistic', 'asyncCommit', 'onePc', 'isolation', 'keyOnly', 'noWait'];
 
-/** The first thing a case needs that the client under test does not offer. */
+/** Returns the first feature that a case needs and the client under test lacks. */
 function missingFeature(steps: readonly TxnStep[], offered: readonly string[]): string | undefined {
   for (const step of steps) {
     if (needsOther(step) || runnerOperations.includes(step.op)) continue;

@@ -9,10 +9,10 @@ import { Client, runTxnCase } from './run-txn-case.js';
 import { sendsCommands } from './txn-case-list.js';
 import type { TxnCase } from './txn-case-list.js';
 
-/** PEERS_VERBOSE=1 tells every case as it ends. */
+/** PEERS_VERBOSE=1 prints each case as it finishes. */
 const verbose = process.env['PEERS_VERBOSE'] === '1';
 
-/** Runs the transaction cases with one client. Beside it stands client-go as the other client, which leaves locks and looks at them. */
+/** Runs the transaction cases with one client. client-go is the other client, which leaves and inspects locks. */
 export async function runTxnPeer(
   peer: Peer,
   all: readonly TxnCase[],

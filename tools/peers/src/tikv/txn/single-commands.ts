@@ -14,14 +14,16 @@ import { silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
 import { createGrpcTransport } from '@tikv-client/transport';
 import { contextFromJson, requestFromJson, responseToJson } from './protobuf-json.js';
 
-/** A command whose request has a context and whose answer may have a region error; which one it is, only the step knows. */
+/**
+ * Any command whose request has a context and whose response may have a region error. The step selects it at run time.
+ */
 type AnyRequest = { context?: kvrpcpb.Context | undefined };
 type AnyCommand = Command<AnyRequest, object>;
 
 const attemptMs = 10_000;
 const callMs = 20_000;
 
-/** Sends commands one by one, without anything that the client makes of them. */
+/** Sends single commands, bypassing the client's transaction logic. */
 export class SingleCommands {
   readonly #pd: PdClient;
   readonly #rpc: StoreRpc;
@@ -62,7 +64,7 @@ export class SingleCommands {
     this.#pd.close();
   }
 
-  /** Remembers where a key's region is now, for commands that are to go there whatever happens meanwhile. */
+  /** Saves the current location of a key's region, for commands that must go there even if the region changes. */
   async locate(key: Uint8Array, name: string, follower: boolean): Promise<void> {
     const known = this.#cache.tryLocate(key);
     if (known !== undefined) this.#cache.invalidate(known, 'other');
@@ -73,8 +75,9 @@ export class SingleCommands {
   }
 
   /**
-   * Sends one request and resolves to its reply, both as protobuf's JSON. To a key: wherever its region is, until it is served. To a
-   * name: to the place that was located, once, and a region error is the reply.
+   * Sends one request and resolves to its reply, both as protobuf JSON. If `to` is a key, the request follows its
+   * region and is retried until it is served. If `to` is a name, the request is sent once to the saved location, and a
+   * region error is returned as the reply.
    */
   async send(name: string, json: object, context: object = {}, to: Uint8Array | string): Promise<object> {
     const command = (commands as unknown as Readonly<Record<string, AnyCommand | undefined>>)[
@@ -120,7 +123,7 @@ export class SingleCommands {
   }
 }
 
-/** Commands whose RPC is not called `Kv` and the name of their messages. */
+/** The commands whose RPC name is not `Kv` followed by the name of their messages. */
 const rpcNames: Readonly<Record<string, string>> = {
   PessimisticRollback: 'KVPessimisticRollback',
   MvccGetByKey: 'MvccGetByKey',
@@ -128,7 +131,7 @@ const rpcNames: Readonly<Record<string, string>> = {
   SplitRegion: 'SplitRegion',
 };
 
-/** The fields that a step has set: all others are the requester's. */
+/** The context fields that a step can set. The requester fills in the others. */
 function given({ isolationLevel, resolvedLocks, committedLocks }: kvrpcpb.Context): Partial<kvrpcpb.Context> {
   return { isolationLevel, resolvedLocks, committedLocks };
 }

@@ -7,14 +7,24 @@ const transactions = 500_000;
 const betweenLooks = 50_000;
 const atOnce = 64;
 const keys = 10_000;
-/** Old versions go after this time instead of three minutes, so that what a fast machine writes meanwhile stays little. */
+/**
+ * Old versions are collected after this time instead of three minutes, so that few accumulate even on a fast machine.
+ */
 const gcLifeTimeMs = 10_000;
-/** JavaScript's own memory in the process of the cluster, MB: it ends when that is not enough. What is never collected takes 1 KB a transaction. */
+/**
+ * The heap limit of the cluster's process in MB. Exceeding it crashes the process. Without garbage collection, each
+ * transaction would retain 1 KB.
+ */
 const heapLimitMb = 256;
-/** How far the resident memory may rise from the first look after a fifth of all to the last. */
+/**
+ * The maximum growth factor of the resident memory, from the first sample after a fifth of the run to the last sample.
+ */
 const mostGrowth = 1.3;
 
-/** Half a million transactions on one embedded cluster, whose memory has to stay as it is after the first hundred thousand. */
+/**
+ * Runs half a million transactions on one embedded cluster. Its memory must stop growing after the first hundred
+ * thousand.
+ */
 export async function runSoak(): Promise<PeerResult> {
   const flags = ['--gc-life-time-ms', String(gcLifeTimeMs)];
   const cluster = await Cluster.start(flags, [process.execPath, `--max-old-space-size=${heapLimitMb}`]);

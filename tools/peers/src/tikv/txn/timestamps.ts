@@ -1,8 +1,8 @@
 const physicalShift = 18n;
 
 /**
- * The timestamps of one case, by name. Cases write `$t`, `$t+1` (the next one), `$t-5s` and `$t+100ms` (as much earlier or
- * later), so that nothing has to sleep until a lock has expired: its transaction began long enough ago.
+ * The timestamps of one case, by name. Cases write `$t`, `$t+1` (the next timestamp), or an offset such as `$t-5s` and
+ * `$t+100ms`. A case can therefore backdate a transaction instead of sleeping until its lock expires.
  */
 export class Timestamps {
   readonly #known = new Map<string, bigint>();
@@ -11,7 +11,7 @@ export class Timestamps {
     this.#known.set(name, value);
   }
 
-  /** The value of an expression; undefined when the text is none. */
+  /** Evaluates a timestamp expression. Undefined if the text is not one. */
   evaluate(text: string): bigint | undefined {
     const parts = /^\$(\w+)(?:([+-])(\d+)(ms|s)?)?$/.exec(text);
     if (parts === null) return undefined;
@@ -24,7 +24,7 @@ export class Timestamps {
     return sign === '-' ? base - scaled : base + scaled;
   }
 
-  /** How a timestamp would be written, for messages. */
+  /** Formats a timestamp as an expression, for messages. */
   describe(value: bigint): string {
     for (const [name, known] of this.#known) {
       const distance = value - known;

@@ -4,14 +4,16 @@ import type { Step } from '../raw/case-list.js';
 import { isRawRule, rulesOf } from '../tikv-rules.js';
 import type { Json } from './command-json.js';
 
-/** One step. Without `by` the client under test does it; with it the other client, a process of its own. */
+/**
+ * One step. The client under test performs it, unless `by` assigns it to the other client, which is a separate process.
+ */
 export interface TxnStep extends Step {
   readonly by?: 'other';
-  /** The names that the timestamps of a `tso` step get. */
+  /** The names for the timestamps of a `tso` step. */
   readonly names?: readonly string[];
-  /** Fields of the reply that are timestamps to remember: name to path. */
+  /** Timestamps to save from the reply: the path of each field, by name. */
   readonly bind?: Readonly<Record<string, string>>;
-  /** Do not wait for the reply: an `await` step of this name judges it. */
+  /** If set, the reply is not awaited here. An `await` step with this name checks it. */
   readonly later?: string;
   readonly of?: string;
   /** Repeat until the expectation holds. */
@@ -25,19 +27,19 @@ export interface TxnStep extends Step {
 export interface TxnCase {
   readonly id: string;
   readonly rules: readonly string[];
-  /** Cells of the matrix of commands and situations that this case stands for. */
+  /** The cells of the matrix of commands and situations that this case covers. */
   readonly covers?: readonly (readonly [command: string, situation: string])[];
   readonly steps: readonly TxnStep[];
 }
 
 export interface TxnCaseList {
   readonly rules: Readonly<Record<string, string>>;
-  /** Every command with the situations it can be in: a reason where there is nothing to test. */
+  /** The situations of every command. A cell has a reason if there is nothing to test in it. */
   readonly matrix: Readonly<Record<string, Readonly<Record<string, string | null>>>>;
   readonly cases: readonly TxnCase[];
 }
 
-/** Steps that the runner does itself. */
+/** Steps that the runner performs itself. */
 export const runnerOperations: readonly string[] = [
   'split',
   'transferLeader',
@@ -59,12 +61,12 @@ export function loadTxnCases(folder: string): TxnCaseList {
   };
 }
 
-/** Whether the client under test has to send single commands in it. */
+/** Whether the case requires the client under test to send single commands. */
 export function sendsCommands({ steps }: TxnCase): boolean {
   return steps.some(({ op, by }) => by === undefined && (op === 'command' || op === 'locate'));
 }
 
-/** Problems of the list itself: bad citations, a step that expects nothing, a command in a situation that no case covers. */
+/** Validates the list. It reports bad citations, steps without an expectation, and matrix cells that no case covers. */
 export function txnListProblems({ rules, matrix, cases }: TxnCaseList): string[] {
   const problems: string[] = [];
   const cited = new Set<string>();

@@ -6,12 +6,12 @@ import { Daemon } from '../daemon.js';
 
 const run = promisify(execFile);
 const password = 'secret';
-/** PostgreSQL refuses to run as root, and wants a user that has a name: `nobody`. */
+/** PostgreSQL refuses to run as root and needs a named user, so it runs as `nobody`. */
 const nobody = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
 const stopMs = 10_000;
 
 export interface PatroniPrograms {
-  /** With Patroni among its modules. */
+  /** A Python interpreter that has Patroni installed. */
   readonly python: string;
   /** Folder of PostgreSQL's programs. */
   readonly postgres: string;
@@ -43,7 +43,7 @@ export class PatroniNode {
     this.#daemon = this.#start();
   }
 
-  /** Kills Patroni alone. Its PostgreSQL goes on, as it does for whoever loses a Patroni. */
+  /** Kills only Patroni. Its PostgreSQL keeps running, as after a real Patroni crash. */
   kill(): Promise<void> {
     return this.#daemon.end('SIGKILL');
   }
@@ -52,13 +52,13 @@ export class PatroniNode {
     this.#daemon = this.#start();
   }
 
-  /** Whom Patroni says that the cluster consists of. */
+  /** The cluster's members as Patroni reports them. */
   async members(): Promise<readonly PatroniMember[]> {
     const response = await fetch(`http://127.0.0.1:${this.place.apiPort}/cluster`);
     return ((await response.json()) as { readonly members: readonly PatroniMember[] }).members;
   }
 
-  /** What PostgreSQL answers, without heads and frames. */
+  /** Runs a query and returns its output, without headers or borders. */
   async query(sql: string): Promise<string> {
     const url = `postgresql://postgres:${password}@127.0.0.1:${this.place.postgresPort}/postgres?connect_timeout=5`;
     const { stdout } = await run(join(this.#programs.postgres, 'psql'), ['-XAtq', '-c', sql, url]);
@@ -77,9 +77,9 @@ export class PatroniNode {
     try {
       process.kill(pid, 'SIGQUIT');
     } catch {
-      return; // It has ended.
+      return; // It has already exited.
     }
-    // It removes the file as the last thing.
+    // PostgreSQL removes this file last during shutdown.
     for (const end = Date.now() + stopMs; existsSync(lock) && Date.now() < end;) {
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
@@ -114,7 +114,7 @@ function settings(
     restapi: { listen: api, connect_address: api },
     etcd3: { hosts: endpoints },
     bootstrap: {
-      // The shortest times that it takes.
+      // The shortest times that Patroni accepts.
       dcs: { ttl: 20, loop_wait: 1, retry_timeout: 9, postgresql: { use_pg_rewind: true } },
       initdb: [{ encoding: 'UTF8' }, { locale: 'C' }],
     },

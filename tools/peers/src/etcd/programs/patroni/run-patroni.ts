@@ -10,10 +10,13 @@ import type { PatroniPrograms } from './patroni-node.js';
 
 const postgresVersion = '18.6';
 
-/** Two PostgreSQL under Patroni, which keeps in etcd who leads them: by the JSON gateway, with a lease and a watch. */
+/**
+ * Runs two PostgreSQL servers under Patroni. It stores their leader in etcd through the JSON gateway, with a lease and
+ * a watch.
+ */
 export function runPatroni(): Promise<PeerResult> {
   const postgres = installFromConda(`postgresql-${postgresVersion}`, `postgresql=${postgresVersion}`, 'postgres');
-  // Who may not run PostgreSQL, root, may have the only other one at home.
+  // Use conda's Python. The only other one may be in root's home directory, which the unprivileged user cannot read.
   const python = buildPython('etcd/patroni', installFromConda('python-3.12', 'python=3.12', 'python3'));
   const programs = { python, postgres: dirname(postgres) };
   return runProgram('4.1.5', (surroundings) => startPatroni(programs, surroundings));
@@ -31,7 +34,7 @@ async function startPatroni(
   const named = (name: string): PatroniNode => nodes.find(({ place }) => place.name === name)!;
   const other = (node: PatroniNode): PatroniNode => nodes.find((candidate) => candidate !== node)!;
 
-  /** The primary, once both are there and the other one follows it. */
+  /** Returns the primary, once both nodes are up and the other one replicates from it. */
   const settled = async (asked = nodes[0]!): Promise<PatroniNode> => {
     let leader: string | undefined;
     await eventually('there are a primary and its copy', async () => {
