@@ -22,9 +22,9 @@ export interface Backend extends Partial<Capabilities> {
   /** All members, sorted by ID. */
   readonly members: readonly Member[];
 
-  /** Has the leader order and commit an encoded command. Resolves with its result once `store` shows its effect. */
+  /** Submits an encoded command to the leader. Resolves with its result once `store` reflects it. */
   propose(command: Uint8Array, call?: ReplicatorCall): Promise<StoreResult>;
-  /** Resolves when `store` shows every write that was acknowledged anywhere before the call. */
+  /** Resolves when `store` reflects every write that any member acknowledged before the call. */
   linearize(call?: ReadCall): Promise<void>;
   /** Throws if writes are known to fail although `linearize` may succeed. The member is then not ready. */
   checkWrites?(): void;
@@ -51,7 +51,7 @@ export interface Capabilities {
   readonly membership: MembershipChanges;
   /** Returns the hash of the keys at a revision, where 0 means the current one. */
   readonly hashKeys: (revision: bigint) => Promise<StoreHash>;
-  /** Returns a snapshot for a backup. The caller must close it. `signal` is aborted when the client has gone. */
+  /** Returns a snapshot for a backup. The caller must close it. `signal` aborts when the client disconnects. */
   readonly takeSnapshot: (signal: AbortSignal) => Promise<Pick<StoreSnapshot, 'close' | 'pairs'>>;
 }
 
