@@ -7,7 +7,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { installedProgram, node, npm, npx, readManifest, root } from '../commands.mjs';
-import { createProject, run, runDemo, shortDemo, userProgram } from './user-project.mjs';
+import { checkCommand, createProject, run, runDemo, shortDemo, userProgram } from './user-project.mjs';
 import { entryPoints, publishedPackages, toolkitSubpath } from './workspace.mjs';
 
 const toolkit = readManifest(root);
@@ -63,8 +63,7 @@ export async function checkGitInstall(folder, repository) {
     server.close();
   }
   checkContents(folder);
-  for (const command of Object.keys(toolkit.bin))
-    assert.match(await run(folder, npx('--no-install', command, '--help')), /usage/i);
+  for (const command of Object.keys(toolkit.bin)) await checkCommand(folder, command);
   await runDemo(folder, npx('--no-install', 'tikv-harness', ...shortDemo));
   await checkTypedPrograms(folder);
   await checkIdentity(folder);

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import ts from 'typescript';
 import { node, npm, npx, readManifest, root } from '../commands.mjs';
 import {
+  checkCommand,
   createProject,
   run,
   runBundledServers,
@@ -48,8 +49,7 @@ export async function checkPnpm(folder, packed) {
   });
   for (const { manifest } of publishedPackages()) {
     await run(project, node('--input-type=module', '--eval', loadBothWays(entryPoints(manifest))));
-    for (const command of Object.keys(manifest.bin ?? {}))
-      assert.match(await run(project, npx('--no-install', command, '--help')), /usage/i);
+    for (const command of Object.keys(manifest.bin ?? {})) await checkCommand(project, command);
   }
   await runDemo(project, npx('--no-install', 'tikv-harness', ...shortDemo));
   await runFrontEnd(project, node('node_modules/@tikv-client/etcd-tikv/dist/cli/main.js'));

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { node, root } from '../commands.mjs';
+import { node, npx, readManifest, root } from '../commands.mjs';
 
 const timeoutMs = 600_000;
 
@@ -39,6 +39,13 @@ export async function run(cwd, [program, ...args], variables = {}) {
 export async function runDemo(cwd, command, variables) {
   await run(cwd, command, variables);
   assert.match(readFileSync(join(cwd, 'demo.html'), 'utf8'), /uPlot/, 'the report has no chart script');
+}
+
+/** Checks that an installed command prints its help and the version of this checkout. */
+export async function checkCommand(cwd, command) {
+  assert.match(await run(cwd, npx('--no-install', command, '--help')), /usage/i);
+  const output = await run(cwd, npx('--no-install', command, '--version'));
+  assert.equal(output.trim().split(/\s/).at(-1), readManifest(root).version, `${command} --version`);
 }
 
 /** Starts `etcd-tikv` on its embedded cluster, which it loads on demand, and writes a key through it. */

@@ -5,6 +5,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { createTikvClient } from 'tikv-client';
 import { expect, onTestFinished, test } from 'vitest';
+import manifest from '../../../packages/etcd-tikv/package.json';
 import { connect, freeUrls, runCommand, startFrontEnd, startTikv } from './start-command.js';
 
 const program = fileURLToPath(new URL('../../../packages/etcd-tikv/dist/cli/main.js', import.meta.url));
@@ -13,6 +14,7 @@ test('--version, --help and an unknown flag start nothing', async () => {
   const [version, help, unknown] = [runCommand('--version'), runCommand('--help'), runCommand('--pds=a')];
   expect(await Promise.all([version.exitCode, help.exitCode, unknown.exitCode])).toEqual([0, 0, 2]);
   expect(version.out).toMatch(/^etcd Version: 3\.\d+\.\d+\nGit SHA: etcd-tikv\n/);
+  expect(version.out).toContain(`\netcd-tikv Version: ${manifest.version}\n`);
   expect(help.out).toContain('\nTiKV:\n  --pd HOST:PORT');
   expect(unknown.lines[0]).toBe('flag provided but not defined: -pds');
 });

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-import { createRequire } from 'node:module';
 import { keepExitCodeAfterHangup } from '@tikv-client/runtime';
+import { version } from '../../package.json';
 import { runCluster } from './run-cluster.js';
 
 /** The process exits once its ports are closed, or after this timeout if they are still open. */
@@ -21,7 +21,6 @@ const stopped = new Promise<void>((resolve) => {
 // A reader that has exited, such as `head -1`, must not stop the cluster or change the exit code.
 for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
 
-const { version } = createRequire(import.meta.url)('../../package.json') as { readonly version: string };
 runCluster({
   args: process.argv.slice(2),
   version,

@@ -12,6 +12,7 @@ import {
 import type { CommandProcess, ServerLogger } from '@tikv-client/etcd-server/internal';
 import { createSystemDisk, systemClock, systemRandom } from '@tikv-client/runtime';
 import { join } from 'node:path';
+import { version } from '../../package.json';
 import { CorruptionError } from '../member/corruption-check.js';
 import { EtcdMember } from '../member/etcd-member.js';
 import type { EtcdMemberDeps } from '../member/etcd-member.js';
@@ -35,6 +36,7 @@ import { readFlags } from './member-flags.js';
 export function runServer(io: CommandProcess, resolver: Resolver = systemResolver): Promise<number> {
   return runServerCommand(io, {
     name: 'etcd-raft',
+    version,
     usage,
     usageLine,
     readFlags,

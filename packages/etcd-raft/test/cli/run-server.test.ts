@@ -9,6 +9,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import manifest from '../../package.json';
 import { runServer } from '../../src/cli/run-server.js';
 import { runSnapshot } from '../../src/cli/run-snapshot.js';
 
@@ -452,6 +453,7 @@ test('what programs ask before they start anything', async () => {
   const version = new Command(runServer, '--version');
   expect(await version.exitCode).toBe(0);
   expect(version.out).toMatch(/^etcd Version: 3\.\d+\.\d+\n/);
+  expect(version.out).toContain(`\netcd-raft Version: ${manifest.version}\n`);
   const wrong = new Command(runServer, '--nonsense');
   expect(await wrong.exitCode).toBe(2);
   expect(wrong.lines.slice(0, 2)).toEqual(['flag provided but not defined: -nonsense', 'Usage:']);

@@ -12,6 +12,8 @@ import type { ServerLogger } from './server-log.js';
 /** A command that serves etcd's API and takes etcd's flags. */
 export interface ServerCommand<Flags, Config> {
   readonly name: string;
+  /** The version of the command's package. */
+  readonly version: string;
   /** Returns the output of `--help`. */
   readonly usage: () => string;
   /** The short usage that follows a command-line error. */
@@ -29,7 +31,7 @@ export async function runServerCommand<
   Config extends Pick<GivenFlags, 'warnings'>,
 >(io: CommandProcess, command: ServerCommand<Flags, Config>): Promise<number> {
   if (io.args.some((argument) => /^--?(version|version=true)$/.test(argument))) {
-    io.writeOut(versionText(command.name));
+    io.writeOut(versionText(command.name, command.version));
     return 0;
   }
   if (io.args.some((argument) => /^--?(h|help)$/.test(argument))) {
@@ -105,12 +107,13 @@ function logOf(values: GivenFlags['values'], io: CommandProcess, command: string
 }
 
 /** Returns the output of `--version`. Other programs parse the first line. */
-function versionText(command: string): string {
+function versionText(command: string, version: string): string {
   const lines = [
     `etcd Version: ${etcdVersion}`,
     `Git SHA: ${command}`,
     `Node Version: ${process.version}`,
     `Node OS/Arch: ${process.platform}/${process.arch}`,
+    `${command} Version: ${version}`,
   ];
   return `${lines.join('\n')}\n`;
 }

@@ -9,6 +9,7 @@ import {
   serverResources,
 } from '@tikv-client/etcd-server/internal';
 import type { CommandProcess, ServerLogger } from '@tikv-client/etcd-server/internal';
+import { version } from '../../package.json';
 import { createEtcdFrontEnd } from '../front-end/front-end.js';
 import type { EtcdFrontEnd } from '../front-end/front-end.js';
 import { listenerWithFlagNames, messageWithFlags, pdTlsFlags } from './flag-names.js';
@@ -21,6 +22,7 @@ import { usage, usageLine } from './usage.js';
 export function runFrontEnd(io: CommandProcess): Promise<number> {
   return runServerCommand(io, {
     name: 'etcd-tikv',
+    version,
     usage,
     usageLine,
     readFlags: () => readFlagsOf(flagTable, io),

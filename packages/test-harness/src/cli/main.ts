@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // The `tikv-harness` program. It connects `runHarness` to the process: arguments, streams, signals and the exit code.
-import { createRequire } from 'node:module';
 import { keepExitCodeAfterHangup } from '@tikv-client/runtime';
+import { version } from '../../package.json';
 import { messageOf } from '../config/error-text.js';
 import { forTerminal } from '../report/printable.js';
 import { watchStrayErrors } from './execute/stray-errors.js';
@@ -47,7 +47,6 @@ void main()
   });
 
 async function main(): Promise<void> {
-  const { version } = createRequire(import.meta.url)('../../package.json') as { readonly version: string };
   const io: CliIo = {
     print: (line) => process.stdout.write(`${line}\n`),
     printStatus: (line) => process.stderr.write(`${line}\n`),

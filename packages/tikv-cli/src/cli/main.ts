@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 // The `tikv` program: the process's streams and signals around `runTikvCommand`.
 import { fstatSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { keepExitCodeAfterHangup } from '@tikv-client/runtime';
+import { version } from '../../package.json';
 import { exitCodes } from '../command-error.js';
 import type { CommandOutput } from '../context/io.js';
 import { runTikvCommand } from './run.js';
@@ -18,7 +18,6 @@ for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   });
 }
 
-const { version } = createRequire(import.meta.url)('../../package.json') as { readonly version: string };
 void runTikvCommand(process.argv.slice(2), {
   stdin: { [Symbol.asyncIterator]: () => process.stdin[Symbol.asyncIterator]() },
   stdout: outputOf(process.stdout),
