@@ -1,4 +1,6 @@
 import ts from 'typescript';
+import { findDeprecations } from './deprecations.js';
+import type { Deprecation } from './deprecations.js';
 import type { SourceEntry } from './published.js';
 
 /** One property of an options type, as its docstring describes it. */
@@ -31,9 +33,14 @@ export class Docstrings {
     }
   }
 
-  /** The exports without a docstring, each as `file:line name`. A `@deprecated` tag counts as one. */
-  undocumented(): string[] {
-    const symbols = new Set([...this.#exports.values()].flatMap((exported) => [...exported.values()]));
+  /** Everything in the exports that has a `@deprecated` tag. */
+  deprecations(): Deprecation[] {
+    return findDeprecations(this.#checker, this.#exports);
+  }
+
+  /** The exports of `specifiers` without a docstring, each as `file:line name`. A `@deprecated` tag counts as one. */
+  undocumented(specifiers: readonly string[]): string[] {
+    const symbols = new Set(specifiers.flatMap((specifier) => [...(this.#exports.get(specifier)?.values() ?? [])]));
     return [...symbols].flatMap((symbol) => {
       const declaration = symbol.declarations?.[0];
       if (declaration === undefined || this.#description(symbol) !== '' || this.#tag(symbol, 'deprecated')) return [];

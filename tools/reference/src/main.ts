@@ -5,25 +5,28 @@ import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { helpBlock } from './command-help.js';
+import { deprecationTable } from './deprecations.js';
 import { Docstrings } from './docstrings.js';
 import { regenerate } from './generated-blocks.js';
 import { optionTable } from './option-table.js';
-import { documentedEntries, publishedCommands } from './published.js';
+import { documentedEntries, publicEntries, publishedCommands } from './published.js';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const { write } = parseArgs({ options: { write: { type: 'boolean', default: false } } }).values;
-const docstrings = new Docstrings(documentedEntries(root));
+const docstrings = new Docstrings(publicEntries(root));
 const commands = publishedCommands(root);
 
-/** `options ENTRY TYPE [without NAME…]` or `help COMMAND [SUBCOMMAND…]`. */
+/** `options ENTRY TYPE [without NAME…]`, `help COMMAND [SUBCOMMAND…]` or `deprecated`. */
 function generate([kind, subject = '', ...rest]: readonly string[]): string {
+  if (kind === 'deprecated') return deprecationTable(docstrings.deprecations());
   if (kind === 'options') return optionTable(docstrings.options(subject, rest[0] ?? ''), rest.slice(2));
   const program = kind === 'help' ? commands.get(subject) : undefined;
   if (program === undefined) throw new Error(`cannot generate "${kind} ${subject}"`);
   return helpBlock(program, rest);
 }
 
-const problems = docstrings.undocumented().map((place) => `${relative(root, place)} is public and has no docstring`);
+const documented = documentedEntries(root).map(({ specifier }) => specifier);
+const problems = docstrings.undocumented(documented).map((place) => `${relative(root, place)} is public and has no docstring`);
 for (const name of readdirSync(join(root, 'docs/reference'))) {
   const path = `docs/reference/${name}`;
   const page = readFileSync(join(root, path), 'utf8');

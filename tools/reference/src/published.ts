@@ -19,10 +19,14 @@ interface Manifest {
 /** These export code that is generated from `.proto` files, which are their documentation. */
 const protobufPackages = new Set(['@tikv-client/kvproto', '@tikv-client/etcd-proto']);
 
-/** The entry points that the reference covers. `/internal` entries serve sibling packages and are left out. */
+/** The entry points that the API reference covers. */
 export function documentedEntries(root: string): SourceEntry[] {
+  return publicEntries(root).filter(({ specifier }) => !protobufPackages.has(specifier.split('/', 2).join('/')));
+}
+
+/** The entry points for programs. `/internal` entries serve sibling packages and are left out. */
+export function publicEntries(root: string): SourceEntry[] {
   return manifests(root)
-    .filter(([, { name }]) => !protobufPackages.has(name))
     .flatMap(([folder, { name, exports = {} }]) =>
       Object.entries(exports).flatMap(([subpath, target]) =>
         typeof target === 'string' || target.source === undefined || subpath === './internal'

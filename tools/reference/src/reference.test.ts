@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { deprecationTable } from './deprecations.js';
 import { Docstrings } from './docstrings.js';
 import { regenerate } from './generated-blocks.js';
 import { optionTable } from './option-table.js';
@@ -33,10 +34,46 @@ describe('docstrings', () => {
     export const old = 1;`,
   );
   writeFileSync(join(folder, 'index.ts'), `export { bare, old, type Options } from './options.js';`);
-  const docstrings = new Docstrings([{ specifier: 'sample', source: join(folder, 'index.ts') }]);
+  writeFileSync(
+    join(folder, 'client.ts'),
+    `const hidden = 1;
+    class Base {
+      /** @deprecated Use {@link Client.read}. */
+      fetch(): void {}
+    }
+    export class Client extends Base {
+      /** @deprecated Pass \`{ size }\`. */
+      constructor(size: number);
+      constructor(options: { size: number });
+      constructor(_: unknown) { super(); }
+      read(): void {}
+    }
+    /** @deprecated Use \`hidden\` or \`Client.write\`. It was \`other\`. */
+    export const stale = hidden;`,
+  );
+  const docstrings = new Docstrings([
+    { specifier: 'sample', source: join(folder, 'index.ts') },
+    { specifier: '@scope/client', source: join(folder, 'client.ts') },
+  ]);
+
+  it('list deprecated exports, inherited members and overloads', () => {
+    const valid = docstrings.deprecations().filter(({ name }) => name !== 'stale');
+    expect(deprecationTable(valid).split('\n').slice(2)).toEqual([
+      '| `Client.fetch` | `client` | Use `Client.read`. |',
+      '| `new Client(size)` | `client` | Pass `{ size }`. |',
+      '| `old` | `sample` | Use `bare`. |',
+      '| `Options.off` | `sample` | Use `on`. |',
+    ]);
+  });
+
+  it('may not recommend a replacement that users cannot reach', () => {
+    expect(() => deprecationTable(docstrings.deprecations())).toThrow(
+      /not exported: hidden \(for stale\), Client\.write \(for stale\)$/,
+    );
+  });
 
   it('names each export without one, where it is declared', () => {
-    expect(docstrings.undocumented()).toEqual([expect.stringMatching(/options\.ts:18 bare$/)]);
+    expect(docstrings.undocumented(['sample'])).toEqual([expect.stringMatching(/options\.ts:18 bare$/)]);
   });
 
   it('become a table without deprecated and omitted options', () => {
