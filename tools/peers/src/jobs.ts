@@ -150,13 +150,13 @@ export const jobs: readonly Job[] = [
   { name: 'etcd-restart', about: 'a rolling restart under load, compared with etcd', run: runRestarts },
   {
     name: 'etcd-mixed-versions',
-    about: 'members of 6db4c0f5 and of this checkout in one cluster',
+    about: 'members of an earlier release and of this checkout in one cluster',
     lane: 'other',
     run: runMixedVersions,
   },
   {
     name: 'released-programs',
-    about: 'examples and README programs of released commits',
+    about: 'examples and README programs of earlier releases',
     lane: 'other',
     run: runReleasedPrograms,
   },

@@ -12,11 +12,7 @@ import { dataDirectories, memberFlags, passwords } from './fixture-settings.js';
 import { base64, JsonClient } from './json-client.js';
 import { readContents } from './read-contents.js';
 
-// Never regenerate these files to make a test pass: users have data in this format.
-const fixtures = fileURLToPath(new URL('written-by-6db4c0f5', import.meta.url));
-const expected = JSON.parse(await readFile(join(fixtures, 'contents.json'), 'utf8')) as Awaited<
-  ReturnType<typeof readContents>
->;
+type Contents = Awaited<ReturnType<typeof readContents>>;
 
 let folder: string;
 let dataDir: string;
@@ -39,7 +35,8 @@ async function withMember(engine: string, use: (endpoint: string) => Promise<voi
 }
 
 /** Compares all contents, then checks that a new write survives a restart together with the old history. */
-async function expectUsable(engine: string): Promise<void> {
+async function expectUsable(engine: string, fixtures: string): Promise<void> {
+  const expected = JSON.parse(await readFile(join(fixtures, 'contents.json'), 'utf8')) as Contents;
   await withMember(engine, async (endpoint) => {
     expect(await readContents(endpoint)).toEqual(expected);
     const root = await new JsonClient(endpoint).login('root', passwords.root);
@@ -55,11 +52,17 @@ async function expectUsable(engine: string): Promise<void> {
   });
 }
 
-describe('data written by 6db4c0f5', () => {
+// Never regenerate these files to make a test pass: users have data in these formats.
+describe.each([
+  ['0.2', 'written-by-6db4c0f5'],
+  ['0.3', 'written-by-444ff038'],
+])('data written by %s', (_release, folderName) => {
+  const fixtures = fileURLToPath(new URL(folderName, import.meta.url));
+
   test.for(dataDirectories)('the data directory $name opens with all its contents', async (fixture, context) => {
     needEngine(fixture.engine, context);
     await cp(join(fixtures, fixture.name), dataDir, { recursive: true });
-    await expectUsable(fixture.engine);
+    await expectUsable(fixture.engine, fixtures);
   });
 
   test.for(everyEngine)('the backup restores with all its contents on the engine %s', async (engine, context) => {
@@ -67,7 +70,7 @@ describe('data written by 6db4c0f5', () => {
     const backup = join(fixtures, 'backup.db');
     const restore = new Command(runSnapshot, 'snapshot', 'restore', backup, '--name=fixture', `--data-dir=${dataDir}`);
     expect({ code: await restore.exitCode, errors: restore.lines }).toEqual({ code: 0, errors: [] });
-    await expectUsable(engine);
+    await expectUsable(engine, fixtures);
   });
 
   test.for(dataDirectories)('$name has a snapshot, and log segments of the versions $formats', async (fixture) => {

@@ -50,10 +50,14 @@ export function writePrograms(
       const file = `programs/${name.replace(/[^a-z0-9]+/gi, '-')}.ts`;
       writeFileSync(join(folder, file), [...imports, before, body, after, 'export {};'].join('\n'));
       const comments = [...body.matchAll(/console\.log\(.*\); \/\/ (.*)$/gm)].map(([, comment = '']) => comment);
-      // Several words that start in lower case or with a bracket are a remark.
-      return { name, file, output: comments.filter((comment) => !/^[a-z(].* /.test(comment)), notRun };
+      return { name, file, output: expectedOutput(comments), notRun };
     }),
   );
+}
+
+/** The comments after `console.log` without the remarks, which are several words that start in lower case or with `(`. */
+export function expectedOutput(comments: readonly string[]): string[] {
+  return comments.filter((comment) => !/^[a-z(].* /.test(comment));
 }
 
 function sourcesOf(page: string, separate: boolean): string[] {
@@ -66,13 +70,13 @@ function sourcesOf(page: string, separate: boolean): string[] {
 }
 
 /** The source of a Vitest file that runs the programs and checks their output. */
-export function testOf(commit: string, programs: readonly ReadmeProgram[]): string {
+export function testOf(release: string, programs: readonly ReadmeProgram[]): string {
   const cases = programs.filter(({ notRun }) => notRun === undefined);
   return `import { format } from 'node:util';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 for (const { name, file, output } of ${JSON.stringify(cases)}) {
-  test('${commit} ' + name, async () => {
+  test('${release} ' + name, async () => {
     const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
     onTestFinished(() => log.mockRestore());
     await import(import.meta.dirname + '/' + file);

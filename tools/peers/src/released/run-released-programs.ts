@@ -1,43 +1,53 @@
 import { execFile } from 'node:child_process';
 import { mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { summary } from '../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../runner/peer-result.js';
 import { runVitest } from '../runner/vitest.js';
 import { compile } from './compile.js';
 import { checkOut, hasCommit, root } from './history.js';
-import { testOf, writePrograms } from './readme-programs.js';
-import type { ReadmeSetup } from './readme-programs.js';
+import { expectedOutput, testOf, writePrograms } from './readme-programs.js';
+import type { ReadmeProgram, ReadmeSetup } from './readme-programs.js';
 import { pagesOfSeparateBlocks, surroundings, withStore } from './surroundings-4affdec.js';
 
-const job = { name: 'released-programs', about: 'examples and README programs of released commits' };
+const job = { name: 'released-programs', about: 'examples and README programs of earlier releases' };
 
 interface Release {
+  readonly name: string;
   readonly commit: string;
-  /** `folder` holds the files of the release. */
-  readonly setup: (folder: string) => Promise<ReadmeSetup>;
+  /** Writes the programs of the release's pages. `folder` already holds its examples. */
+  readonly programs: (folder: string) => ReadmeProgram[] | Promise<ReadmeProgram[]>;
   /** Examples that need a test runner other than Vitest, as arguments of `node` in the folder `examples`. */
   readonly otherRunners: Readonly<Record<string, readonly string[]>>;
 }
 
+const otherRunners = {
+  'node:test': ['--test', 'test-runners/node/deadlock.test.mjs'],
+  jest: ['node_modules/jest/bin/jest.js', '--rootDir', 'test-runners/jest'],
+};
+
 const releases: readonly Release[] = [
-  { commit: '4affdec', setup: async () => ({ pagesOfSeparateBlocks, surroundings }), otherRunners: {} },
   {
-    commit: '6db4c0f5',
-    async setup(folder) {
-      const own = (await import(pathToFileURL(join(folder, 'e2e/readme/surroundings.ts')).href)) as ReadmeSetup;
-      return { surroundings: { ...own.surroundings, 'packages/rpc/README.md 1': withStore } };
-    },
-    otherRunners: {
-      'node:test': ['--test', 'test-runners/node/deadlock.test.mjs'],
-      jest: ['node_modules/jest/bin/jest.js', '--rootDir', 'test-runners/jest'],
-    },
+    name: '0.1',
+    commit: '4affdec',
+    programs: (folder) => readmePrograms('4affdec', folder, { pagesOfSeparateBlocks, surroundings }),
+    otherRunners: {},
   },
+  {
+    name: '0.2',
+    commit: '6db4c0f5',
+    async programs(folder) {
+      const own = await importFrom<ReadmeSetup>(folder, 'e2e/readme/surroundings.ts');
+      const all = { ...own.surroundings, 'packages/rpc/README.md 1': withStore };
+      return readmePrograms('6db4c0f5', folder, { surroundings: all });
+    },
+    otherRunners,
+  },
+  { name: '0.3', commit: '444ff038', programs: (folder) => manualPrograms('444ff038', folder), otherRunners },
 ];
 
-const pagePattern = /^(README|packages\/[^/]+\/README|docs\/guides\/[^/]+)\.md$/;
 /** The examples, the release's own test of their output, and what its README programs take for granted. */
 const examplePattern = /^(examples\/.*|e2e\/(test|readme)\/examples\.test\.ts|e2e\/readme\/surroundings\.ts)$/;
 
@@ -59,9 +69,9 @@ export async function runReleasedPrograms(): Promise<PeerResult> {
   const present = releases.filter(({ commit }) => hasCommit(commit));
   const verdicts = releases
     .filter((release) => !present.includes(release))
-    .map(({ commit }): Verdict => {
+    .map(({ name, commit }): Verdict => {
       const reason = `this checkout lacks commit ${commit}; in a shallow clone, run git fetch --unshallow`;
-      return { id: commit, outcome: 'skipped', reason };
+      return { id: name, outcome: 'skipped', reason };
     });
   if (present.length > 0) {
     const folder = realpathSync(mkdtempSync(join(tmpdir(), 'peers-released-')));
@@ -71,7 +81,7 @@ export async function runReleasedPrograms(): Promise<PeerResult> {
       rmSync(folder, { recursive: true, force: true });
     }
   }
-  return summary(job, releases.map(({ commit }) => commit).join(', '), verdicts);
+  return summary(job, releases.map(({ name }) => name).join(', '), verdicts);
 }
 
 async function check(present: readonly Release[], folder: string): Promise<Verdict[]> {
@@ -79,24 +89,43 @@ async function check(present: readonly Release[], folder: string): Promise<Verdi
   writeFileSync(join(folder, 'vitest.config.js'), vitestConfig);
   linkDependencies('.', folder);
   const sources: string[] = [];
-  for (const release of present) sources.push(...(await prepare(release, join(folder, release.commit))));
+  for (const release of present) sources.push(...(await prepare(release, join(folder, release.name))));
   // The runs come first: Vitest would apply the `paths` of the tsconfig.json that compiling leaves behind.
   const verdicts = await runVitest(['--root', folder], {});
-  for (const { commit, otherRunners } of present) {
-    for (const [runner, args] of Object.entries(otherRunners))
-      verdicts.push(await runNode(`${commit} example for ${runner}`, args, join(folder, commit, 'examples')));
+  for (const { name, otherRunners: runners } of present) {
+    for (const [runner, args] of Object.entries(runners))
+      verdicts.push(await runNode(`${name} example for ${runner}`, args, join(folder, name, 'examples')));
   }
   return [...verdicts, ...(await compile(folder, sources))];
 }
 
 /** Writes a release's programs to `folder`, and returns the TypeScript files among them relative to its parent. */
-async function prepare({ commit, setup }: Release, folder: string): Promise<string[]> {
+async function prepare({ name, commit, ...release }: Release, folder: string): Promise<string[]> {
   const examples = checkOut(commit, examplePattern, folder).filter((path) => /^examples\/.*\.ts$/.test(path));
-  const programs = writePrograms(folder, checkOut(commit, pagePattern, folder), await setup(folder));
-  writeFileSync(join(folder, 'programs.test.js'), testOf(commit, programs));
+  const programs = await release.programs(folder);
+  writeFileSync(join(folder, 'programs.test.js'), testOf(name, programs));
   linkDependencies('e2e', folder);
   linkDependencies('examples', join(folder, 'examples'));
-  return [...examples, ...programs.map(({ file }) => file)].map((path) => `${commit}/${path}`);
+  return [...examples, ...programs.map(({ file }) => file)].map((path) => `${name}/${path}`);
+}
+
+function readmePrograms(commit: string, folder: string, setup: ReadmeSetup): ReadmeProgram[] {
+  const pages = checkOut(commit, /^(README|packages\/[^/]+\/README|docs\/guides\/[^/]+)\.md$/, folder);
+  return writePrograms(folder, pages, setup);
+}
+
+/** From 0.3 on, a release has its own code that extracts the programs of its manual. */
+async function manualPrograms(commit: string, folder: string): Promise<ReadmeProgram[]> {
+  checkOut(commit, /^((packages\/[^/]+\/)?README\.md|docs\/.*\.md|e2e\/readme\/programs\.ts)$/, folder);
+  type Written = Omit<ReadmeProgram, 'output'> & { readonly promised: readonly string[] };
+  const own = await importFrom<{ writeReadmePrograms(): Written[] }>(folder, 'e2e/readme/programs.ts');
+  return own.writeReadmePrograms().map(({ name, file, promised, notRun }) => {
+    return { name, file: relative(folder, file), output: expectedOutput(promised), notRun };
+  });
+}
+
+async function importFrom<Module>(folder: string, file: string): Promise<Module> {
+  return (await import(pathToFileURL(join(folder, file)).href)) as Module;
 }
 
 /** Lets the programs in `folder` import what a workspace of this checkout depends on. */

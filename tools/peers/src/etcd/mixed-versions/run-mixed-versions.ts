@@ -10,17 +10,20 @@ import { extractEtcdRaft } from './extract-release.js';
 import { Member } from './member.js';
 import { MixedCluster, snapshotCount } from './mixed-cluster.js';
 
-const release = '6db4c0f5';
+/** The commits of the releases that have `etcd-raft`. */
+const releases = { '0.2': '6db4c0f5', '0.3': '444ff038' };
 
-/** A rolling upgrade: members of a released commit and of this checkout in one cluster, on each engine. */
+/** A rolling upgrade: members of an earlier release and of this checkout in one cluster, on each engine. */
 export async function runMixedVersions(): Promise<PeerResult> {
-  const args = ['--conditions=source', '--import', import.meta.resolve('tsx'), extractEtcdRaft(release)];
   const verdicts: Verdict[] = [];
-  for (const engine of engineNames) {
-    const old: EtcdProgram = { name: release, command: [process.execPath, ...args, `--engine=${engine}`] };
-    verdicts.push(...(await upgrade(engine, old, ourProgram(engine))));
+  for (const [name, commit] of Object.entries(releases)) {
+    const args = ['--conditions=source', '--import', import.meta.resolve('tsx'), extractEtcdRaft(commit)];
+    for (const engine of engineNames) {
+      const old: EtcdProgram = { name, command: [process.execPath, ...args, `--engine=${engine}`] };
+      verdicts.push(...(await upgrade(engine, old, ourProgram(engine))));
+    }
   }
-  return summary({ name: 'etcd-mixed-versions', about: '' }, release, verdicts);
+  return summary({ name: 'etcd-mixed-versions', about: '' }, Object.keys(releases).join(', '), verdicts);
 }
 
 async function upgrade(engine: string, old: EtcdProgram, current: EtcdProgram): Promise<Verdict[]> {
@@ -45,7 +48,7 @@ async function upgrade(engine: string, old: EtcdProgram, current: EtcdProgram): 
   const verdicts: Verdict[] = [];
   try {
     for (const [name, step] of Object.entries(steps)) {
-      const id = `${engine}/${name}`;
+      const id = `${old.name}/${engine}/${name}`;
       try {
         await step();
         await cluster.write();
