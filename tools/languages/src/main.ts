@@ -1,5 +1,5 @@
 // Runs ruff, mypy and `go vet` on the Python and Go files that `exempt.txt` does not list.
-// That list is the files of commit 6db4c0f5, and never grows.
+// That list is the files of release 0.2, and never grows.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { checkLanguages } from './check-languages.js';
