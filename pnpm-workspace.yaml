@@ -1,4 +1,5 @@
-packages: ['packages/*', 'tools/*', 'e2e', 'examples']
+# The root is listed so that changesets gives it the version of the packages.
+packages: ['.', 'packages/*', 'tools/*', 'e2e', 'examples']
 pmOnFail: ignore
 allowBuilds: { bcrypt: false, '@parcel/watcher': false, esbuild: true, protobufjs: false, '@bufbuild/buf': false }
 # The dependencies of tools/toolchain, which every member uses.

@@ -1,6 +1,7 @@
 name: release
 on:
   push: { branches: [main] }
+  workflow_dispatch:
 concurrency: release
 permissions:
   contents: write
@@ -18,11 +19,11 @@ jobs:
       - run: npm run check
       - name: audit of dependencies
         run: npx --yes pnpm@12.21.0 audit --prod
-      # Opens the version pull request while changesets wait; publishes what changed once that is merged.
+      # Opens the version pull request while changesets are pending. Only a run that is started by hand publishes.
       - uses: changesets/action@v1
         with:
           version: npx --yes pnpm@12.21.0 exec changeset version
-          publish: bash .github/publish.sh
+          publish: ${{ github.event_name == 'workflow_dispatch' && 'bash .github/publish.sh' || '' }}
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}

@@ -13,7 +13,12 @@ export async function storeContents(endpoint: string): Promise<object> {
   return {
     revision: await root.revision(),
     keys: await root.call('kv/range', allKeys),
-    leases: await Promise.all(leases.map(({ ID }) => ID).toSorted().map(leaseOf)),
+    leases: await Promise.all(
+      leases
+        .map(({ ID }) => ID)
+        .toSorted()
+        .map(leaseOf),
+    ),
     users: await root.call('auth/user/list'),
     roles: await root.call('auth/role/list'),
     reader: await root.call('auth/role/get', { role: 'reader' }),

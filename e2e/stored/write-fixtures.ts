@@ -66,14 +66,19 @@ async function writeFeed(): Promise<void> {
 async function readChanges(feed: Tikv.ChangeFeed, count: number) {
   const changes: string[] = [];
   for await (const batch of feed) {
-    changes.push(...batch.changes.map(({ key, value = [] }) => `${Buffer.from(key).toString()}=${Buffer.from(value).toString()}`));
+    changes.push(
+      ...batch.changes.map(({ key, value = [] }) => `${Buffer.from(key).toString()}=${Buffer.from(value).toString()}`),
+    );
     if (changes.length >= count) return { changes, timestamp: batch.timestamp };
   }
   throw new Error('the feed closed');
 }
 
 async function writeStore(): Promise<void> {
-  const frontEnd = await createEtcdFrontEnd({ tikv: { pd: cluster.pdEndpoints }, services: { bcryptCost: 4 } }, { clock });
+  const frontEnd = await createEtcdFrontEnd(
+    { tikv: { pd: cluster.pdEndpoints }, services: { bcryptCost: 4 } },
+    { clock },
+  );
   try {
     await frontEnd.ready(AbortSignal.timeout(30_000));
     const [endpoint = ''] = frontEnd.endpoints;

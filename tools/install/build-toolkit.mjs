@@ -37,11 +37,11 @@ function installWithoutPnpm(packages) {
   }
 }
 
-/** Copies what the package publishes, except for its sources and source maps. */
+/** Copies what the package publishes, except for its sources, source maps and documents. */
 function copyPackage(folder, manifest) {
   const copy = join(dist, 'node_modules', manifest.name);
   const filter = (path) => !path.endsWith('.map') && basename(path) !== '__pycache__';
-  for (const name of manifest.files.filter((pattern) => !/^(!|src$|docs$)/.test(pattern)))
+  for (const name of manifest.files.filter((pattern) => !/^(!|src$|docs$|CHANGELOG)/.test(pattern)))
     cpSync(join(folder, name), join(copy, name), { recursive: true, filter });
   for (const name of readdirSync(copy, { recursive: true }).filter((file) => /\.c?js$/.test(file))) {
     const code = readFileSync(join(copy, name), 'utf8');

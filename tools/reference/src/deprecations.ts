@@ -28,7 +28,10 @@ export function findDeprecations(checker: ts.TypeChecker, entries: ExportedSymbo
         const advice = (ts.getTextOfJSDocComment(tag.comment) ?? '').replaceAll(/\{@link\s+([^\s}]+)\s*\}/g, '`$1`');
         const scope = entries.get(/ from `(@.+?)`/.exec(advice)?.[1] ?? specifier);
         const isReachable = ([first = '', ...members]: readonly string[]) =>
-          [scope?.get(first), ...nodes.filter((one) => declaredName(one) === first).map((one) => symbolOf(checker, one))]
+          [
+            scope?.get(first),
+            ...nodes.filter((one) => declaredName(one) === first).map((one) => symbolOf(checker, one)),
+          ]
             .map((start) => members.reduce((parent, member) => memberOf(checker, parent, member), start))
             .some((end) => end !== undefined);
         const missing = recommendedNames(advice).filter((path) => !isReachable(path.split('.')));

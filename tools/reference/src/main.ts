@@ -26,7 +26,9 @@ function generate([kind, subject = '', ...rest]: readonly string[]): string {
 }
 
 const documented = documentedEntries(root).map(({ specifier }) => specifier);
-const problems = docstrings.undocumented(documented).map((place) => `${relative(root, place)} is public and has no docstring`);
+const problems = docstrings
+  .undocumented(documented)
+  .map((place) => `${relative(root, place)} is public and has no docstring`);
 for (const name of readdirSync(join(root, 'docs/reference'))) {
   const path = `docs/reference/${name}`;
   const page = readFileSync(join(root, path), 'utf8');

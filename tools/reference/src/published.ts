@@ -26,14 +26,13 @@ export function documentedEntries(root: string): SourceEntry[] {
 
 /** The entry points for programs. `/internal` entries serve sibling packages and are left out. */
 export function publicEntries(root: string): SourceEntry[] {
-  return manifests(root)
-    .flatMap(([folder, { name, exports = {} }]) =>
-      Object.entries(exports).flatMap(([subpath, target]) =>
-        typeof target === 'string' || target.source === undefined || subpath === './internal'
-          ? []
-          : [{ specifier: name + subpath.slice(1), source: join(folder, target.source) }],
-      ),
-    );
+  return manifests(root).flatMap(([folder, { name, exports = {} }]) =>
+    Object.entries(exports).flatMap(([subpath, target]) =>
+      typeof target === 'string' || target.source === undefined || subpath === './internal'
+        ? []
+        : [{ specifier: name + subpath.slice(1), source: join(folder, target.source) }],
+    ),
+  );
 }
 
 /** The built file of each published command, by the command's name. */
