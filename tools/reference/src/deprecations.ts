@@ -35,10 +35,11 @@ export function findDeprecations(checker: ts.TypeChecker, entries: ExportedSymbo
             .map((start) => members.reduce((parent, member) => memberOf(checker, parent, member), start))
             .some((end) => end !== undefined);
         const missing = recommendedNames(advice).filter((path) => !isReachable(path.split('.')));
-        const earlier = found.get(`${name} ${advice}`);
-        found.set(`${name} ${advice}`, {
+        // A class alias has two declarations, and several entry points can export it.
+        const earlier = found.get(name);
+        found.set(name, {
           name,
-          advice,
+          advice: earlier?.advice ?? advice,
           specifiers: [...new Set([...(earlier?.specifiers ?? []), specifier])],
           missing: [...new Set([...(earlier?.missing ?? []), ...missing])],
         });

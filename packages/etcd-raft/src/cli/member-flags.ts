@@ -10,7 +10,7 @@ export function readFlags(io: Pick<CommandProcess, 'args' | 'environment'>): Pro
 }
 
 /**
- * Release 6db4c0f5 ignored some keys that take effect here, so a member may be running without them. Applying them must neither keep
+ * Release 0.2 ignored some keys that take effect here, so a member may be running without them. Applying them must neither keep
  * it from starting nor separate it from its data.
  */
 async function flagsInFile(parse: ParseReading<FlagName>, file: string): Promise<GivenFlags> {

@@ -16,7 +16,7 @@ export interface FileReadings {
   readonly exact: () => FileFlags;
   /** With plain spaces for the Unicode ones that copying from a web page leaves. */
   readonly repaired: () => FileFlags;
-  /** As release 6db4c0f5 read it: UTF-8 with invalid bytes replaced, only lower-case keys, and no `socket-options`. */
+  /** As release 0.2 read it: UTF-8 with invalid bytes replaced, only lower-case keys, and no `socket-options`. */
   readonly earlier: () => FileFlags;
 }
 

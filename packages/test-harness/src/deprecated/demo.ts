@@ -49,7 +49,7 @@ export async function runDemo(
   return runCurrentDemo(current, { ...deps, openTarget: async () => toTarget(await deps.openTarget(options)) });
 }
 
-/** @deprecated Pass a target's `faults` and the `names` to plan. */
+/** @deprecated Pass a target's `faults` and the `names` to plan, instead of `stores`. */
 export function planFaults(options: FaultActionPlanOptions, random: Random): Schedule<FaultAction>;
 /** Plans the faults of one workload at random times. Each fault is undone before the workload ends. */
 export function planFaults(options: FaultPlanOptions, random: Random): Schedule<TimedFault>;

@@ -20,7 +20,10 @@ type OpenArgs = Parameters<typeof openClient>;
 export async function openClusterTarget(
   address: ClusterAddress & { readonly timeoutMs: number } & (
       | { readonly modes: readonly KeyMode[] }
-      | { /** @deprecated Use `modes`. */ readonly mode: KeyMode | 'both' }
+      | {
+          /** @deprecated Use `modes`. */
+          readonly mode: KeyMode | 'both';
+        }
     ),
   connect?: (address: ClusterAddress, options: OpenArgs[1], deps?: OpenArgs[2]) => Promise<MinimalClient>,
   random?: Random,

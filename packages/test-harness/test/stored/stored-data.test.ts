@@ -38,7 +38,7 @@ function outcomes(file: string) {
   }));
 }
 
-describe('files written by 6db4c0f5', () => {
+describe('files written by 0.2', () => {
   test('a recording is read without losing a response', () => {
     const [header, ...sessions] = jsonLines(read('tests.jsonl'));
     const { format: _format, ...server } = header as { format: string };

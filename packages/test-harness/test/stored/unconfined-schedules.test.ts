@@ -10,7 +10,7 @@ const { folder, call } = programInFolder();
 beforeAll(() => cpSync(fixtures, folder, { recursive: true }));
 
 test.each(readdirSync(fixtures).filter((file) => file.endsWith('.txt')))(
-  'the recording of %s by 6db4c0f5 replays without --allow',
+  'the recording of %s by 0.2 replays without --allow',
   async (file) => {
     const { code, lines } = await call(`run @${file} --target replay:@schedules.jsonl`);
     expect(lines.join('\n')).toContain('1 passed');
