@@ -90,27 +90,27 @@ async function serve(config: ServerConfig, log: ServerLogger, io: CommandProcess
   }
   const { clusterId, memberId } = member.node.status;
   log.info('started', { 'cluster-id': clusterId.toString(16), 'member-id': memberId.toString(16) });
-  let refuse!: (error: CorruptionError) => void;
-  const refused = new Promise<CorruptionError>((resolve) => (refuse = resolve));
+  let failWith!: (error: CorruptionError) => void;
+  const corrupted = new Promise<CorruptionError>((resolve) => (failWith = resolve));
   const joined = member.join(stopping.signal).then(
     () => {
       announceReady(member.endpoints, config, log, io);
     },
     (error: unknown) => {
-      if (error instanceof CorruptionError) refuse(error);
+      if (error instanceof CorruptionError) failWith(error);
       else if (!stopping.signal.aborted) log.error('failed to join the cluster', { error: messageOf(error) });
     },
   );
-  const why = await Promise.race([io.stopped, member.node.stopped, refused]);
+  const reason = await Promise.race([io.stopped, member.node.stopped, corrupted]);
   stopping.abort();
   await joined;
-  if (why === 'removed')
+  if (reason === 'removed')
     log.warn(
       'the member has been permanently removed from the cluster; the server stops. To add it again, remove its data directory first',
     );
   await member.close();
-  if (why instanceof CorruptionError) {
-    log.fatal('checkInitialHashKV failed', { error: why.message });
+  if (reason instanceof CorruptionError) {
+    log.fatal('checkInitialHashKV failed', { error: reason.message });
     return 1;
   }
   log.info('stopped the etcd server', { name });

@@ -19,7 +19,7 @@ export class Command {
       },
       stopped: new Promise((resolve) => (this.stop = () => resolve('signal'))),
       onUnexpected: () => undefined,
-      tellReady: () => Promise.resolve('whoever waits was told'),
+      notifyReady: () => Promise.resolve('whoever waits was told'),
     });
   }
 

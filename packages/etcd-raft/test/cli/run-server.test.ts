@@ -42,7 +42,7 @@ async function put(endpoint: string, key: Uint8Array, value: Uint8Array): Promis
   channel.close();
 }
 
-test('a log file that takes nothing more stops nobody', async () => {
+test('a log file that cannot be written does not stop the server', async () => {
   const logs = join(folder, 'logs');
   await mkdir(logs);
   const server = start('one', `--log-outputs=${join(logs, 'one')},default`);
@@ -53,7 +53,7 @@ test('a log file that takes nothing more stops nobody', async () => {
   expect(server.lines.at(-1)).toContain('stopped the etcd server');
 });
 
-test('processes share a port with --socket-reuse-port, or hear that Node cannot', async () => {
+test('processes share a port with --socket-reuse-port, or warn that Node does not support it', async () => {
   const first = start('one', '--socket-reuse-port');
   const endpoint = await endpointOf(first);
   const second = start('two', '--socket-reuse-port', `--listen-client-urls=http://${endpoint}`);
@@ -67,13 +67,13 @@ test('processes share a port with --socket-reuse-port, or hear that Node cannot'
   expect(await first.exitCode).toBe(0);
 });
 
-test('flags of the log that a unit leaves empty have their defaults, as with etcd', async () => {
+test('empty log flags get their defaults, as in etcd', async () => {
   const server = start('one', '--log-level=', '--log-format=');
   server.stop();
   expect(await server.exitCode).toBe(0);
 });
 
-test('a log file that is full makes room for a new one', async () => {
+test('a full log file is rotated', async () => {
   const logs = join(folder, 'logs');
   await mkdir(logs);
   await writeFile(join(logs, 'etcd.log'), ' '.repeat(1024 * 1024));
@@ -86,7 +86,7 @@ test('a log file that is full makes room for a new one', async () => {
   expect(await readFile(join(logs, 'etcd.log'), 'utf8')).toMatch(/^\{.*starting an etcd server/);
 });
 
-test('names that are not on the white list find no page, and no key either', async () => {
+test('a Host outside --host-whitelist is rejected on the client port and the key-value port', async () => {
   const [port] = await freePorts(1);
   const server = start('one', '--host-whitelist=member.example', `--listen-kv-urls=http://127.0.0.1:${port}`);
   await server.line('ready to serve client requests');
@@ -98,15 +98,15 @@ test('names that are not on the white list find no page, and no key either', asy
   expect(await server.exitCode).toBe(0);
 });
 
-test('a server says that it is ready, answers those who poll it, and stops when asked; every line of its log is JSON', async () => {
+test('a server reports readiness, serves health checks, stops on a signal, and logs only JSON', async () => {
   const [httpPort] = await freePorts(1);
   const server = start('one', '--cors=*', `--listen-client-http-urls=http://127.0.0.1:${httpPort}`);
   await server.line('ready to serve client requests');
   await server.line('whoever waits was told');
   const endpoint = await endpointOf(server);
   const get = async (path: string): Promise<[number, unknown]> => {
-    const answer = await fetch(`http://${endpoint}${path}`);
-    return [answer.status, await answer.text()];
+    const response = await fetch(`http://${endpoint}${path}`);
+    return [response.status, await response.text()];
   };
   expect(await get('/health')).toEqual([200, '{"health":"true","reason":""}']);
   expect(await get('/readyz?exclude=non_learner')).toEqual([200, 'ok\n']);
@@ -115,7 +115,7 @@ test('a server says that it is ready, answers those who poll it, and stops when 
   const gateway = await fetch(`http://127.0.0.1:${httpPort}/v3/kv/range`, { method: 'POST', body: '{"key":"YQ=="}' });
   expect(await gateway.json()).toHaveProperty('header.revision');
 
-  // A second one must not get at the data.
+  // A second server must not open the same data directory.
   const second = start('one');
   expect(await second.exitCode).toBe(1);
   expect(second.lines.at(-1)).toContain('another process uses the data directory');
@@ -159,7 +159,7 @@ test('a server says that it is ready, answers those who poll it, and stops when 
   expect(await restored.exitCode).toBe(0);
 });
 
-test('keys in RocksDB are there again, belong to that engine, and move to the other one as a snapshot', async (context) => {
+test('keys in RocksDB survive a restart, require that engine, and move to memory through a snapshot', async (context) => {
   needEngine('rocksdb', context);
   const first = start('one', '--engine=rocksdb', '--snapshot-count=5');
   const endpoint = await endpointOf(first);
@@ -167,7 +167,7 @@ test('keys in RocksDB are there again, belong to that engine, and move to the ot
   await first.line('truncated the log');
   first.stop();
   expect(await first.exitCode).toBe(0);
-  // The state is written once: what the log needs beside it are some hundred bytes.
+  // The state is stored only in the engine, so each snapshot file has just a few hundred bytes of metadata.
   for (const name of await readdir(join(folder, 'one', 'snapshots'))) {
     expect((await stat(join(folder, 'one', 'snapshots', name))).size).toBeLessThan(1_000);
   }
@@ -191,7 +191,7 @@ test('keys in RocksDB are there again, belong to that engine, and move to the ot
   expect(JSON.parse(status.out)).toMatchObject({ revision: 13, totalKey: 12 });
 });
 
-test('a member whose keys are in memory takes them along to RocksDB', async (context) => {
+test('a member can switch from the memory engine to RocksDB with its keys', async (context) => {
   needEngine('rocksdb', context);
   const first = start('one', '--snapshot-count=5');
   const endpoint = await endpointOf(first);
@@ -231,14 +231,14 @@ test('a snapshot is restored above all revisions that clients have seen (etcd-io
     return callMethod(channel, kvMethods.Range, request, { deadline });
   };
   expect(await read(0n)).toMatchObject({ header: { revision: 1002n }, kvs: [{ modRevision: 2n }] });
-  // A cache that watches from here is told to read anew.
+  // A cache that watches from here gets a compaction error, and reads again.
   await expect(read(500n)).rejects.toThrow('required revision has been compacted');
   channel.close();
   restored.stop();
   expect(await restored.exitCode).toBe(0);
 });
 
-test('a container comes back with other addresses, and flags for a beginning count no more (etcd-io/etcd#1430)', async () => {
+test('a member restarts with other addresses, and ignores the bootstrap flags (etcd-io/etcd#1430)', async () => {
   const first = start('one');
   await put(await endpointOf(first), Buffer.from('a'), Buffer.from('1'));
   first.stop();
@@ -266,7 +266,7 @@ test('a container comes back with other addresses, and flags for a beginning cou
   expect(begins.lines.at(-1)).toContain('missing from --initial-advertise-peer-urls');
 });
 
-test('the log of a member is in a folder of its own, also after `snapshot restore`, and nobody starts without it', async () => {
+test('the WAL uses a dedicated directory, also after `snapshot restore`, and a member does not start without it', async () => {
   const walDir = `--wal-dir=${join(folder, 'disk', 'wal')}`;
   const first = start('one', walDir);
   const endpoint = await endpointOf(first);
@@ -305,13 +305,13 @@ test('the log of a member is in a folder of its own, also after `snapshot restor
   }
 });
 
-test('a full disk ends `snapshot save` with a sentence', async () => {
+test('`snapshot save` fails with a clear error on a full disk', async () => {
   const server = start('one');
   const endpoint = await endpointOf(server);
-  // More than comes at once.
+  // More data than one message carries.
   for (let key = 0; key < 16; key += 1) await put(endpoint, Uint8Array.of(key), new Uint8Array(1_000_000));
   const file = join(folder, 'snapshot.db');
-  // Linux's disk that is always full; elsewhere it cannot be opened.
+  // Linux's device that is always full. On other systems, opening it fails.
   await symlink('/dev/full', `${file}.part`);
   const save = new Command(runSnapshot, 'snapshot', 'save', file, '--endpoints', endpoint);
   expect(await save.exitCode).toBe(1);
@@ -320,14 +320,14 @@ test('a full disk ends `snapshot save` with a sentence', async () => {
   await server.exitCode;
 });
 
-test('a data directory of etcd itself is refused with the way to take it over', async () => {
+test('an etcd data directory is rejected with instructions for importing it', async () => {
   await mkdir(join(folder, 'one', 'member'), { recursive: true });
   const server = start('one');
   expect(await server.exitCode).toBe(1);
   expect(server.lines.at(-1)).toMatch(/holds files of etcd \(member\/\).* with `etcd-raft snapshot restore/);
 });
 
-test('members and their clients talk over TLS, and whoever shows no certificate is turned away', async () => {
+test('members and clients use TLS, and a connection without a certificate is rejected', async () => {
   const certificates = await makeCertificates();
   const path = (name: string): string => join(folder, name);
   await writeFile(path('ca.pem'), certificates.ca);
@@ -365,7 +365,7 @@ test('members and their clients talk over TLS, and whoever shows no certificate 
     return failure;
   };
   const { ca, client } = certificates;
-  // A linearizable read takes both members.
+  // A linearizable read needs both members.
   expect([await range(a!, { ca, ...client }), await range(b!, { ca, ...client })]).toEqual([undefined, undefined]);
   expect(await range(a!, { ca })).toMatchObject({ code: StatusCode.UNAVAILABLE });
   const rejected = JSON.parse(await members[0]!.line('rejected connection on client endpoint')) as object;
@@ -377,10 +377,10 @@ test('members and their clients talk over TLS, and whoever shows no certificate 
   expect(await Promise.all(members.map(({ exitCode }) => exitCode))).toEqual([0, 0]);
 });
 
-test('members and clients meet in the file system, also after a member was killed there', async () => {
+test('members and clients connect over Unix sockets, even if a killed member left one behind', async () => {
   const url = (name: string): string => `unix://${join(folder, name)}`;
   const place = (name: string): string => `unix:${join(folder, name)}`;
-  // What a process leaves behind that had no time to tidy up: the socket of another name, which is not removed with it.
+  // Simulate the socket of a killed process. Closing a server does not remove a socket that has another name.
   const killed = createServer().listen(`${join(folder, 'a')}-`);
   await once(killed, 'listening');
   await rename(`${join(folder, 'a')}-`, join(folder, 'a'));
@@ -403,7 +403,7 @@ test('members and clients meet in the file system, also after a member was kille
   expect((await readdir(folder)).sort()).toEqual(['data-a', 'data-b']);
 });
 
-test('metrics tell of the log, of other members and of calls; the log tells of slow calls', async () => {
+test('metrics cover the WAL, peers and calls, and slow calls are logged', async () => {
   const ports = await freePorts(2);
   const cluster = ports.map((port, at) => `member-${at}=http://127.0.0.1:${port}`).join();
   const members = ports.map((port, at) =>
@@ -443,13 +443,13 @@ test('metrics tell of the log, of other members and of calls; the log tells of s
   expect(await Promise.all(members.map(({ exitCode }) => exitCode))).toEqual([0, 0]);
 });
 
-test('a data directory that nobody can make ends the command', async () => {
+test('the command fails if the data directory cannot be created', async () => {
   const server = new Command(runServer, '--data-dir=/proc/nobody/makes/this');
   expect(await server.exitCode).toBe(1);
   expect(server.lines.at(-1)).toContain('mkdir /proc/nobody: no such file or directory');
 });
 
-test('what programs ask before they start anything', async () => {
+test('--version and an unknown flag print the same as etcd', async () => {
   const version = new Command(runServer, '--version');
   expect(await version.exitCode).toBe(0);
   expect(version.out).toMatch(/^etcd Version: 3\.\d+\.\d+\n/);
@@ -459,7 +459,7 @@ test('what programs ask before they start anything', async () => {
   expect(wrong.lines.slice(0, 2)).toEqual(['flag provided but not defined: -nonsense', 'Usage:']);
 });
 
-test('a configuration file takes the place of all flags, and a port makes its certificate', async () => {
+test('a configuration file replaces all flags, and auto-TLS generates a certificate', async () => {
   const file = join(folder, 'etcd.yml');
   const lines = [
     'name: filed',
@@ -499,7 +499,7 @@ test.each([
   ['- a', String.raw`configuration file: expected a mapping of \"name: value\" lines`],
   ['name: {}', 'configuration file: name must be a single value'],
   ['heartbeat-interval: soon', String.raw`invalid value \"soon\" for flag -heartbeat-interval: parse error`],
-])('a configuration file with %j is refused', async (text, message) => {
+])('a configuration file with %j is rejected', async (text, message) => {
   const file = join(folder, 'etcd.yml');
   await writeFile(file, text);
   const server = new Command(runServer, '--config-file', file);

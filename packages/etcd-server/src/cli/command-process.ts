@@ -11,5 +11,5 @@ export interface CommandProcess {
   /**
    * Notifies the service manager of readiness. Resolves with a log message, or `undefined` if there is no such manager.
    */
-  readonly tellReady: () => Promise<string | undefined>;
+  readonly notifyReady: () => Promise<string | undefined>;
 }

@@ -27,7 +27,7 @@ export function runProcess(command: (io: CommandProcess) => Promise<number>): vo
     writeOut: writeFreely(process.stdout),
     writeError: writeFreely(process.stderr),
     stopped,
-    tellReady: () => notifySystemd(process.env, process.getuid?.() === 0),
+    notifyReady: () => notifySystemd(process.env, process.getuid?.() === 0),
     onUnexpected(handler) {
       // Log collectors expect only log lines on both streams.
       process.removeAllListeners('warning');

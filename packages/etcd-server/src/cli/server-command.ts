@@ -25,7 +25,7 @@ export interface ServerCommand<Flags, Config> {
   readonly serve: (config: Config, log: ServerLogger) => Promise<number>;
 }
 
-/** Answers `--help` and `--version`, or reads the flags, opens the log and serves. Resolves with the exit code. */
+/** Handles `--help` and `--version`, or reads the flags, opens the log and serves. Resolves with the exit code. */
 export async function runServerCommand<
   Flags extends Pick<GivenFlags, 'values'>,
   Config extends Pick<GivenFlags, 'warnings'>,
@@ -63,7 +63,7 @@ export async function runServerCommand<
   return command.serve(config, log);
 }
 
-/** Tells the log and systemd that clients are served. */
+/** Logs that the server is ready for clients, and notifies systemd. */
 export function announceReady(
   endpoints: readonly string[],
   { clientTls }: NetworkConfig,
@@ -74,8 +74,8 @@ export function announceReady(
   const manner = clientTls === undefined ? 'insecurely; this is strongly discouraged!' : 'securely';
   log.info(`serving client traffic ${manner}`, { traffic: 'grpc+http', address });
   log.info('ready to serve client requests');
-  io.tellReady().then(
-    (told) => told !== undefined && log.info(told),
+  io.notifyReady().then(
+    (message) => message !== undefined && log.info(message),
     (error: unknown) => log.error('failed to notify systemd for readiness', { error }),
   );
 }
