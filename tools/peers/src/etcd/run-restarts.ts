@@ -18,11 +18,13 @@ export async function runRestarts(length: 'short' | 'long'): Promise<PeerResult>
   const etcd: EtcdProgram = { name: 'etcd', command: [binaries.etcd] };
   const ours = engineNames.map((engine) => ({ ...ourProgram(engine), name: engine }));
   for (const program of [etcd, ...ours]) {
+    const start = performance.now();
     const { commands, failures, load } = await restartUnderLoad(program, binaries, rounds[length]);
+    const seconds = Math.round((performance.now() - start) / 1000);
     const { errors, writes, longestMs, ...wrong } = load;
     const told = Object.entries({ ...errors, ...failures }).map(([text, times]) => `${times} x ${text}`);
     notes.push(
-      `${program.name}: ${writes} writes, the longest ${longestMs} ms, and ${commands} of etcdctl; ${told.join('; ') || 'no errors'}`,
+      `${program.name}: ${writes} writes in ${seconds} s, the longest ${longestMs} ms, and ${commands} of etcdctl; ${told.join('; ') || 'no errors'}`,
     );
     if (program === etcd) continue;
     if (told.length > 0) failed.push({ id: `restart/${program.name}/errors`, detail: told.join('\n') });
