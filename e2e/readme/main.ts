@@ -1,4 +1,4 @@
 import { writeReadmePrograms } from './programs.js';
 
-// For the type checker, which reads files.
+// The type checker needs the programs as files.
 console.log(`READMEs: ${writeReadmePrograms().length} programs written`);

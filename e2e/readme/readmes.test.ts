@@ -27,7 +27,7 @@ describe('the programs of the READMEs run', () => {
   });
 });
 
-// Who tries the package first has neither TypeScript nor a newer Node.
+// A first-time user may have neither TypeScript nor a newer Node.
 test.each(programs.filter(({ name }) => name.startsWith('README.md')))('$name is plain JavaScript', async (program) => {
   const file = program.file.replace(/\.ts$/, '.mjs');
   writeFileSync(file, readFileSync(program.file));

@@ -5,7 +5,7 @@ import { beforeAll, expect, test } from 'vitest';
 
 const root = join(import.meta.dirname, '../..');
 
-// Runners that others wrote load packages as users get them.
+// Third-party test runners load the built packages, as users get them.
 beforeAll(() => {
   if (process.env['TEST_BUILT_PACKAGES'] === '1') return;
   const { status, stderr } = spawnSync(process.execPath, ['tools/bundle.mjs'], { cwd: root, encoding: 'utf8' });
@@ -17,7 +17,7 @@ test.each([
   ['jest', /Tests:\s+1 passed/],
   ['node', /# pass 1\b/],
 ])('an anomaly of two sessions is a test of %s', async (runner, passed) => {
-  // Their own settings, not those of the runner that runs this.
+  // Do not inherit the settings of the runner that runs this test.
   const env = { PATH: process.env['PATH'], HOME: process.env['HOME'], NO_COLOR: '1' };
   const { stdout, stderr } = await promisify(execFile)('npm', ['run', `test:${runner}`], {
     cwd: join(root, 'examples'),

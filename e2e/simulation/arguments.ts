@@ -19,17 +19,17 @@ export interface SimulateArguments {
   readonly tikvVersion: TikvVersion | undefined;
   readonly bug: string | undefined;
   readonly seeds: readonly number[];
-  /** One seed, told event by event. */
+  /** Whether to print one seed's trace, event by event. */
   readonly traced: boolean;
-  /** Numbers of the faults that happen; undefined: all. */
+  /** The numbers of the faults to inject, or `undefined` for all. */
   readonly only: readonly number[] | undefined;
-  /** Where to write what clients saw, a line for each seed. Of etcd alone. */
+  /** The file for the clients' histories, with one line per seed. Only etcd scenarios support it. */
   readonly histories: string | undefined;
-  /** Where the timeline of the one seed goes, instead of its trace. */
+  /** The file for one seed's timeline, which replaces its trace. */
   readonly report: string | undefined;
 }
 
-/** What the command line asks for. Throws `TypeError` or `RangeError` with what is wrong in words. */
+/** Parses the command line. Throws a `TypeError` or `RangeError` that describes the problem. */
 export function readArguments(args: readonly string[]): SimulateArguments {
   const string = { type: 'string' } as const;
   const { values } = parseArgs({

@@ -1,11 +1,11 @@
 import type { Invariant } from '@tikv-client/workloads';
 
-/** What a history proves to be wrong. */
+/** The error for a history that violates an invariant. */
 export class BrokenHistory extends Error {
   override readonly name = 'BrokenHistory';
 }
 
-/** Throws `BrokenHistory` with what was found unless every promise was kept. */
+/** Throws `BrokenHistory` with the findings unless every invariant held. */
 export function demandKept(invariants: readonly Invariant[]): void {
   const broken = invariants.filter(({ result }) => result !== 'held');
   if (broken.length === 0) return;

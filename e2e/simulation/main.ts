@@ -39,7 +39,9 @@ console.log(totals.toString());
 console.log(`${failures} failed, ${seconds.toFixed(1)} s, ${((seconds * 1000) / seeds.length).toFixed(0)} ms per seed`);
 process.exitCode = failures > 0 ? 1 : 0;
 
-/** Which of a failure's faults it takes: the others only make it harder to read. Resolves with how long it took, in ms. */
+/**
+ * Prints the minimal set of faults that reproduces a failure. Resolves with the time that this took, in milliseconds.
+ */
 async function showNeededFaults(failed: SeedResult): Promise<number> {
   const begin = performance.now();
   console.log(`minimizing ${failed.played.length} faults, in at most 40 runs ...`);

@@ -6,8 +6,8 @@ export interface ScenarioOptions {
   readonly bug?: string | undefined;
   /** The version that a TiKV cluster imitates. @default 'main' */
   readonly tikvVersion?: TikvVersion | undefined;
-  /** Counts into these. */
+  /** The totals to add this run's counts to. */
   readonly totals?: Totals | undefined;
-  /** Is given what clients saw, where a scenario can tell it to other checkers. */
+  /** Receives the clients' history, if the scenario can export it for other checkers. */
   readonly onHistory?: ((history: object) => void) | undefined;
 }

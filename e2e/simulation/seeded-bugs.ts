@@ -1,6 +1,6 @@
 import type { SeededBugs } from '@tikv-client/embedded-tikv';
 
-/** Bugs that the simulations of TiKV have to find, by the names that the command line takes. */
+/** The seeded bugs that the TiKV simulations must find, by their command-line names. */
 export const tikvBugs = {
   raw: {
     'old-leader-answers': { oldLeaderAnswers: true },
@@ -21,7 +21,7 @@ export const tikvBugs = {
   },
 } as const satisfies Record<string, Record<string, SeededBugs>>;
 
-/** What a bug switches on. */
+/** Returns the cluster switches that enable a named bug. */
 export function bugOf(scenario: keyof typeof tikvBugs, name: string | undefined): SeededBugs | undefined {
   const bugs: Readonly<Record<string, SeededBugs>> = tikvBugs[scenario];
   return name === undefined ? undefined : bugs[name];

@@ -3,16 +3,19 @@ import type { Timeline, TimelineEvent } from '@tikv-client/test-harness';
 
 type Event = { -readonly [Key in keyof TimelineEvent]: TimelineEvent[Key] };
 
-/** A seed as a timeline: a lane for each member, client, store and session, and the faults above them. It opens at what the judge objects to. */
+/**
+ * Builds a seed's timeline, with a lane for each member, client, store and session, and the faults above them. It opens
+ * at the violation.
+ */
 export function simulationTimeline(scenario: string, result: SeedResult, lines: readonly string[]): Timeline {
   const { seed, ok, error } = result;
   const story = new Story();
   for (const line of lines) story.read(line);
-  const said = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+  const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   const { lanes, events } = story.end(result.elapsedMs);
   return {
     title: `Simulation ${scenario}, seed ${seed}`,
-    verdict: ok ? 'OK: all invariants held' : `FAILED: ${said.split('\n')[0] ?? ''}`,
+    verdict: ok ? 'OK: all invariants held' : `FAILED: ${message.split('\n')[0] ?? ''}`,
     ok,
     facts: [
       ['operations', String(result.operations)],
@@ -25,10 +28,10 @@ export function simulationTimeline(scenario: string, result: SeedResult, lines: 
       {
         title: `${scenario}, seed ${seed}`,
         outcome: ok ? 'passed' : 'failed',
-        explanation: ok ? undefined : said,
+        explanation: ok ? undefined : message,
         lanes,
         events,
-        opensAt: ok ? undefined : placeOf(said, events, lanes),
+        opensAt: ok ? undefined : placeOf(message, events, lanes),
       },
     ],
   };
@@ -37,7 +40,7 @@ export function simulationTimeline(scenario: string, result: SeedResult, lines: 
 /** Turns lines of a trace into events. */
 class Story {
   readonly #events: (Event & { who: string })[] = [];
-  /** What holds for a while: which process runs where, and whom it follows. */
+  /** Each machine's current state event: whether its process runs, and which leader it follows. */
   readonly #lasting = new Map<string, Event>();
 
   read(line: string): void {
@@ -53,10 +56,10 @@ class Story {
     else if (copy !== null) this.#add(copy[2] ?? '', { atMs, kind: 'note', text: `${copy[1]} arrives twice` });
     else if (machine !== undefined) this.#turn(who, atMs, machine, text);
     else if (call !== null) {
-      const [, asked = '', answer = '', tookMs] = call;
-      const failed = /^(unknown|[A-Z][A-Z_]{3,}|\w*Error)\b/.test(answer);
+      const [, request = '', response = '', tookMs] = call;
+      const failed = /^(unknown|[A-Z][A-Z_]{3,}|\w*Error)\b/.test(response);
       const from = Math.max(0, atMs - Number(tookMs));
-      this.#add(who, { atMs: from, untilMs: atMs, kind: failed ? 'error' : 'call', text: asked, detail: answer });
+      this.#add(who, { atMs: from, untilMs: atMs, kind: failed ? 'error' : 'call', text: request, detail: response });
     } else if (/^client-\d+$/.test(who)) this.#add(who, { atMs, kind: 'note', text });
     else this.#add('world', { atMs, kind: 'note', text: what });
   }
@@ -78,7 +81,7 @@ class Story {
     return added;
   }
 
-  /** Ends what held of a machine, and begins what holds now. */
+  /** Ends a machine's previous state, and begins its new one. */
   #turn(who: string, atMs: number, change: string, text: string): void {
     const before = this.#lasting.get(who);
     if (before !== undefined) before.untilMs = atMs;
@@ -88,7 +91,7 @@ class Story {
   }
 }
 
-/** How long a fault lasts, as its text has it. */
+/** Parses a fault's duration from its description. */
 function lengthIn(text: string): number {
   return Number(
     /"ms":(\d+)|for (\d+) ms/
@@ -98,21 +101,26 @@ function lengthIn(text: string): number {
   );
 }
 
-/** The call that the judge objects to first, by its process and time; where no call is named so, the one that his words fit best. */
-function placeOf(said: string, events: readonly TimelineEvent[], lanes: readonly string[]): number | undefined {
+/**
+ * Finds the first call that the error names by process and time, or else the call that best matches the error's words.
+ */
+function placeOf(message: string, events: readonly TimelineEvent[], lanes: readonly string[]): number | undefined {
   const calls = [...events.entries()].filter(([, { kind }]) => kind === 'call' || kind === 'error');
-  const [, process = '', began, ended] = /\(process (\S+), ([\d.]+)–(?:([\d.]+) ms|no reply)\)/.exec(said) ?? [];
+  const [, process = '', began, ended] = /\(process (\S+), ([\d.]+)–(?:([\d.]+) ms|no reply)\)/.exec(message) ?? [];
   const ofProcess = calls.filter(([, { lane }]) => lanes[lane] === process);
   const distance = ({ atMs, untilMs = atMs }: TimelineEvent): number =>
     Math.abs(atMs - Number(began)) + (ended === undefined ? 0 : Math.abs(untilMs - Number(ended)));
   const [named] = ofProcess.toSorted(([, a], [, b]) => distance(a) - distance(b));
-  return named?.[0] ?? bestFit(said, calls);
+  return named?.[0] ?? bestFit(message, calls);
 }
 
-/** The last call that shares most words with what the judge said; rare ones (values, revisions) count for more, and what is said first. */
-function bestFit(said: string, calls: ReadonlyArray<readonly [number, TimelineEvent]>): number | undefined {
+/**
+ * Returns the last call that shares the most words with the error. Rare words, such as values and revisions, and early
+ * words weigh more.
+ */
+function bestFit(message: string, calls: ReadonlyArray<readonly [number, TimelineEvent]>): number | undefined {
   const texts = calls.map(([at, { text, detail = '' }]) => [at, wordsOf(`${text} ${detail}`)] as const);
-  const weights = [...wordsOf(said)].map(
+  const weights = [...wordsOf(message)].map(
     (word, at) => [word, 1 / (1 + at) / (1 + texts.filter(([, words]) => words.has(word)).length)] as const,
   );
   let best: { readonly at: number; readonly weight: number } | undefined;
@@ -123,7 +131,7 @@ function bestFit(said: string, calls: ReadonlyArray<readonly [number, TimelineEv
   return best?.at;
 }
 
-/** Words, and pairs of neighbours: `revision 8` says more than `8`. */
+/** Returns the words and adjacent word pairs of a text, because `revision 8` is more specific than `8`. */
 function wordsOf(text: string): Set<string> {
   const words = text.match(/[\w-]+(?:\.\w+)*/g) ?? [];
   return new Set(words.flatMap((word, at) => (at === 0 ? [word] : [`${words[at - 1]} ${word}`, word])));

@@ -2,7 +2,7 @@ import { regionErrorKind } from '@tikv-client/region-cache';
 import type { errorpb } from '@tikv-client/kvproto';
 import type { RpcInterceptor } from 'tikv-client';
 
-/** Writes a line for each attempt that did not get what it asked for. */
+/** Creates an interceptor that writes a line for each unsuccessful attempt. */
 export function traceAttempts(client: string, write: (line: string) => void): RpcInterceptor {
   return {
     name: 'trace',

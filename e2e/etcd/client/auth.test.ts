@@ -8,8 +8,8 @@ beforeEach(async () => {
 });
 afterEach(() => server.close());
 
-describe('when authentication is switched on', () => {
-  test('a client that was there before logs in', async () => {
+describe('when authentication is enabled', () => {
+  test('an existing client logs in', async () => {
     const client = server.connect('root');
     await client.put('a', '1');
     await client.auth.enable();
@@ -19,7 +19,7 @@ describe('when authentication is switched on', () => {
     expect((await watch.next()).value?.events[0]?.kv.text).toBe('2');
   });
 
-  test('a watch that is not allowed ends with the words of etcd', async () => {
+  test('a watch without permission fails with the error message of etcd', async () => {
     await server.connect().auth.enable();
     await expect(server.connect('root', 'guess').watch('a')).rejects.toMatchObject({ kind: 'authenticationFailed' });
     await expect(server.connect().watch('a')).rejects.toMatchObject({
@@ -29,7 +29,7 @@ describe('when authentication is switched on', () => {
   });
 });
 
-describe('a token that is void', () => {
+describe('an invalid token', () => {
   let root: EtcdClient;
   let app: EtcdClient;
   beforeEach(async () => {
@@ -38,16 +38,16 @@ describe('a token that is void', () => {
     app = server.connect('app');
   });
 
-  test('is replaced by one login, and the watch goes on (milvus-io/milvus#50614)', async () => {
+  test('is replaced by one login, and the watch continues (milvus-io/milvus#50614)', async () => {
     const watch = await app.watch('k');
     await app.put('k', '1');
-    // Nobody's tokens outlive a new password, though it be the old one.
+    // A password change invalidates all tokens, even if the password stays the same.
     await root.auth.changePassword('app', 'secret');
     server.logins = 0;
     await Promise.all(Array.from({ length: 50 }, () => app.get('k')));
     expect(server.logins).toBe(1);
     await server.restart();
-    // A read is repeated if it meets the connection that is being closed; a write would be undetermined.
+    // A read is retried if it uses the connection that is being closed. A write would be undetermined.
     await app.get('k');
     await app.put('k', '2');
     const seen: string[] = [];
@@ -71,7 +71,7 @@ describe('a token that is void', () => {
     expect(bytes).toBeGreaterThan(0);
   });
 
-  test('may be overtaken again and again without harm to a write', async () => {
+  test('may be invalidated repeatedly by auth changes without failing a write', async () => {
     server.overtaken = 8;
     await app.put('k', '1');
     expect(server.overtaken).toBe(0);

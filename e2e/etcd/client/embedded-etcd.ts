@@ -10,12 +10,12 @@ import type { Cut, EtcdSetup, EtcdUnderTest } from './etcd-under-test.js';
 
 const passing = { delayMs: 1 };
 
-/** A cluster of `etcd-raft` in this process, on a simulated clock where no passwords are hashed. */
+/** An in-process `etcd-raft` cluster. It runs on a simulated clock unless passwords have to be hashed. */
 export class EmbeddedEtcd implements EtcdUnderTest {
   readonly clock: Clock;
   readonly network: MemoryNetwork;
   cluster!: EtcdCluster;
-  /** Decides on packets between clients and members; undefined: they pass. */
+  /** The policy for packets between clients and members. If it is `undefined`, all are delivered. */
   link: LinkPolicy | undefined;
   readonly #simulated: SimulatedClock | undefined;
   readonly #random = new SeededRandom(7);

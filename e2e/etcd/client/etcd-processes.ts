@@ -8,13 +8,15 @@ import type { Transport } from '@tikv-client/transport';
 import { MemberProcesses } from '../kill/member-processes.js';
 import type { Cut, EtcdSetup, EtcdUnderTest } from './etcd-under-test.js';
 
-/** So many hosts of clients a test may have. */
+/** The maximum number of client hosts in a test. */
 const hosts = 4;
 
 /** The proxies between one client's host and the members, by the members' addresses. */
 type Links = ReadonlyMap<string, TcpProxy>;
 
-/** Members that are processes of their own. Every host of clients reaches them through proxies, which is where packets vanish. */
+/**
+ * A cluster of real processes. Each client host reaches the members through proxies, which inject the network faults.
+ */
 export class EtcdProcesses implements EtcdUnderTest {
   readonly clock = systemClock;
   readonly #processes: MemberProcesses;
@@ -109,7 +111,7 @@ export class EtcdProcesses implements EtcdUnderTest {
           cut !== undefined &&
           (cut.host === undefined || cut.host === host) &&
           (cut.members === undefined || cut.members.includes(endpoint));
-        // Takes effect at once; only a port that opens or closes is waited for.
+        // The mode takes effect immediately. Only opening or closing a port is asynchronous.
         const direction = cut?.oneWay === undefined ? 'both' : 'toClient';
         void proxy.setMode(isCut ? { kind: 'stall', direction } : { kind: 'pass' });
       }

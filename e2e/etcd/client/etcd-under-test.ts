@@ -2,21 +2,24 @@ import type { EtcdClient, EtcdClientOptions } from '@tikv-client/etcd-client';
 import type { Clock } from '@tikv-client/runtime';
 import type { Transport } from '@tikv-client/transport';
 
-/** Whose packets vanish: between one client's host (all of them unless given) and these members (all unless given). */
+/** A partition between a client host and members. Each defaults to all of them. */
 export interface Cut {
   readonly host?: string | undefined;
   readonly members?: readonly string[] | undefined;
-  /** Requests still arrive. */
+  /** If set, only responses are lost, and requests still arrive. */
   readonly oneWay?: 'answers' | undefined;
 }
 
 export interface EtcdSetup {
   readonly members: number;
-  /** On the system's clock: passwords are hashed on threads, which no simulated clock waits for. */
+  /**
+   * Whether the test has users. It then runs on the system clock, because a simulated clock does not wait for the
+   * threads that hash passwords.
+   */
   readonly withUsers: boolean;
 }
 
-/** A cluster and its clients, with a network between them that can be disturbed. */
+/** A cluster and its clients, with fault injection in the network between them. */
 export interface EtcdUnderTest {
   readonly clock: Clock;
   readonly cluster: {
@@ -26,9 +29,9 @@ export interface EtcdUnderTest {
     killMember(name: string): Promise<void>;
     startMember(name: string): Promise<void>;
   };
-  /** `host`: what the client's machine is called on the network. `through` wraps the client's transport. */
+  /** Creates a client. `host` is its machine's name on the network, and `through` wraps its transport. */
   client(options?: Partial<EtcdClientOptions>, host?: string, through?: (inner: Transport) => Transport): EtcdClient;
-  /** Packets vanish until `heal`, or until another cut takes the place of this one. */
+  /** Drops packets until `heal`, or until another cut replaces this one. */
   cutOff(cut: Cut): void;
   heal(): void;
   /** Resets the connections of a client's host to one member, or to all. */

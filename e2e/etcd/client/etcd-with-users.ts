@@ -7,11 +7,14 @@ import { startEtcd } from './start-etcd.js';
 
 const password = 'secret';
 
-/** One member whose users are `root` and `app`, who may read and write what begins with `k`. Authentication is still off. */
+/**
+ * One member with the users `root` and `app`, which may read and write the prefix `k`. Authentication is not enabled
+ * yet.
+ */
 export class EtcdWithUsers {
   /** Requests for a token so far. */
   logins = 0;
-  /** So many writes are still to be refused as overtaken by a change of users. */
+  /** The number of further writes to reject with a stale auth revision. */
   overtaken = 0;
 
   readonly #etcd: EtcdUnderTest;

@@ -46,7 +46,7 @@ describe('keys', () => {
     expect(await run(client.get('a'))).toBeUndefined();
   });
 
-  test('answers survive JSON.stringify', async () => {
+  test('results survive JSON.stringify', async () => {
     const written = await run(client.put('json', 'a'));
     const found = await run(client.range('json'));
     const both = await run(client.txn({ success: [operation.range('json'), operation.delete('json')] }));
@@ -65,7 +65,7 @@ describe('keys', () => {
     expect(await run(texts({ prefix: 'long/' }, { descending: true }))).toEqual(names.toReversed());
   });
 
-  test('a scan pages over any number of keys at one revision, both ways', async () => {
+  test('a scan pages over any number of keys at one revision, in both directions', async () => {
     const names = Array.from({ length: 250 }, (_, i) => `scan/${String(i).padStart(3, '0')}`);
     for (const name of names) await run(client.put(name, 'x'));
     const reading = client.scan({ prefix: 'scan/' });
@@ -82,7 +82,7 @@ describe('keys', () => {
     expect(await run(texts({ start: 'scan/005', end: 'scan/008' }))).toEqual(['scan/005', 'scan/006', 'scan/007']);
   });
 
-  test('a transaction carries out one side, typed by its steps', async () => {
+  test('a transaction executes one branch, with results typed by its operations', async () => {
     const create = (value: string) =>
       client.txn({
         compare: [compare.absent('t')],
@@ -101,7 +101,7 @@ describe('keys', () => {
     expect(nested.succeeded && nested.results[0].succeeded && nested.results[0].results[0].deleted).toBe(1n);
   });
 
-  test('what etcd refuses is an EtcdError with its kind and words', async () => {
+  test('a rejection by etcd is an EtcdError with its kind and message', async () => {
     const { revision } = await run(client.put('c', '1'));
     await run(client.put('c', '2'));
     await run(client.compact(revision + 1n));
@@ -112,7 +112,7 @@ describe('keys', () => {
     await expect(run(client.txn(twice))).rejects.toMatchObject({ kind: 'duplicateKey' });
   });
 
-  test('wrong arguments are refused by name before anything is sent', async () => {
+  test('invalid arguments are rejected by name before anything is sent', async () => {
     await expect(client.put('', 'x')).rejects.toMatchObject({ code: 'INVALID_ARGUMENT', field: 'key' });
     await expect(client.get('a', { revison: 1n } as never)).rejects.toMatchObject({ field: 'options.revison' });
     await expect(client.txn({ compare: ['a'] as never })).rejects.toMatchObject({ field: 'txn.compare[0]' });

@@ -13,7 +13,7 @@ afterEach(() => etcd.close());
 const run = <T>(work: Promise<T>): Promise<T> => etcd.run(work);
 
 describe('a lease', () => {
-  test('that is granted to expire takes its keys with it while the client runs', async () => {
+  test('from grantExpiring deletes its keys while the client is still running', async () => {
     const { id, ttlSeconds } = await run(client.leases.grantExpiring(3));
     expect(ttlSeconds).toBe(3);
     const { revision } = await run(client.put('k', 'v', { lease: id }));
@@ -21,7 +21,7 @@ describe('a lease', () => {
     expect((await run(watch.next())).value?.events.map(({ type }) => type)).toEqual(['delete']);
   });
 
-  test('is kept alive over the death of members, and takes its keys with it when revoked', async () => {
+  test('is kept alive across member failures, and deletes its keys when revoked', async () => {
     const lease = await run(client.leases.grant(5));
     await run(client.put('k', 'v', { lease: lease.id }));
     for (const { name } of etcd.cluster.members) {
@@ -37,7 +37,7 @@ describe('a lease', () => {
     expect((await run(client.leases.timeToLive(lease.id))).remainingSeconds).toBe(-1);
   });
 
-  test('outlives a member that falls silent, and so do all that are renewed with it', async () => {
+  test('outlives a member that falls silent, as do all leases on the same stream', async () => {
     const askedOf: string[] = [];
     const owner = etcd.client({}, 'owner', (inner) => ({
       open: (address, options) => {
@@ -53,7 +53,7 @@ describe('a lease', () => {
     expect(leases.map(({ lost }) => lost.aborted)).toEqual(leases.map(() => false));
   });
 
-  test('may be given up by a program that ends without waiting', async () => {
+  test('may be revoked by a program that exits without awaiting it', async () => {
     const lease = await run(client.leases.grant(20));
     const lock = await run(client.lock('way-out'));
     // An unhandled rejection would fail the whole file.
@@ -65,7 +65,7 @@ describe('a lease', () => {
     await expect(lease.revoke()).rejects.toThrow('the etcd client is closed');
   });
 
-  test('outlives a member that answers renewals slowly, one after the other (etcd-io/jetcd#749)', async () => {
+  test('outlives a member that processes renewals slowly and sequentially (etcd-io/jetcd#749)', async () => {
     const busy = etcd.client({}, 'busy', (inner) => ({
       open: (address, options) => {
         const channel = inner.open(address, options);
@@ -87,14 +87,14 @@ describe('a lease', () => {
     expect(leases.filter(({ lost }) => lost.aborted)).toHaveLength(0);
   });
 
-  test('counts from when it was asked of the member that granted it', async () => {
+  test('counts its TTL from when the request was sent to the member that granted it', async () => {
     etcd.cutOff({ members: etcd.cluster.endpoints.slice(0, 1) });
     const lease = await run(client.leases.grant(2));
     await run(etcd.clock.sleep(4_000));
     expect(lease.lost.aborted).toBe(false);
   });
 
-  test('outlives ten seconds without a leader, and its keys do not blink (etcd-io/etcd#15922)', async () => {
+  test('outlives ten seconds without a leader, and its keys never disappear (etcd-io/etcd#15922)', async () => {
     // Members may take some seconds more to start.
     const lease = await run(client.leases.grant(20));
     await run(client.put('service/1', 'here', { lease: lease.id }));
@@ -110,14 +110,14 @@ describe('a lease', () => {
     expect((await run(event)).value?.events.map(({ kv }) => kv.keyText)).toEqual(['service/2']);
   });
 
-  test('that nobody can renew is told as lost no later than it ends', async () => {
+  test('that cannot be renewed is reported as lost no later than it expires', async () => {
     const lease = await run(client.leases.grant(5));
     await run(client.put('k', 'v', { lease: lease.id }));
     const other = etcd.client();
     let lostAt = Infinity;
     lease.lost.addEventListener('abort', () => (lostAt = etcd.clock.monotonic()));
     const cutAt = etcd.clock.monotonic();
-    // The client's packets vanish; those of `other` pass.
+    // The packets of `client` are dropped, and those of `other` pass.
     etcd.cutOff({ host: 'client' });
     await run(etcd.clock.sleep(5_100));
     expect(lostAt).toBeLessThanOrEqual(cutAt + 5_000);
@@ -127,13 +127,13 @@ describe('a lease', () => {
     expect(await run(other.get('k'))).toBeUndefined();
   });
 
-  test('is given back though it counts as lost: the server may have it still', async () => {
+  test('is revoked even if it counts as lost, because the server may still have it', async () => {
     const lease = await run(client.leases.grant(5));
     await run(client.put('k', 'v', { lease: lease.id }));
     const other = etcd.client({}, 'elsewhere');
     etcd.cutOff({ host: 'client' });
     await run(etcd.clock.sleep(4_000));
-    // Leases begin anew with each leader.
+    // Each new leader restarts the TTL of all leases.
     const members = await run(
       Promise.all(etcd.cluster.endpoints.map((endpoint) => other.maintenance.status({ endpoint }))),
     );

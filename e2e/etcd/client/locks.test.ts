@@ -14,7 +14,7 @@ afterEach(() => etcd.close());
 const run = <T>(work: Promise<T>): Promise<T> => etcd.run(work);
 
 describe('a lock', () => {
-  test('has one holder at a time, in the order of asking, with growing tokens', async () => {
+  test('has one holder at a time, in request order, with increasing tokens', async () => {
     const clients = [client, etcd.client(), etcd.client()];
     const untilInLine = async (count: bigint): Promise<void> => {
       while ((await client.range({ prefix: 'job/' })).count < count) await etcd.clock.sleep(10);
@@ -43,14 +43,14 @@ describe('a lock', () => {
     expect((await run(client.range({ prefix: 'job/' }))).count).toBe(0n);
   });
 
-  test('needs a name: without one it would be a line of all keys that begin with a slash', async () => {
+  test('needs a name, because it would otherwise cover all keys that begin with a slash', async () => {
     const refused = { code: 'INVALID_ARGUMENT', field: 'name' };
     await expect(run(client.lock(''))).rejects.toMatchObject(refused);
     await expect(run(client.campaign('', 'me'))).rejects.toMatchObject(refused);
     await expect(run(client.leader(''))).rejects.toMatchObject(refused);
   });
 
-  test('of a holder that was paused past its time to live refuses the late write', async () => {
+  test('rejects the late write of a holder that was paused past its TTL', async () => {
     const lock = await run(client.lock('job', { ttlSeconds: 2 }));
     etcd.cutOff({ host: 'client' });
     await run(etcd.clock.sleep(8_000));
@@ -64,7 +64,7 @@ describe('a lock', () => {
     expect(timely.succeeded).toBe(true);
   });
 
-  test('is kept when the signal and the time are over that it was asked for with (vitessio/vitess#11794)', async () => {
+  test('stays held after the signal and timeout of its acquisition have fired (vitessio/vitess#11794)', async () => {
     const asking = new AbortController();
     const lock = await run(client.lock('kept', { ttlSeconds: 3, timeoutMs: 2_000, signal: asking.signal }));
     asking.abort(new Error('the request is over'));
@@ -74,7 +74,7 @@ describe('a lock', () => {
     await run(lock.unlock());
   });
 
-  test('that is not to be had in time leaves nobody in line', async () => {
+  test('that times out leaves no key in the queue', async () => {
     const lock = await run(client.lock('job'));
     await expect(run(etcd.client().lock('job', { timeoutMs: 1_000 }))).rejects.toMatchObject({
       code: 'DEADLINE_EXCEEDED',
@@ -85,7 +85,7 @@ describe('a lock', () => {
     await run(lock.unlock());
   });
 
-  test('that nobody answers for blames nobody else', async () => {
+  test('that gets no response does not blame other clients', async () => {
     etcd.cutOff({});
     await expect(run(client.lock('job', { timeoutMs: 1_000 }))).rejects.toMatchObject({
       what: 'lock: no member has responded',
@@ -93,8 +93,8 @@ describe('a lock', () => {
     etcd.heal();
   });
 
-  // etcd-io/etcd#22123: the key stayed, and nobody could get rid of it.
-  test('that could not be given back is told as lost, and goes with the next try', async () => {
+  // In etcd-io/etcd#22123, the key stayed and could not be removed.
+  test('whose release fails is reported as lost, and is released by the next attempt', async () => {
     const lock = await run(client.lock('job', { ttlSeconds: 600 }));
     await expect(run(lock.unlock({ signal: AbortSignal.abort(new Error('no time')) }))).rejects.toThrow('no time');
     expect(lock.lost.aborted).toBe(true);
@@ -102,8 +102,8 @@ describe('a lock', () => {
     expect((await run(client.range({ prefix: 'job/' }))).count).toBe(0n);
   });
 
-  // etcd-io/etcd#21128: waiting failed, and the key stayed in line.
-  test('is waited for longer than history is kept and members live', async () => {
+  // In etcd-io/etcd#21128, the wait failed and the key stayed in the queue.
+  test('can be waited for across compactions and member restarts', async () => {
     const lock = await run(client.lock('job', { ttlSeconds: 600 }));
     const second = etcd.client().lock('job', { ttlSeconds: 600 });
     await run(etcd.clock.sleep(1_000));
@@ -120,13 +120,13 @@ describe('a lock', () => {
   });
 });
 
-test('a key without a lease under the name is told of at once, and neither waited for nor passed by', async () => {
+test('a key without a lease under the name is reported immediately, and neither waited for nor skipped', async () => {
   await run(client.put('jobs/1', 'mail'));
   const refusal = { kind: 'keyWithoutLease', message: expect.stringContaining('the key jobs/1 has no lease') };
   await expect(run(client.lock('jobs'))).rejects.toMatchObject(refusal);
   await expect(run(client.campaign('jobs', 'a'))).rejects.toMatchObject(refusal);
   await expect(run(client.leader('jobs'))).rejects.toMatchObject(refusal);
-  // Somebody with another client waits for it: who comes later has the same key in the way.
+  // Another kind of client is already waiting for that key, which also blocks later callers.
   const lease = await run(client.leases.grant(60));
   await run(client.put('jobs/other', '', { lease: lease.id }));
   await expect(run(client.lock('jobs'))).rejects.toMatchObject(refusal);
@@ -149,7 +149,7 @@ test('an election has one leader, whose value others see', async () => {
   await expect(run(leadership.proclaim('a3'))).rejects.toMatchObject({ kind: 'lockLost' });
 });
 
-test('a candidate whose lease has ended hears that, and not that it leads (etcd-io/etcd#22387)', async () => {
+test('a candidate whose lease has expired gets an error instead of the leadership (etcd-io/etcd#22387)', async () => {
   const leadership = await run(client.campaign('boss', 'x'));
   const second = etcd.client({}, 'far').campaign('boss', 'y', { ttlSeconds: 5 });
   const outcome = second.catch((error: unknown) => error);

@@ -103,7 +103,7 @@ test(
 );
 
 test(
-  'when a status listener closes the mirror, the other listeners hear that last',
+  'when a status listener closes the mirror, that is the last status that the other listeners receive',
   inTime(async () => {
     const mirror = await reader.mirror('e/', text());
     const statuses: boolean[] = [];

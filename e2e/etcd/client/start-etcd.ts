@@ -3,8 +3,8 @@ import { EtcdProcesses } from './etcd-processes.js';
 import type { EtcdUnderTest } from './etcd-under-test.js';
 
 /**
- * A simulated cluster of `etcd-raft`, or processes of the program that `ETCD_COMMAND` names, as a JSON array of words: `npm run peers
- * etcd-client` runs these tests on etcd itself in that way.
+ * Starts a simulated `etcd-raft` cluster, or processes of the command in `ETCD_COMMAND`, which is a JSON array of
+ * words. `npm run peers etcd-client` uses that to run these tests on etcd itself.
  */
 export function startEtcd(members = 1, { withUsers = false } = {}): Promise<EtcdUnderTest> {
   const command = process.env['ETCD_COMMAND'];

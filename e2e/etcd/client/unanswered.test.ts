@@ -13,14 +13,14 @@ beforeEach(async () => {
 afterEach(() => etcd.close());
 const run = <T>(work: Promise<T>): Promise<T> => etcd.run(work);
 
-describe('a write whose answer is lost', () => {
+describe('a write whose response is lost', () => {
   const create = (key: string) => ({ compare: [compare.absent(key)], success: [operation.put(key, 'mine')] });
 
   test.each<[string, (far: EtcdClient) => Promise<unknown>]>([
     ['a transaction', (far) => far.txn(create('k'))],
     ['a put', (far) => far.put('k', 'mine')],
   ])(
-    'is made once, and its outcome is unknown: %s (etcd-io/jetcd#1444, #1072, etcd-io/etcd#18424)',
+    'is applied once, and its outcome is unknown: %s (etcd-io/jetcd#1444, #1072, etcd-io/etcd#18424)',
     async (_, write) => {
       const far = etcd.client({}, 'far');
       await run(far.get('k'));
@@ -37,7 +37,7 @@ describe('a write whose answer is lost', () => {
   );
 });
 
-test('a member that hangs costs one pause, and the watch goes on elsewhere (etcd-io/etcd#10816)', async () => {
+test('a member that hangs costs one delay, and the watch continues on another (etcd-io/etcd#10816)', async () => {
   const watch = await run(client.watch('k'));
   await run(client.put('k', '0'));
   etcd.cutOff({ members: etcd.cluster.endpoints.slice(0, 1) });
@@ -55,7 +55,7 @@ test('a member that hangs costs one pause, and the watch goes on elsewhere (etcd
 });
 
 test.each([300, 10_000])(
-  'a machine that is off harms no client that begins, though calls have only %i ms',
+  'a machine that is down does not break a new client, even with a call timeout of %i ms',
   async (timeoutMs) => {
     await run(client.put('k', 'before'));
     etcd.cutOff({ members: etcd.cluster.endpoints.slice(0, 1) });
@@ -64,7 +64,7 @@ test.each([300, 10_000])(
     const reader = etcd.client({ timeoutMs }, 'reader');
     for (let i = 0; i < 5; i++) expect((await run(reader.get('k')))?.text).toBe('4');
     const watcher = etcd.client({ timeoutMs }, 'watcher');
-    // The first one may need more time than it has.
+    // The first call may time out.
     await run(watcher.watch('k').catch(() => undefined));
     const watch = await run(watcher.watch('k'));
     await run(writer.put('k', 'last'));

@@ -13,7 +13,7 @@ beforeEach(async () => {
 afterEach(() => etcd.close());
 const run = <T>(work: Promise<T>): Promise<T> => etcd.run(work);
 
-/** Reads until `count` events have come; each as `key=value`. */
+/** Reads until `count` events have arrived, and returns each as `key=value`. */
 async function read(watch: Watch, count: number): Promise<string[]> {
   const seen: string[] = [];
   while (seen.length < count) {
@@ -25,7 +25,7 @@ async function read(watch: Watch, count: number): Promise<string[]> {
 }
 
 describe('a watch', () => {
-  test('tells what is written once it is established, and what was before when asked', async () => {
+  test('delivers the writes after it is established, and earlier ones on request', async () => {
     await run(client.put('w/a', '0'));
     const watch = await run(client.watch({ prefix: 'w/' }, { previous: true }));
     await run(client.put('w/a', '1'));
@@ -36,7 +36,7 @@ describe('a watch', () => {
     expect(await run(watch.next())).toEqual({ done: true, value: undefined });
   });
 
-  test('loses and doubles nothing while members die one after the other', async () => {
+  test('loses and duplicates nothing while members die one after the other', async () => {
     const writer = etcd.client();
     const watch = await run(client.watch({ prefix: 'w/' }));
     const expected = Array.from({ length: 60 }, (_, i) => `w/${i}=${i}`);
@@ -44,7 +44,7 @@ describe('a watch', () => {
     for (const [i, { name }] of etcd.cluster.members.entries()) {
       await run(etcd.cluster.killMember(name));
       for (let n = i * 20; n < i * 20 + 20; n++) {
-        // A write without an answer may have been made: asking settles it.
+        // A write without a response may have been applied, so read to find out.
         await run(writer.put(`w/${n}`, String(n)).catch(() => undefined));
         while ((await run(writer.get(`w/${n}`)))?.text !== String(n)) await run(writer.put(`w/${n}`, String(n)));
       }
@@ -64,7 +64,7 @@ describe('a watch', () => {
     expect(await run(read(watch, 2))).toEqual(['p/1=1', 'p/2=2']);
   });
 
-  test('goes on behind what it was told of, not behind what the member had by then (shubhamranjan/dotnet-etcd#310)', async () => {
+  test('resumes after the last delivered revision, not after the current revision of the member (shubhamranjan/dotnet-etcd#310)', async () => {
     const { revision } = await run(client.put('start', ''));
     const value = 'x'.repeat(400_000);
     for (let i = 0; i < 12; i++) await run(client.put(`p/${i}`, value));
@@ -92,7 +92,7 @@ describe('a watch', () => {
       for (const { kv } of (await run(watch.next())).value!.events) known.add(kv.keyText);
       watch.close();
       const { kvs, revision } = await run(reader.range({ prefix: 'w/' }));
-      // What is in neither the list nor an event up to here would be lost for a cache.
+      // A change that is in neither the list nor an event so far would be lost to a cache.
       const between = await run(reader.range({ prefix: 'w/' }, { revision: watch.position - 1n }));
       missed.push(...between.kvs.map(({ keyText }) => keyText).filter((key) => !known.has(key)));
       for (const kv of kvs) known.add(kv.keyText);
@@ -111,7 +111,7 @@ describe('a watch', () => {
     expect(seen.map((text) => Number(text.slice('big='.length)))).toEqual(Array.from({ length: 40 }, (_, i) => i));
   });
 
-  test('from a revision that is compacted ends with an error that says where history begins', async () => {
+  test('from a compacted revision fails with an error that names the oldest available revision', async () => {
     for (let i = 0; i < 5; i++) await run(client.put('a', String(i)));
     const { revision } = await run(client.put('a', 'last'));
     await run(client.compact(revision));
@@ -133,7 +133,7 @@ describe('a watch', () => {
     expect(await run(read(second, 1))).toEqual(['a=1']);
   });
 
-  test('leaves nothing on its signal, however it ends', async () => {
+  test('leaves no listener on its signal, however it ends', async () => {
     const { signal } = new AbortController();
     await run(client.put('a', '1'));
     const { revision } = await run(client.put('a', '2'));
@@ -145,7 +145,7 @@ describe('a watch', () => {
     expect(getEventListeners(signal, 'abort')).toEqual([]);
   });
 
-  test('whose first revision is none is refused by name', async () => {
+  test('with an invalid start revision is rejected by name', async () => {
     await expect(client.watch('a', { from: 5 as never })).rejects.toMatchObject({ field: 'from' });
   });
 });

@@ -1,4 +1,4 @@
-// Kills members of an etcd cluster of real processes, again and again, under load, and judges all answers in the end:
+// Repeatedly kills members of an etcd cluster of real processes under load, and then checks all responses:
 // node --import tsx e2e/etcd/kill/main.ts KILLS COMMAND…
 import { SeededRandom, systemClock } from '@tikv-client/runtime';
 import { createGrpcTransport } from '@tikv-client/transport';
@@ -9,7 +9,7 @@ import { MemberProcesses } from './member-processes.js';
 const [kills = '25', ...command] = process.argv.slice(2);
 const writers = 32;
 const random = new SeededRandom(Date.now() % 2 ** 32);
-// So that members that come back get snapshots too.
+// These settings make restarted members receive snapshots too.
 const members = await MemberProcesses.start(command, 3, { 'snapshot-count': '500', 'snapshot-catchup-entries': '50' });
 let operations = 0;
 let result = '';
@@ -29,7 +29,7 @@ try {
   const disturb = async (): Promise<void> => {
     for (let kill = 0; kill < Number(kills); kill += 1) {
       await systemClock.sleep(random.below(1_500));
-      // Every other time the one that leads.
+      // Every second kill hits the leader.
       const place = kill % 2 === 0 ? ((await members.leader()) ?? 0) : random.below(3);
       await members.kill(place);
       await systemClock.sleep(random.below(1_500));
@@ -47,5 +47,5 @@ try {
 } finally {
   await members.stop();
 }
-// Who reads it may be slower than the pipe is long.
+// Exit only after the write, because the output may exceed the pipe's buffer.
 process.stdout.write(result, () => process.exit());

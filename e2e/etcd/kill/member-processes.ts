@@ -26,7 +26,7 @@ export class MemberProcesses {
     this.#members = members;
   }
 
-  /** `more`: flags beside the usual ones. */
+  /** Starts the members. `more` has additional flags. */
   static async start(
     command: readonly string[],
     size: number,
@@ -60,7 +60,7 @@ export class MemberProcesses {
     return this.#members.map(({ endpoint }) => endpoint);
   }
 
-  /** Place of the member that leads, as it says itself. */
+  /** Returns the index of the member that reports itself as the leader. */
   async leader(): Promise<number | undefined> {
     const transport = createGrpcTransport();
     for (const [place, { endpoint }] of this.#members.entries()) {
@@ -71,7 +71,7 @@ export class MemberProcesses {
         const { leader, header } = await callMethod(channel, maintenanceMethods.Status, request, { deadline });
         if (leader === header?.memberId) return place;
       } catch {
-        // It is down, or busy: another one leads.
+        // This member is down or busy, so try the next.
       } finally {
         channel.close();
       }
@@ -79,7 +79,7 @@ export class MemberProcesses {
     return undefined;
   }
 
-  /** Memory that the process of a member has now, and the most it ever had, in bytes. Linux alone tells. */
+  /** Returns the current and peak memory of a member's process, in bytes. It works only on Linux. */
   memory(place: number): { readonly now: number; readonly most: number } {
     const status = readFileSync(`/proc/${this.#members[place]?.child?.pid}/status`, 'utf8');
     const field = (name: string): number => Number(new RegExp(`${name}:\\s+(\\d+) kB`).exec(status)?.[1]) * 1_024;
@@ -96,7 +96,7 @@ export class MemberProcesses {
     await ended;
   }
 
-  /** Resolves when the member says that it serves clients. */
+  /** Restarts a member, and resolves when it reports that it serves clients. */
   startAgain(place: number): Promise<void> {
     const member = this.#members[place]!;
     const [program, ...first] = this.#command;

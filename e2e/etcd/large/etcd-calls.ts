@@ -5,7 +5,7 @@ import type { Channel } from '@tikv-client/transport';
 
 type Served<Request, Response> = Parameters<typeof callMethod<Request, Response>>[1];
 
-/** Calls of one member that may take minutes. */
+/** Calls to one member that may take minutes. */
 export class EtcdCalls {
   readonly #channel: Channel;
 
@@ -21,8 +21,8 @@ export class EtcdCalls {
     return callMethod(this.#channel, method, method.request.fromPartial(request), { deadline });
   }
 
-  /** As `call`, again and again while the server gives up waiting for those before it: nobody knows then what is carried out. */
-  async insist<Request, Response>(
+  /** Like `call`, but retries after a server-side timeout, which leaves the outcome unknown. */
+  async callWithRetry<Request, Response>(
     method: Served<Request, Response>,
     request: Parameters<Served<Request, Response>['request']['fromPartial']>[0],
   ): Promise<Response> {
@@ -36,7 +36,7 @@ export class EtcdCalls {
   }
 
   async put(key: string, value: Uint8Array): Promise<void> {
-    await this.insist(kvMethods.Put, { key: Buffer.from(key), value });
+    await this.callWithRetry(kvMethods.Put, { key: Buffer.from(key), value });
   }
 
   async get(key: string): Promise<Uint8Array | undefined> {
@@ -44,7 +44,7 @@ export class EtcdCalls {
     return kvs[0]?.value;
   }
 
-  /** Bytes of an answer, which nobody looks into: that would take longer than to make it. */
+  /** Returns the size of a response without decoding it, which would take longer than producing it. */
   size<Request, Response>(
     served: Served<Request, Response>,
     request: Parameters<Served<Request, Response>['request']['fromPartial']>[0],
@@ -53,7 +53,7 @@ export class EtcdCalls {
     return this.call({ ...served, response: length }, request);
   }
 
-  /** Watches keys from a revision on until `count` events have come. */
+  /** Watches keys from a revision on until `count` events have arrived. */
   watch(create: Partial<rpc.WatchCreateRequest>, count: number): Promise<void> {
     const { path, request, response } = watchMethods.Watch;
     return new Promise((resolve, reject) => {
@@ -74,7 +74,7 @@ export class EtcdCalls {
     });
   }
 
-  /** Bytes of a snapshot, which is thrown away as it comes. */
+  /** Streams a snapshot, discards it, and returns its size. */
   snapshot(): Promise<number> {
     const { path, request, response } = maintenanceMethods.Snapshot;
     return new Promise((resolve, reject) => {
@@ -97,12 +97,12 @@ export class EtcdCalls {
   }
 }
 
-/** True where a server has given up waiting for what it may still carry out. */
+/** Whether an error is a server-side timeout, after which the request may still be executed. */
 export function isTimeout(error: unknown): boolean {
   return error instanceof StatusError && error.message.includes('timed out');
 }
 
-/** Runs `work` for each number below `count`, so many at a time. */
+/** Runs `work` for each number below `count`, with a concurrency of `width`. */
 export async function inParallel(count: number, width: number, work: (at: number) => Promise<void>): Promise<void> {
   let next = 0;
   const run = async (): Promise<void> => {

@@ -5,7 +5,7 @@ import type { Outcome } from './outcome.js';
 
 const valueBytes = 64 * 1024;
 const heapMiB = 256;
-/** Memory that one member may take beside its heap for caches, buffers and the end of the log: less than any run writes. */
+/** A member's allowance outside its heap, for caches, buffers and the log's tail. Every run writes more than this. */
 const besideMiB = 384;
 const reads = 2_000;
 
@@ -31,10 +31,10 @@ export async function largeValues([node, ...program]: readonly string[], mebibyt
       });
       calls.close();
     };
-    const mostMiB: number[] = [];
+    const maxMiB: number[] = [];
     const tell = (what: string, begun: number): void => {
       const { now, most } = members.memory(0);
-      mostMiB.push(most / 2 ** 20);
+      maxMiB.push(most / 2 ** 20);
       const seconds = (systemClock.monotonic() - begun) / 1_000;
       notes.push(`${what}: ${seconds.toFixed(1)} s; RSS ${mebi(now)} MiB, at most ${mebi(most)} MiB`);
     };
@@ -52,7 +52,7 @@ export async function largeValues([node, ...program]: readonly string[], mebibyt
     tell('ready after kill -9', begun);
     await check();
     const limit = heapMiB + besideMiB;
-    const isBounded = Math.max(...mostMiB) < limit;
+    const isBounded = Math.max(...maxMiB) < limit;
     return { notes, failure: isBounded ? undefined : `more than ${limit} MiB of memory were taken` };
   } finally {
     await members.stop();

@@ -1,6 +1,6 @@
-// A store that is larger than its memory, and all that walks over every key of a large one:
+// Tests a store that is larger than its memory, and the operations that visit every key of a large store:
 // node --import tsx e2e/etcd/large/main.ts MEBIBYTES KEYS COMMAND…
-// PEERS_CASES=keys/ runs those whose names begin so.
+// PEERS_CASES=keys/ runs the cases with that prefix.
 import { largeValues } from './large-values.js';
 import { manyKeys } from './many-keys.js';
 import type { Outcome } from './outcome.js';
@@ -16,5 +16,5 @@ for (const [id, run] of Object.entries(runs)) {
   const outcome = await run().catch((error: unknown): Outcome => ({ notes: [], failure: String(error) }));
   console.log(JSON.stringify({ id, ...outcome }));
 }
-// A pipe holds 64 KiB: whoever reads slowly gets the rest before the end.
+// Exit only after the output has been flushed, because a pipe buffers only 64 KiB.
 process.stdout.write('', () => process.exit());

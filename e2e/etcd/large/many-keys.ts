@@ -7,7 +7,7 @@ import type { Outcome } from './outcome.js';
 const putsPerTxn = 100;
 const keyOf = (at: number): Uint8Array => Buffer.from(`key/${String(at).padStart(8, '0')}`);
 
-/** What many clients ask for at once, each of them of all keys. */
+/** Concurrent reads, each over all keys. */
 const longReads: readonly Partial<rpc.RangeRequest>[] = [
   {},
   {},
@@ -20,8 +20,8 @@ const longReads: readonly Partial<rpc.RangeRequest>[] = [
 ];
 
 /**
- * Three members compact, defragment, snapshot and hash all they have, and answer with all of it, while small writes go on. Nobody may lose
- * its leader meanwhile.
+ * Makes three members compact, defragment, snapshot, hash and return all their data while small writes continue. The
+ * leader must not change meanwhile.
  */
 export async function manyKeys(command: readonly string[], engine: string, count: number): Promise<Outcome> {
   const members = await MemberProcesses.start(command, 3, { engine, 'quota-backend-bytes': '-1' });
@@ -45,13 +45,13 @@ export async function manyKeys(command: readonly string[], engine: string, count
         .map(({ raftTerm, leader: lead }) => `${raftTerm} under ${lead}`)
         .join();
     let term = await terms();
-    const troubles: string[] = [];
+    const problems: string[] = [];
     notes.push(`${engine}: ${count} keys and ${count / 2} updates written in ${secondsSince(begun)} s`);
 
     const range = { key: Buffer.from('key/'), rangeEnd: Buffer.from('key0') };
     const readAll = { request: { $case: 'requestRange' as const, requestRange: range } };
     const putOne = { request: { $case: 'requestPut' as const, requestPut: { key: Buffer.from('one') } } };
-    /** A server gives up waiting for a write that takes long, and goes on with it. */
+    /** Tolerates a server-side timeout of a long write, which the server continues to execute. */
     const orTooLate = async (write: Promise<unknown>): Promise<void> => {
       await write.catch((error: unknown) => {
         if (!isTimeout(error)) throw error;
@@ -86,7 +86,7 @@ export async function manyKeys(command: readonly string[], engine: string, count
         orTooLate(leader.size(kvMethods.Txn, { success: [readAll, putOne] })),
       'deletion of all keys, which are returned': async () => {
         await orTooLate(leader.size(kvMethods.DeleteRange, { ...range, prevKv: true }));
-        const { count: left } = await leader.insist(kvMethods.Range, { ...range, countOnly: true });
+        const { count: left } = await leader.callWithRetry(kvMethods.Range, { ...range, countOnly: true });
         if (left > 0n) throw new Error(`${left} keys are left`);
       },
     };
@@ -98,22 +98,22 @@ export async function manyKeys(command: readonly string[], engine: string, count
           `${engine}: ${name} in ${secondsSince(start)} s; the slowest write meanwhile ${longest.toFixed(0)} ms`,
         );
       } catch (error) {
-        troubles.push(`${name} failed: ${String(error)}`);
+        problems.push(`${name} failed: ${String(error)}`);
       }
       const termAfter = await terms();
-      if (termAfter !== term) troubles.push(`${name}: the term and its leader changed, ${term} became ${termAfter}`);
+      if (termAfter !== term) problems.push(`${name}: the term and its leader changed, ${term} became ${termAfter}`);
       term = termAfter;
     }
-    const { header } = await leader.insist(kvMethods.Range, { key: keyOf(0) });
+    const { header } = await leader.callWithRetry(kvMethods.Range, { key: keyOf(0) });
     const hashes = await Promise.all(
       all.map(async (member) => {
-        // A read that has to be current brings the member up to the revision.
-        await member.insist(kvMethods.Range, { key: keyOf(0) });
+        // A linearizable read makes the member catch up to the revision.
+        await member.callWithRetry(kvMethods.Range, { key: keyOf(0) });
         const { hash } = await member.call(maintenanceMethods.HashKV, { revision: header!.revision });
         return hash;
       }),
     );
-    if (troubles.length > 0) return { notes, failure: `${engine}: ${troubles.join('; ')}` };
+    if (problems.length > 0) return { notes, failure: `${engine}: ${problems.join('; ')}` };
     if (new Set(hashes).size !== 1) return { notes, failure: `${engine}: members hash ${hashes.join(', ')}` };
     return { notes, failure: undefined };
   } finally {
@@ -122,7 +122,7 @@ export async function manyKeys(command: readonly string[], engine: string, count
   }
 }
 
-/** Writes a key again and again until `step` has ended; milliseconds of the slowest write. */
+/** Writes a key repeatedly until `step` has finished, and returns the highest latency in milliseconds. */
 async function slowestPutDuring(step: () => Promise<unknown>, leader: EtcdCalls): Promise<number> {
   let longest = 0;
   let isOver = false;

@@ -1,6 +1,6 @@
-/** What became of one run. */
+/** The result of one run. */
 export interface Outcome {
-  /** What was measured, a line each. */
+  /** The measurements, one per line. */
   readonly notes: readonly string[];
   readonly failure: string | undefined;
 }

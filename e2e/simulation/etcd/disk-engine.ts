@@ -18,8 +18,8 @@ const path = `${folder}/log`;
 const headBytes = 8;
 
 /**
- * An engine on a simulated disk: a log of batches, read into memory when it is opened. It promises what RocksDB does and no more: a power
- * failure may take all batches since the last durable write or flush, the newest first.
+ * An engine on a simulated disk: a log of batches, which is read into memory when it is opened. It guarantees only what
+ * RocksDB does. A power failure may lose the batches since the last durable write or flush, newest first.
  */
 export class DiskEngine implements OrderedEngine {
   readonly isPersistent = true;
@@ -86,7 +86,7 @@ export class DiskEngine implements OrderedEngine {
     frame.writeUInt32LE(payload.length, 0);
     frame.writeUInt32LE(crc32(payload), 4);
     frame.set(payload, headBytes);
-    // After a write that failed nothing is written any more: half of it may be there.
+    // After a failed write, which may be partial, all later writes fail too.
     this.#writing = this.#writing.then(async () => {
       await this.#file.append(frame);
       this.#memory.write(batchOf(operations));

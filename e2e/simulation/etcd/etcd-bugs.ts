@@ -1,7 +1,7 @@
 import type { EtcdMemberSeams } from '@tikv-client/etcd-raft';
 import { over } from '../over.js';
 
-/** Bugs that the simulation has to find, by the names that the command line takes. */
+/** The seeded bugs that the simulation must find, by their command-line names. */
 export const etcdBugs = {
   'answers-before-apply': {
     replicator: (node) =>

@@ -12,7 +12,10 @@ export const textOf = (bytes: Uint8Array | undefined): string => Buffer.from(byt
 /** The reason with which a watch ends if its next revision is compacted. */
 export const compactedEnd = 'compacted';
 
-/** Plain calls to one member at a time, named by its `host:port`, without any repetition: what becomes of a call is what the member says. */
+/**
+ * A minimal client without retries. Each call goes to one member, named by its `host:port`, and returns that member's
+ * result.
+ */
 export class EtcdClient {
   readonly #clock: Clock;
   readonly #transport: Transport;
@@ -33,7 +36,7 @@ export class EtcdClient {
     return callMethod(this.#channel(member), method, method.request.fromPartial(request), this.#within(timeoutMs));
   }
 
-  /** How calls on registers are made to one member. */
+  /** Returns the function that performs register calls on one member. */
   registers(member: string, timeoutMs: number): PerformRegisterCall {
     const call = <Req, Res>(method: Method<Req, Res>, request: Req): Promise<Res> =>
       callMethod(this.#channel(member), method, request, this.#within(timeoutMs));
@@ -78,7 +81,7 @@ export class EtcdClient {
     return (await callMethod(this.#channel(member), leaseMethods.LeaseGrant, request, this.#within(timeoutMs))).ID;
   }
 
-  /** True when the lease was renewed, false when it is over. */
+  /** Renews a lease. Resolves to false if it no longer exists. */
   renew(member: string, lease: bigint, timeoutMs: number): Promise<boolean> {
     const { path, request, response } = leaseMethods.LeaseKeepAlive;
     return new Promise((resolve, reject) => {
@@ -93,7 +96,7 @@ export class EtcdClient {
     });
   }
 
-  /** Gives all changes from a revision on, until the stream ends; resolves with why. */
+  /** Delivers all changes from a revision on. `ended` resolves with the reason why the stream ended. */
   watch(
     member: string,
     from: number,
@@ -123,7 +126,7 @@ export class EtcdClient {
     return { ended, stop: () => stop() };
   }
 
-  /** Who is in the cluster, as all of it knows, or with `local` as the asked member does. */
+  /** Returns the member list with a linearizable read or, with `local`, from the member's local state. */
   async members(member: string, timeoutMs: number, { local = false } = {}): Promise<readonly rpc.Member[]> {
     const request = rpc.MemberListRequest.fromPartial({ linearizable: !local });
     return (await callMethod(this.#channel(member), clusterMethods.MemberList, request, this.#within(timeoutMs)))
@@ -160,7 +163,7 @@ export class EtcdClient {
   }
 }
 
-/** Puts `value` if the key has `expected`, and says else what it has. */
+/** Builds a transaction that puts `value` if the key holds `expected`, and otherwise reads the key. */
 function swapRequest(key: Uint8Array, expected: string | null, value: string): rpc.TxnRequest {
   const { CREATE, VALUE } = rpc.Compare_CompareTarget;
   const condition =

@@ -1,6 +1,6 @@
 import type { Change, RevisionedCall } from '@tikv-client/workloads';
 
-/** What clients saw of some keys, as any checker of linearizability can read it: places in the order of events instead of times. */
+/** The clients' history in a form that any linearizability checker can read, with event indexes instead of times. */
 export interface EtcdHistory {
   readonly model: 'kv';
   readonly operations: readonly {
@@ -8,10 +8,10 @@ export interface EtcdHistory {
       readonly op: RevisionedCall['kind'] | 'create';
       readonly key: string;
       readonly value: string;
-      /** What a `compareAndSwap` replaces; a `create` wants nothing to be there. */
+      /** The value that a `compareAndSwap` expects. A `create` expects the key to be absent. */
       readonly expected: string | undefined;
     };
-    /** Null: never answered, and it may have taken effect at any later time, or never. */
+    /** `null` for an operation without a response, which may take effect at any later time, or never. */
     readonly output: { readonly value: string | null; readonly done: boolean } | null;
     readonly call: number;
     readonly return: number | null;
@@ -19,8 +19,9 @@ export interface EtcdHistory {
 }
 
 /**
- * The history of a run whose changes are all known in the end. Writes that were never answered are left out where they did not take place,
- * and else had done so by the time of the first answer that is as new: without that a checker would have to try all of them everywhere.
+ * Builds the history of a run whose changes are all known. A write without a response is omitted if it never took
+ * effect. Otherwise it completes with the first response at or after its revision. Without this, a checker would have
+ * to try each such write at every position.
  */
 export function historyOf(calls: readonly RevisionedCall[], truth: readonly Change[]): EtcdHistory {
   const written = new Map(truth.flatMap(({ value, revision }) => (value === null ? [] : [[value, revision]])));
@@ -30,7 +31,7 @@ export function historyOf(calls: readonly RevisionedCall[], truth: readonly Chan
   for (const { kind, key, answer } of calls) {
     if (kind === 'delete' && answer?.changed === true) deletions.delete(`${key} ${answer.revision}`);
   }
-  // Of each key that was deleted by nobody who was told so.
+  // The keys with a deletion that no acknowledged delete accounts for.
   const unclaimed = new Set(Array.from(deletions, (deletion) => deletion.split(' ', 1)[0]));
   const answers = calls
     .flatMap(({ answer, ended }) => (answer === undefined ? [] : [{ revision: answer.revision, ended }]))
@@ -51,7 +52,7 @@ export function historyOf(calls: readonly RevisionedCall[], truth: readonly Chan
     const took = written.get(value);
     return took === undefined ? [] : [{ call, ended: knownSince(took), isAnswered: true }];
   });
-  // What happens at one time overlaps.
+  // Simultaneous events count as concurrent.
   const events = kept
     .flatMap(({ call, ended }, at) => [
       { at, time: call.began, isCall: true },
@@ -70,7 +71,7 @@ export function historyOf(calls: readonly RevisionedCall[], truth: readonly Chan
         value,
         expected: expected ?? undefined,
       },
-      // A value that is there was written.
+      // A write whose value is in the store has succeeded.
       output: isAnswered ? { value: answer?.found ?? null, done: answer?.changed ?? true } : null,
       call: begins.get(at)!,
       return: returns.get(at) ?? null,

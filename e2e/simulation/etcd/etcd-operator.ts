@@ -8,19 +8,19 @@ export interface EtcdOperatorParts {
   readonly clock: Clock;
   /** Machines that run members, or soon will. */
   readonly members: readonly string[];
-  /** Starts a member on a machine that none has run on. */
+  /** Starts a member on a new machine. */
   readonly start: (machine: string) => Promise<void>;
   readonly note: (what: string) => void;
 }
 
-/** A cluster never has fewer: one that is lost for good may be among them. */
-const fewestMembers = 3;
+/** The minimum cluster size, which still tolerates the permanent loss of one member. */
+const minMembers = 3;
 const timeoutMs = 2_000;
 const pauseMs = 200;
 
 /**
- * Who changes the members of a cluster: one change after the other, each repeated until the cluster says that it has taken place. A new
- * member runs on a machine of its own.
+ * An operator that performs membership changes one at a time, and retries each until the cluster confirms it. Each new
+ * member runs on a new machine.
  */
 export class EtcdOperator {
   readonly #parts: EtcdOperatorParts;
@@ -40,19 +40,19 @@ export class EtcdOperator {
     return Array.from(this.#members);
   }
 
-  /** Adds a member, as a learner first if asked. */
+  /** Adds a member, optionally as a learner that is then promoted. */
   grow(machine: string, asLearner: boolean): Promise<void> {
     return this.#after(() => this.#add(machine, asLearner));
   }
 
-  /** Removes a member for good, unless too few would be left. */
+  /** Removes a member permanently, unless too few would be left. */
   shrink(machine: string): Promise<void> {
     return this.#after(async () => {
-      if (this.#members.has(machine) && this.#members.size > fewestMembers) await this.#remove(machine);
+      if (this.#members.has(machine) && this.#members.size > minMembers) await this.#remove(machine);
     });
   }
 
-  /** Puts a new member in the place of one that has lost its data. A change that is under way gives way to it. */
+  /** Replaces a member that has lost its data. This takes priority over a change in progress. */
   replace(machine: string, by: string): Promise<void> {
     this.#lost.push({ machine, by });
     return this.#after(() => this.#replaceLost());
@@ -67,7 +67,7 @@ export class EtcdOperator {
     this.#client.close();
   }
 
-  /** The members with their URLs, as whoever answers first knows them. */
+  /** Returns the member list, with URLs, from the first member that responds. */
   async introduction(): Promise<readonly rpc.Member[]> {
     for (;;) {
       for (const machine of this.#members) {
@@ -93,12 +93,13 @@ export class EtcdOperator {
 
   async #add(machine: string, asLearner: boolean): Promise<void> {
     const url = peerUrl(machine);
-    const isThere = (members: readonly rpc.Member[]): boolean => members.some(({ peerURLs }) => peerURLs.includes(url));
+    const isAdded = (members: readonly rpc.Member[]): boolean => members.some(({ peerURLs }) => peerURLs.includes(url));
     await this.#until(
-      isThere,
-      (asked) => this.#client.addMember(asked, url, asLearner, timeoutMs),
-      // With a member that is lost for good the majority may be one that needs the new one: then it has to start before anything else.
-      () => this.#isKnown(isThere),
+      isAdded,
+      (address) => this.#client.addMember(address, url, asLearner, timeoutMs),
+      // After a permanent loss, the quorum may depend on the new member, so it must start before the change can be
+      // confirmed.
+      () => this.#isKnown(isAdded),
     );
     this.#parts.note(`${machine} is ${asLearner ? 'a learner' : 'a member'}`);
     this.#members.add(machine);
@@ -106,9 +107,9 @@ export class EtcdOperator {
     if (!asLearner) return;
     await this.#until(
       (members) => members.some(({ peerURLs, isLearner }) => peerURLs.includes(url) && !isLearner),
-      async (asked, members) => {
+      async (address, members) => {
         const { ID } = members.find(({ peerURLs }) => peerURLs.includes(url))!;
-        await this.#client.promoteMember(asked, ID, timeoutMs);
+        await this.#client.promoteMember(address, ID, timeoutMs);
       },
     );
     this.#parts.note(`${machine} votes`);
@@ -118,16 +119,16 @@ export class EtcdOperator {
     const url = peerUrl(machine);
     await this.#until(
       (members) => !members.some(({ peerURLs }) => peerURLs.includes(url)),
-      async (asked, members) => {
+      async (address, members) => {
         const { ID } = members.find(({ peerURLs }) => peerURLs.includes(url))!;
-        await this.#client.removeMember(asked, ID, timeoutMs);
+        await this.#client.removeMember(address, ID, timeoutMs);
       },
     );
     this.#members.delete(machine);
     this.#parts.note(`${machine} is no member any more`);
   }
 
-  /** Whether any member has applied a change, which no majority has to be there for. */
+  /** Whether any member has applied a change. This check needs no quorum. */
   async #isKnown(isDone: (members: readonly rpc.Member[]) => boolean): Promise<boolean> {
     for (const machine of this.#members) {
       const members = await this.#client.members(clientAddress(machine), 500, { local: true }).catch(() => []);
@@ -136,24 +137,24 @@ export class EtcdOperator {
     return false;
   }
 
-  /** Asks one member after the other to do something, until the cluster says that it is done. */
+  /** Sends a request to each member in turn, until the cluster confirms the change. */
   async #until(
     isDone: (members: readonly rpc.Member[]) => boolean,
-    act: (asked: string, members: readonly rpc.Member[]) => Promise<void>,
+    act: (address: string, members: readonly rpc.Member[]) => Promise<void>,
     isOver: () => Promise<boolean> = () => Promise.resolve(false),
   ): Promise<void> {
     for (;;) {
       if (await isOver()) return;
-      // etcd refuses to grow a cluster that a lost member makes weak.
+      // etcd rejects adding a member while a lost member makes the cluster unhealthy.
       await this.#replaceLost();
       for (const machine of Array.from(this.#members)) {
-        const asked = clientAddress(machine);
+        const address = clientAddress(machine);
         try {
-          const members = await this.#client.members(asked, timeoutMs);
+          const members = await this.#client.members(address, timeoutMs);
           if (isDone(members)) return;
-          await act(asked, members);
+          await act(address, members);
         } catch {
-          // It is down, or knows a reason against it now.
+          // The member is down, or rejects the change for now.
         }
         await this.#parts.clock.sleep(pauseMs);
       }

@@ -19,7 +19,7 @@ const operationsPerSession = 45;
 const pauseMs = 700;
 const holders = 4;
 
-/** What operators and clients do meanwhile, as data. */
+/** An action of an operator or client, as plain data. */
 type EtcdAction =
   | { readonly kind: 'addMember'; readonly asLearner: boolean }
   | { readonly kind: 'removeMember'; readonly machine: string }
@@ -32,7 +32,7 @@ interface BandwidthFault {
   readonly bytesPerSecond?: number;
 }
 
-/** All that happens to a cluster, by the names that totals have. */
+/** The faults of this scenario, by their names in the totals. */
 export const etcdFaults = [
   'restart',
   'crash',
@@ -50,10 +50,14 @@ export const etcdFaults = [
 ] as const;
 
 /**
- * An etcd cluster of 3 to 5 members, with their keys in memory or on disk, that hand over, restart, crash, lose their power, are cut off or short of bandwidth, whose disks fail and rot and whose clocks are wrong, while
- * members are added, removed and replaced, under sessions that read and write and die, watches that go on where they were, and leases that
- * are kept alive. Every answer must fit to the order of revisions, every watch sees every change once, members have the same history in the
- * end, and no lease ends before its time.
+ * An etcd cluster of 3 to 5 members, each with its keys in memory or on disk.
+ *
+ * The faults are leadership transfers, restarts, crashes, power failures, partitions, bandwidth limits, disk failures,
+ * bit rot, clock skew and membership changes. The workload has sessions that read, write and crash, watches that
+ * resume, and leases that are kept alive.
+ *
+ * Every response must be consistent with the order of revisions, every watch must see every change once, all members
+ * must end with the same history, and no lease may expire early.
  */
 export function etcdScenario(options: ScenarioOptions & { readonly bug?: EtcdBugName | undefined } = {}): Scenario {
   return { name: 'etcd', limitMs: 1_200_000, run: (world) => new EtcdRun(world, options).run() };
@@ -90,7 +94,7 @@ class EtcdRun implements MachineProgram {
     const engines = world.random.fork('engines');
     this.#persistent = new Set([...this.#names, ...this.#spare].filter(() => engines.below(2) === 0));
     this.#endpoints = this.#names.map(clientAddress);
-    // Of the spare machines the first two meet what the others do.
+    // The first two spare machines get the same faults as the others.
     this.#faults = new MachineFaults(world, this.#names, this, this.#spare.slice(0, 2));
     this.#operator = new EtcdOperator({
       transport: world.network.from('operator'),
@@ -143,7 +147,7 @@ class EtcdRun implements MachineProgram {
         const member = await this.#open(machine);
         this.#members.set(name, member);
         this.#noteLeaders(name, member);
-        // It may take long, or forever: a majority has to be there.
+        // Joining needs a quorum, so it may take long or never finish.
         void member.join().catch(() => undefined);
         return;
       } catch (error) {
@@ -156,11 +160,11 @@ class EtcdRun implements MachineProgram {
         }
         this.#world.note(`${name} does not start: ${String(error)}`);
         if (!(error instanceof InitialClusterError)) {
-          // The disk fails: it is started again when that is over.
+          // The disk is failing. The member is restarted when that fault ends.
           this.#failed.add(name);
           return;
         }
-        // Who introduces it may not know of it yet, or be down.
+        // The member that it contacts may be down, or may not know about it yet.
         await machine.clock.sleep(300);
       }
     }
@@ -220,7 +224,7 @@ class EtcdRun implements MachineProgram {
     return { name, members, state: 'existing', token };
   }
 
-  /** Does a client's work on a machine of its own. If it dies, another process begins anew. */
+  /** Runs a client's work on a dedicated machine. After a crash, a new process restarts the work. */
   async #client(name: string, work: (life: ClientPlace) => Promise<void>): Promise<void> {
     for (let life = 1, isDone = false; !isDone; life += 1) {
       const { network, clock } = this.#world.start(name);
@@ -283,7 +287,9 @@ class EtcdRun implements MachineProgram {
     }
   }
 
-  /** Whoever leads hands over to the member of a machine. Nobody waits for it: it may crash meanwhile, or be deposed. */
+  /**
+   * Transfers leadership to a machine's member. It does not wait, because the leader may crash or be deposed meanwhile.
+   */
   #moveLeader(machine: string): void {
     const heir = this.#members.get(machine)?.node.status.memberId;
     for (const { node } of this.#members.values()) {
@@ -292,7 +298,7 @@ class EtcdRun implements MachineProgram {
     }
   }
 
-  /** Begins an action: changes of members may have to wait until all is healed. */
+  /** Starts an action without waiting, because a membership change may complete only after the faults have healed. */
   #perform(action: EtcdAction): void {
     switch (action.kind) {
       case 'addMember':
@@ -314,7 +320,7 @@ class EtcdRun implements MachineProgram {
   }
 }
 
-/** What only ends a fault. */
+/** Whether an action only heals a fault. */
 function isRepair(fault: MachineFault): boolean {
   if (fault.kind === 'lossy') return fault.dropRate === 0;
   if (fault.kind === 'slowDisk') return fault.ms === 0;

@@ -10,9 +10,9 @@ import type { EtcdHistory } from './etcd-history.js';
 import { judgeLeases } from './judge-leases.js';
 import type { LeasedKey } from './judge-leases.js';
 
-/** Where a client runs. */
+/** The environment of a client. */
 export interface ClientPlace {
-  /** Tells its values from those of others. */
+  /** The client's name, which makes its values unique. */
   readonly name: string;
   readonly transport: Transport;
   readonly clock: Clock;
@@ -21,12 +21,12 @@ export interface ClientPlace {
 export interface EtcdWorkloadOptions {
   /** `host:port` of every member that clients know of. May change while the workload runs. */
   readonly endpoints: readonly string[];
-  /** The time by which answers are judged. */
+  /** The reference clock for the checks. */
   readonly clock: Clock;
   readonly random: SeededRandom;
-  /** How much faster than it should a member's clock runs at most. @default 0 */
+  /** The largest fraction by which a member's clock runs fast. @default 0 */
   readonly clockDrift?: number | undefined;
-  /** Leases are held, and begun anew, for so long. */
+  /** How long clients keep granting and holding leases, in milliseconds. */
   readonly holdForMs: number;
   readonly onOperation: (what: string, answered: boolean) => void;
 }
@@ -42,7 +42,7 @@ export interface FurtherChecks {
 const keys = ['a', 'b', 'c', 'd'];
 const leaseSeconds = 3;
 
-/** What clients do to an etcd cluster while it is disturbed, and whether its answers fit together. */
+/** The workload that clients run on an etcd cluster during faults, and the checks of its responses. */
 export class EtcdWorkload {
   readonly #options: EtcdWorkloadOptions;
   readonly #registers: RevisionedRegisters;
@@ -75,17 +75,17 @@ export class EtcdWorkload {
       const member = this.#options.endpoints[random.below(this.#options.endpoints.length)]!;
       const call = randomRegisterCall(random, keys, `${name}-${number}`);
       const began = clock.monotonic();
-      // Nobody knows what became of a call that fails.
+      // The outcome of a failed call is unknown.
       const made = await history(call, client.registers(member, 500 + random.below(3_000))).catch(() => undefined);
       this.#options.onOperation(
-        `${name} ${call.kind} ${call.key} ${call.value} at ${member}: ${made === undefined ? 'unknown' : answerOf(made)}, ${clock.monotonic() - began} ms`,
+        `${name} ${call.kind} ${call.key} ${call.value} at ${member}: ${made === undefined ? 'unknown' : describeResponse(made)}, ${clock.monotonic() - began} ms`,
         made !== undefined,
       );
     }
     client.close();
   }
 
-  /** Keeps a key with a lease for a while, again and again. */
+  /** Repeatedly writes a key with a lease, and keeps it alive for a while. */
   async hold(place: ClientPlace): Promise<void> {
     const { name, clock } = place;
     const random = this.#options.random.fork(name);
@@ -112,7 +112,7 @@ export class EtcdWorkload {
     client.close();
   }
 
-  /** Watches everything from the beginning, on whichever member answers, and goes on after the last change it has seen. */
+  /** Watches all keys from the first revision on random members, and resumes after the last change that it has seen. */
   async watch(place: ClientPlace): Promise<Change[]> {
     const { name, clock } = place;
     const random = this.#options.random.fork(name);
@@ -135,8 +135,8 @@ export class EtcdWorkload {
   }
 
   /**
-   * To be called when the cluster is whole again and all sessions have ended. `endpoints` are those of its present members. Ends the
-   * watches and resolves with the number of changes.
+   * Checks the invariants, stops the watches, and resolves with the number of changes. Call it when the cluster has
+   * healed and all sessions have ended. `endpoints` are those of the current members.
    * @throws BrokenHistory
    */
   async judge(
@@ -147,9 +147,9 @@ export class EtcdWorkload {
   ): Promise<number> {
     const { clock } = this.#options;
     const client = new EtcdClient(place.transport, clock);
-    const newest = (): Promise<number> => this.#insist(() => client.revision(endpoints[0]!, 5_000));
+    const newest = (): Promise<number> => this.#retry(() => client.revision(endpoints[0]!, 5_000));
     await newest();
-    // Until no lease is left, so that nothing changes any more by itself.
+    // Wait until all leases have expired, so that nothing changes any more.
     await clock.sleep(20_000);
     const revision = await newest();
     const [kept = [], ...others] = await Promise.all(
@@ -171,12 +171,12 @@ export class EtcdWorkload {
     return truth.length;
   }
 
-  /** What the sessions saw, once it has been judged. */
+  /** The sessions' history, available once it has been checked. */
   get history(): EtcdHistory | undefined {
     return this.#seen;
   }
 
-  /** The changes of the revisions `first` to `last`, as one member tells them. */
+  /** Returns the changes of the revisions `first` to `last`, as one member reports them. */
   async #history(client: EtcdClient, member: string, first: number, last: number): Promise<readonly Change[]> {
     const { clock } = this.#options;
     for (let rounds = 0; ;) {
@@ -189,7 +189,7 @@ export class EtcdWorkload {
     }
   }
 
-  async #insist<T>(call: () => Promise<T>): Promise<T> {
+  async #retry<T>(call: () => Promise<T>): Promise<T> {
     for (let attempt = 0; ; attempt += 1) {
       try {
         return await call();
@@ -201,7 +201,7 @@ export class EtcdWorkload {
   }
 }
 
-function answerOf({ kind, answer }: RevisionedCall): string {
+function describeResponse({ kind, answer }: RevisionedCall): string {
   if (answer === undefined) return 'unknown';
   const { revision, changed, found } = answer;
   const more = kind === 'get' ? ` ${found ?? 'nothing'}` : changed === false ? ' unchanged' : '';

@@ -1,14 +1,14 @@
 import type { Change, Invariant, RevisionedCall } from '@tikv-client/workloads';
 
-/** A time during which a lease was kept alive, so its key had to be there. */
+/** A key whose lease was kept alive, so that it had to exist until a certain time. */
 export interface LeasedKey {
   readonly key: string;
   readonly value: string;
-  /** Until so long after its last renewal was sent. */
+  /** The earliest time at which the lease may expire, counted from when its last renewal was sent. */
   readonly until: number;
 }
 
-/** Whether no lease has ended early: nobody may have seen a revision in which its key was gone before its time was over. */
+/** Checks that no lease expired early: no response before `until` may have a revision at which the key was gone. */
 export function judgeLeases(
   truth: readonly Change[],
   calls: readonly RevisionedCall[],

@@ -12,7 +12,7 @@ import type { SimulatedFault, SimulatedLimits, SimulatedSystem } from './simulat
 import { staleTimestamps } from './stale-timestamps.js';
 import { tikvOutage } from './tikv-outage.js';
 
-/** A kind of fault whose details are its own affair. */
+/** A kind of fault, with the type of its details hidden. */
 export interface FaultRow {
   readonly name: string;
   readonly share: number;
@@ -30,7 +30,7 @@ function row<Details extends object>(kind: SimulatedFault<Details>): FaultRow {
   };
 }
 
-/** What can go wrong in a simulation: around the cluster, and, from its own catalogue, within it. */
+/** All faults of a simulation: those around the cluster, and those from the cluster's own catalogue. */
 export const catalogue: readonly FaultRow[] = [
   row(packetLoss),
   row(packetDelay),

@@ -1,7 +1,7 @@
 import type { Duplication } from './duplicating-listener.js';
 import type { SimulatedFault } from './simulated-fault.js';
 
-/** Requests are carried out twice, at once or up to 400 ms later. */
+/** Requests are executed twice, immediately or up to 400 ms later. */
 export const duplicateRequests: SimulatedFault<Duplication> = {
   name: 'duplicate-requests',
   draw: (random) => ({

@@ -3,15 +3,15 @@ import type { AnyCommand, BatchId } from '@tikv-client/kvproto';
 import type { Clock, Random } from '@tikv-client/runtime';
 import type { Handlers, Listener, Server, ServerOptions, StreamHandler, UnaryHandler } from '@tikv-client/transport';
 
-/** Which requests arrive twice. */
+/** The parameters of request duplication. */
 export interface Duplication {
-  /** Chance of each frame or unary request, 0 to 1. */
+  /** The probability that a frame or unary request is duplicated, from 0 to 1. */
   readonly rate: number;
-  /** The second copy comes up to so much later. */
+  /** The maximum delay of the duplicate. */
   readonly maxDelayMs: number;
 }
 
-/** Told of every request whose second copy is about to be carried out. */
+/** Called for each request whose duplicate is about to be executed. */
 export type OnDuplicate = (address: string, command: AnyCommand, request: object) => void;
 
 interface Deps {
@@ -26,16 +26,18 @@ interface Deps {
 const batchCommands = '/tikvpb.Tikv/BatchCommands';
 
 /**
- * A listener whose stores get requests of one family twice: the whole frame of BatchCommands or the unary request, at once or later. Both
- * copies are carried out; whichever answer of a frame comes first is the client's, and it gets the other one too. What a store has refused
- * for its region does not come again: nobody repeats a request that is answered, and clients rely on its not being carried out.
+ * A listener whose stores receive the requests of one family twice, as a whole BatchCommands frame or unary request.
+ * Both copies are executed, and for a frame the client receives both responses and uses the first.
+ *
+ * A request that got a region error is not duplicated afterwards. No client repeats a request that has a response, and
+ * clients rely on such a request not being executed.
  */
 export class DuplicatingListener implements Listener {
-  /** Undefined: nothing arrives twice. */
+  /** The current duplication, or `undefined` for none. */
   duplication: Duplication | undefined;
   readonly #inner: Listener;
   readonly #deps: Deps;
-  /** How many are still to come. */
+  /** The number of pending duplicates. */
   #copies = 0;
 
   constructor(inner: Listener, deps: Deps) {
@@ -62,13 +64,13 @@ export class DuplicatingListener implements Listener {
       this.#maybeAgain(() => {
         if (isRefused || this.#isExempt(command, request)) return;
         this.#deps.onDuplicate(address, command, command.request.decode(request));
-        // Nobody hears of the second copy's outcome.
+        // The duplicate's result is discarded.
         const carryOut = async (): Promise<unknown> => handler(request, call);
         carryOut().catch(() => undefined);
       });
-      const answer = await handler(request, call);
-      isRefused = hasRegionError(command, answer);
-      return answer;
+      const response = await handler(request, call);
+      isRefused = hasRegionError(command, response);
+      return response;
     };
   }
 
@@ -140,8 +142,8 @@ export class DuplicatingListener implements Listener {
   }
 }
 
-function hasRegionError(command: AnyCommand, answer: Uint8Array): boolean {
-  return (command.response.decode(answer) as { readonly regionError?: object | undefined }).regionError !== undefined;
+function hasRegionError(command: AnyCommand, response: Uint8Array): boolean {
+  return (command.response.decode(response) as { readonly regionError?: object | undefined }).regionError !== undefined;
 }
 
 /** Whether a frame has a request with one of the ids. */

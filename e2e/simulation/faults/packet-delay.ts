@@ -1,10 +1,10 @@
 import type { Latency } from '@tikv-client/simulator';
 import type { SimulatedFault } from './simulated-fault.js';
 
-/** What packets take when nothing is wrong. */
+/** The packet latency without faults. */
 export const calmLatency: Latency = { kind: 'lognormal', medianMs: 1, sigma: 0.5 };
 
-/** Every packet takes long, some very long. */
+/** All packets are delayed, some by a long time. */
 export const packetDelay: SimulatedFault<{ readonly medianMs: number }> = {
   name: 'packet-delay',
   draw: (random) => ({ medianMs: 2 + random.below(40) }),

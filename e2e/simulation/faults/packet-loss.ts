@@ -1,6 +1,6 @@
 import type { SimulatedFault } from './simulated-fault.js';
 
-/** Packets get lost everywhere: streams stall until they are sent again, or connections break. */
+/** Packets are lost on all links. Streams stall until the retransmission, or connections break. */
 export const packetLoss: SimulatedFault<{ readonly rate: number; readonly effect: 'stall' | 'break' }> = {
   name: 'packet-loss',
   draw: (random) => ({ rate: 0.01 + random.next() * 0.1, effect: random.below(2) === 0 ? 'stall' : 'break' }),

@@ -8,7 +8,7 @@ interface Details {
   readonly effect: 'stall' | 'break';
 }
 
-/** A client and a store cannot hear each other, or only one the other. */
+/** A client and a store are partitioned, in one or both directions. */
 export const partitionClient: SimulatedFault<Details> = {
   name: 'partition-client',
   draw: (random, { clients, hostOf = clientName, storeIds }) => ({

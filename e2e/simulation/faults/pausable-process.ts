@@ -11,7 +11,9 @@ import type {
 } from '@tikv-client/transport';
 import { over } from '../over.js';
 
-/** Events that wait while a process is paused, and then run in their order, each in its own turn. */
+/**
+ * The events that are held while a process is paused. They then run in order, each in a separate event-loop iteration.
+ */
 class HeldEvents {
   readonly #clock: Clock;
   readonly #held: (() => void)[] = [];

@@ -5,16 +5,16 @@ import type { UndoFault } from '@tikv-client/transport';
 import { catalogue } from './catalogue.js';
 import type { SimulatedLimits, SimulatedSystem } from './simulated-fault.js';
 
-/** Which faults a scenario meets, by their names in the catalogue. */
+/** The faults of a scenario, by their names in the catalogue. */
 export interface FaultMix {
-  /** Every seed has one of each of these. */
+  /** The faults that occur once in every seed. */
   readonly always: readonly string[];
-  /** And `extra` drawn from these. */
+  /** The faults from which `extra` more are picked at random. */
   readonly sometimes: readonly string[];
   readonly extra: number;
 }
 
-/** What scenarios of every kind meet. Those that move regions come oftener. */
+/** The faults of every scenario. Those that move regions are more frequent. */
 export const commonFaults: FaultMix = {
   always: [
     'packet-loss',
@@ -56,12 +56,12 @@ export const commonFaults: FaultMix = {
   extra: 7,
 };
 
-/** Every name that seeds can have. */
+/** Returns the names of all faults in a mix. */
 export function faultNamesOf({ always, sometimes }: FaultMix): readonly string[] {
   return [...new Set([...always, ...sometimes])];
 }
 
-/** A fault of a plan. As JSON it is its text, for traces. */
+/** A planned fault. It serializes to its description, for traces. */
 export interface PlannedFault {
   readonly name: string;
   readonly durationMs: number;
@@ -72,13 +72,13 @@ export interface PlannedFault {
 export interface FaultPlanOptions {
   /** The time within which every fault begins. */
   readonly durationMs: number;
-  /** How long a fault lasts at most. @default 800 */
+  /** The maximum duration of a fault. @default 800 */
   readonly longestMs?: number | undefined;
   readonly mix: FaultMix;
   readonly limits: SimulatedLimits;
 }
 
-/** Draws the faults of one seed. */
+/** Generates the faults of one seed. */
 export function planFaults(
   random: Random,
   { durationMs, longestMs = 800, mix, limits }: FaultPlanOptions,
@@ -106,7 +106,7 @@ export function planFaults(
   });
 }
 
-/** Makes a fault happen, and takes it back after its time. Resolves to why it was refused, if it was. */
+/** Injects a fault, and heals it after its duration. Resolves to the reason if it could not be injected. */
 export async function performFault(
   fault: PlannedFault,
   system: SimulatedSystem,
@@ -116,7 +116,7 @@ export async function performFault(
   try {
     undo = await fault.perform(system);
   } catch (error) {
-    // A region that has its border already, a leader that nobody can follow yet.
+    // For example, the region is already split at that key, or no replica can take over the leadership yet.
     return `${fault.name} was refused: ${error instanceof Error ? error.message : String(error)}`;
   }
   await clock.sleep(fault.durationMs);

@@ -4,14 +4,14 @@ import type { FaultKind, UndoFault } from '@tikv-client/transport';
 import type { DuplicatingListener } from './duplicating-listener.js';
 import type { TsoRewind } from './tso-rewind.js';
 
-/** What faults of a simulation strike: the cluster, the network, and the clients with their processes. */
+/** The targets of a simulation's faults: the cluster, the network and the client processes. */
 export interface SimulatedSystem {
   readonly cluster: EmbeddedCluster;
   readonly links: LinkFaults;
   readonly listener: DuplicatingListener;
   /** Kills a client; undoing it starts another in its place. */
   readonly crashClient?: ((index: number) => UndoFault) | undefined;
-  /** Tells clients times of the past. */
+  /** The listener that gives clients stale timestamps. */
   readonly rewind?: TsoRewind | undefined;
 }
 
@@ -21,9 +21,9 @@ export interface SimulatedLimits extends FaultLimits {
   readonly hostOf?: ((index: number) => string) | undefined;
 }
 
-/** One row of the simulation's own faults, in the shape of the cluster's catalogue. */
+/** A fault that the simulation defines, in the same form as those of the cluster's catalogue. */
 export interface SimulatedFault<Details extends object> extends FaultKind<SimulatedSystem, SimulatedLimits, Details> {
-  /** It lasts this part of what others do. @default 1 */
+  /** The fault's duration, relative to that of other faults. @default 1 */
   readonly share?: number;
 }
 

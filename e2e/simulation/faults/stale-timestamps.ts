@@ -1,14 +1,14 @@
 import type { SimulatedFault } from './simulated-fault.js';
 
-/** Clients have heard from PD since: what is so much older than now is older than all that they know. */
-const leastMs = 10_000;
+/** The minimum rewind. Every client has received a newer timestamp than this, so it can detect the fallback. */
+const minMs = 10_000;
 
-/** PD tells clients times of the past, as one with a broken clock would. */
+/** PD gives clients timestamps from the past, as if its clock were broken. */
 export const staleTimestamps: SimulatedFault<{ readonly ms: number }> = {
   name: 'stale-timestamps',
-  // Nobody commits anything meanwhile.
+  // Keep it short, because no transaction can commit meanwhile.
   share: 0.2,
-  draw: (random) => ({ ms: leastMs + 1 + random.below(5000) }),
+  draw: (random) => ({ ms: minMs + 1 + random.below(5000) }),
   perform: async ({ rewind }, { ms }) => {
     if (rewind === undefined) throw new Error('the timestamps of this scenario are always right');
     rewind.rewindMs = ms;

@@ -9,7 +9,7 @@ interface Details {
   readonly hosts: readonly string[];
 }
 
-/** No client gets an answer from any store. */
+/** No client gets a response from any store. */
 export const tikvOutage: SimulatedFault<Details> = {
   name: 'tikv-outage',
   share: 2,

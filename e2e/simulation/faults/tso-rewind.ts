@@ -2,11 +2,11 @@ import { pdMethods } from '@tikv-client/kvproto';
 import type { Handlers, Listener, Server, ServerOptions, StreamHandler } from '@tikv-client/transport';
 
 /**
- * A listener whose PD gives clients timestamps from the past for a while, as one behind a broken clock would try to. Stores are not
- * deceived: what is tested is that no client takes such a timestamp.
+ * A listener whose PD temporarily gives clients timestamps from the past, as if its clock were broken. Stores still get
+ * correct timestamps, because the test is that no client accepts a stale one.
  */
 export class TsoRewind implements Listener {
-  /** By how much timestamps are too old; 0: they are right. */
+  /** The age of the timestamps in milliseconds. With 0, they are correct. */
   rewindMs = 0;
   readonly #inner: Listener;
 

@@ -10,7 +10,7 @@ import { blockTimeoutMs, isSoak } from './run-block.js';
 
 const testedSeeds = isSoak ? 10 : 3;
 const bugs: readonly EtcdBugName[] = isSoak ? etcdBugNames : ['answers-before-apply'];
-/** Where each bug was found first: looked at before the others. */
+/** The seed that first found each bug. It is tried first. */
 const foundBy: Readonly<Record<EtcdBugName, number>> = {
   'answers-before-apply': 0,
   'reads-without-asking': 0,
@@ -20,7 +20,7 @@ const foundBy: Readonly<Record<EtcdBugName, number>> = {
 };
 
 describe('seeded simulation of an etcd cluster', { timeout: blockTimeoutMs }, () => {
-  test('answers fit to revisions and time, watches are exact, histories are equal, leases live as long as they are kept', async () => {
+  test('responses are consistent with revisions and time, watches are exact, histories are equal, and no lease expires early', async () => {
     const totals = new Totals();
     for (let seed = 0; seed < testedSeeds; seed += 1) {
       const result = await runSeed(seed, etcdScenario({ totals }), { replay: replayCommand('etcd') });

@@ -6,15 +6,15 @@ import type { ScenarioName } from '../scenarios.js';
 import { testedSeeds } from './run-block.js';
 
 /**
- * Searches the tested seeds for one whose history shows a bug, beginning with `first`; when a change of the workload moves a find, the line
- * that it prints says where it went. Resolves to what the checkers say.
+ * Searches the tested seeds, starting with `first`, for a history that shows a bug, and resolves to the checkers'
+ * message. If a workload change moves the bug to another seed, it prints that seed.
  */
 export async function findBug(name: ScenarioName, bug: string, first = 0): Promise<string> {
   const scenario = scenarios[name].make({ bug });
   const others = Array.from({ length: testedSeeds }, (_, seed) => seed).filter((seed) => seed !== first);
   for (const seed of [first, ...others]) {
     const { error } = await runSeed(seed, scenario);
-    // A call that fails as none should is a find, too; what is asked for here is that the checkers see it.
+    // An unexpected call failure would reveal the bug too, but this test requires the checkers to detect it.
     if (!(error instanceof BrokenHistory)) continue;
     console.log(`simulation: ${bug} is found by seed ${seed} (${replayCommand(name, bug)(seed, name)})`);
     return error.message;

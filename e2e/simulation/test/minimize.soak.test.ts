@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { blockTimeoutMs } from './run-block.js';
 
 test(
-  'a found bug ends the command with a failure, the faults that it takes and the command that shows it again',
+  'a found bug fails the command, which prints the minimal faults and the replay command',
   { timeout: blockTimeoutMs },
   async () => {
     const { code, output } = await simulate('--seed', '1', '--bug', 'stale-region-reads');

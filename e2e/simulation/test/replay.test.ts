@@ -20,14 +20,14 @@ describe(
       expect(new Set(hashes).size).toBe(3);
     });
 
-    test('so does one of transactions', async () => {
+    test('a seed of the transaction scenario also runs the same way', async () => {
       const first = await runSeed(5, txnScenario());
       const second = await runSeed(5, txnScenario());
       expect(second.hash).toBe(first.hash);
       expect(second.elapsedMs).toBe(first.elapsedMs);
     });
 
-    test('a trace of transactions says who did what, what went wrong, and what it came to', async () => {
+    test('a transaction trace shows the calls, the faults and the result', async () => {
       const lines: string[] = [];
       await runSeed(5, txnScenario(), { onLine: (line) => lines.push(line) });
       const trace = lines.join('\n');
@@ -38,7 +38,7 @@ describe(
       expect(trace).toMatch(/judged {"committed":\d+/);
     });
 
-    test('what does not exist, or is none of this scenario, is refused by name', () => {
+    test('an unknown name, or one from another scenario, is rejected by name', () => {
       expect(() => readArguments(['--bug', 'none-such'])).toThrow('the scenario raw has no bug named none-such');
       const other = ['--scenario', 'txn', '--bug', 'stale-region-reads'];
       expect(() => readArguments(other)).toThrow('the scenario txn has no bug named stale-region-reads');

@@ -10,7 +10,7 @@ export const isSoak = process.env['TEST_SOAK'] === '1';
 /** The seeds that `npm run soak` runs. Each block has a file, so that blocks run in parallel. */
 export const testedSeeds = 100;
 
-/** Time for one block on a machine that does other things as well, in ms. */
+/** The timeout of one block on a busy machine, in milliseconds. */
 export const blockTimeoutMs = 600_000;
 
 const leastOperations = 500;
@@ -21,8 +21,8 @@ const mostFailures = 3;
 const blockSizes = { raw: 25, txn: 30, feed: 5, 'feed-v2': 3 } as const;
 
 /**
- * Runs the seeds of a block and prints what they add up to. What is wrong with them: failed seeds, each with the command that shows
- * it again, or too little that happened in them.
+ * Runs the seeds of a block and prints their totals. Returns the problems: failed seeds with their replay commands, and
+ * insufficient activity.
  */
 export async function runBlock(block: number, name: keyof typeof blockSizes = 'raw'): Promise<readonly string[]> {
   const row: ScenarioRow = scenarios[name];
@@ -40,7 +40,7 @@ export async function runBlock(block: number, name: keyof typeof blockSizes = 'r
   return failures.length > 0 ? failures : shortcomings(totals, size, row);
 }
 
-/** Seeds that hold because nothing happened in them prove nothing. */
+/** Reports insufficient activity, because seeds that pass only because nothing happened prove nothing. */
 function shortcomings(totals: Totals, size: number, row: ScenarioRow): readonly string[] {
   const found: string[] = [];
   if (totals.seeds < size) found.push(`${totals.seeds} seeds`);

@@ -19,7 +19,7 @@ async function brokenTimeline(): Promise<[section: TimelineSection, process: str
   throw new Error(`no call is named in ${testedSeeds} seeds`);
 }
 
-test('members, sessions and faults have lanes, and it opens at the call that the judge objects to', async () => {
+test('members, sessions and faults have lanes, and the timeline opens at the violating call', async () => {
   const [{ lanes, events, opensAt, outcome }, process, began, ended] = await brokenTimeline();
   expect(outcome).toBe('failed');
   expect(lanes).toEqual(expect.arrayContaining(['faults', 'judge', 'm1', 'm2', 'm3', process]));
@@ -35,7 +35,7 @@ test.each([
   ['get → "1" (process s1, 20.2–22.0 ms)\nput "2" (process s0, 1.0–2.0 ms)', 'get a at n2'],
   ['put "2" (process s1, 30.0–no reply)', 'put a 2 at n1'],
   ['get b has revision 7, but 8 was returned before it began', 'get b at n1'],
-])('a judge that says %j means %j', (said, text) => {
+])('the error %j points to %j', (said, text) => {
   const lines = [
     '2.000 s0 put a 1 at n1: revision 8, 1 ms',
     '12.000 s1 get a at n1: revision 8 1, 2 ms',

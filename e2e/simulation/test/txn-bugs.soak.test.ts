@@ -3,7 +3,7 @@ import { scenarios } from '../scenarios.js';
 import { findBug } from './find-bug.js';
 import { blockTimeoutMs } from './run-block.js';
 
-/** Where to look first. */
+/** The seed to try first for each bug. */
 const usuallyFoundBy: Readonly<Record<string, number>> = {
   'min-commit-ts-ignored': 7,
   'replica-reads-unasked': 3,
@@ -13,7 +13,7 @@ const usuallyFoundBy: Readonly<Record<string, number>> = {
   'unanswered-commit-taken-for-done': 13,
 };
 
-describe('bugs of transactions that were put in on purpose', () => {
+describe('seeded transaction bugs', () => {
   test.each(scenarios.txn.bugs)('%s is found within the tested seeds', { timeout: blockTimeoutMs }, async (bug) => {
     expect(await findBug('txn', bug, usuallyFoundBy[bug])).toMatch(/^(violated|unknown): /);
   });

@@ -3,7 +3,7 @@ import { blockTimeoutMs, runBlock } from './run-block.js';
 
 describe('seeded simulation of transactions', () => {
   test(
-    'seeds of block 1: atomic, isolated, told as they ended, deadlines kept, no lock stays',
+    'seeds of block 1: atomic, isolated, outcomes reported correctly, deadlines kept, no lock left',
     async () => {
       expect(await runBlock(1, 'txn')).toEqual([]);
     },

@@ -1,7 +1,7 @@
 import type { Random } from '@tikv-client/runtime';
 import type { TikvClient } from 'tikv-client';
 import type { ClientHost } from '../tikv-txn/client-host.js';
-import { demandExpected } from '../tikv-txn/life.js';
+import { assertExpected } from '../tikv-txn/life.js';
 
 /** They lie on both sides of a region boundary, so that a transaction can need more than one phase. */
 export const bulkKeys: readonly string[] = ['b0', 'b1', 'b1\0', 'm0', 'm1', 'm2'];
@@ -28,7 +28,7 @@ export async function writeBulk(parts: BulkWriterParts, transactions: number): P
     try {
       await (mayPipeline && random.below(4) === 0 ? pipelined : buffered)(client, keys, random);
     } catch (error) {
-      if (host.generation === generation) demandExpected(error);
+      if (host.generation === generation) assertExpected(error);
     }
   }
 }

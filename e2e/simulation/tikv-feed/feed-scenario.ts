@@ -38,7 +38,7 @@ const styles: readonly ConsumerStyle[] = [
   { name: 'restless', range: { start: 'a3', end: 'm1' }, options: { progress: true }, maxBatchMs: 30, restartOneIn: 2 },
   { name: 'records', range: { start: 's', end: 'z' }, options: {}, maxBatchMs: 100, restartOneIn: 8 },
 ];
-/** It does not open its feed until garbage collection is under way. */
+/** A consumer that opens its feed only while garbage collection is in progress. */
 const late: ConsumerStyle = {
   name: 'late',
   range: belowR,

@@ -17,7 +17,7 @@ import { clientName } from '../faults/simulated-fault.js';
 import type { ScenarioOptions } from '../scenario-options.js';
 import { tikvScenario } from '../tikv-scenario.js';
 import type { StartCluster } from '../tikv-scenario.js';
-import { demandExpected } from '../tikv-txn/life.js';
+import { assertExpected } from '../tikv-txn/life.js';
 
 /** A PD whose time steps back gives stores timestamps that break the order of raw writes, which no client can repair. */
 export const keyspaceFeedFaults: FaultMix = {
@@ -130,7 +130,7 @@ async function write(
   for (let made = 0; made < writesPerKind; made += 1) {
     await world.clock.sleep(random.next() * 2 * meanPauseMs);
     const key = keys[random.below(keys.length)] ?? prefix;
-    await apply(key, random.below(4) === 0 ? undefined : `${made}`).catch(demandExpected);
+    await apply(key, random.below(4) === 0 ? undefined : `${made}`).catch(assertExpected);
     world.countOperations();
   }
 }

@@ -39,19 +39,19 @@ const pds = 3;
 const faultsWithinMs = 1500;
 const healedReadMs = 5000;
 const afterCloseMs = 60_000;
-/** What the deadline wheel may add to a deadline, and then some. */
+/** The tolerance for a late deadline: the deadline wheel's resolution plus a margin. */
 const deadlineSlackMs = 50;
 
-/** Short ones end while faults last, long ones outlive them. */
+/** Short timeouts expire during faults, and long ones outlast them. */
 const timeouts = [300, 1000, 3000] as const;
 const meanPauseMs = 30;
-/** Of a hundred calls, how many ask for a timestamp. */
+/** The percentage of calls that request a timestamp. */
 const timestampShare = 2;
 
-/** What raw clients meet. */
+/** The faults of the raw scenario. */
 export const rawFaults: FaultMix = commonFaults;
 
-/** RPCs that get lost, come late or fail. */
+/** The RPCs that are dropped, delayed or failed. */
 const methods = [
   'RawGet',
   'RawPut',
@@ -67,20 +67,22 @@ const methods = [
 const expected: ReadonlySet<string> = new Set(['DEADLINE_EXCEEDED', 'RETRIES_EXHAUSTED']);
 
 /**
- * Real clients on a real cluster over a network that misbehaves: sessions read and write a few keys around region borders while
- * regions split, leaders move, stores restart and messages get lost, late or doubled. Fails when a history is not linearizable,
- * an acknowledged write is gone, an increment counts twice, a call outlives its deadline, or the keys cannot be read once all is healed.
+ * Real clients on a real cluster over a faulty network. Sessions read and write a few keys around region boundaries
+ * while regions split, leaders move, stores restart, and messages are lost, delayed or duplicated.
+ *
+ * The run fails if a history is not linearizable, an acknowledged write is lost, an increment counts twice, a call
+ * exceeds its deadline, or the keys cannot be read after the faults have healed.
  */
 export function rawScenario(options: ScenarioOptions = {}): Scenario {
   return tikvScenario('raw', options, (world, startCluster) => new RawRun(world, options).run(startCluster));
 }
 
-/** A call that has ended, however it did. */
+/** A completed call, successful or not. */
 interface EndedCall {
   readonly session: string;
   readonly call: RawCall | { readonly kind: 'timestamp' | 'increment' };
   readonly timeoutMs: number;
-  /** As people read it. */
+  /** The outcome, for display. */
   readonly outcome: string;
   readonly error: unknown;
   readonly elapsedMs: number;
@@ -114,7 +116,7 @@ class RawRun {
       onDuplicate: (address, command, request) => {
         this.#world.note(`duplicate ${command.name} at ${address}`);
         totals?.count('duplicatedRequests');
-        // An attempt that nobody hears of: it stays open.
+        // The duplicate's outcome is never observed, so its attempt stays open.
         const call = { target: { storeId: 0n, regionId: 0n, address }, command, request, attempt: 0 };
         void attempts.intercept(call as Parameters<RpcInterceptor['intercept']>[0], () => new Promise(() => undefined));
       },
@@ -146,7 +148,7 @@ class RawRun {
         if (refusal !== undefined) this.#world.note(refusal);
       });
       this.#world.note('healed');
-      // At once, while the sessions go on: the first call after the faults has to get through.
+      // Read immediately, while the sessions continue, because the first call after the faults must succeed.
       await this.#readAll(opened);
     };
     await Promise.all([disturb(), ...opened.flatMap((client, at) => this.#sessions(client, clientName(at)))]);
@@ -155,7 +157,7 @@ class RawRun {
     totals?.count('simulatedMs', clock.monotonic());
     for (const client of opened) void client.close();
     await cluster.close();
-    // Packets and copies of requests that are still on their way get lost meanwhile; what is set again and again stays.
+    // Packets and duplicates in flight expire meanwhile, so only leaked periodic timers remain.
     await clock.sleep(afterCloseMs);
     if (clock.pendingTimers > 0)
       throw new InvariantViolation(`${clock.pendingTimers} timers are left after closing everything`);
@@ -212,7 +214,7 @@ class RawRun {
       return 'ok';
     };
     for (let done = 0; done < operationsPerSession; done += 1) {
-      // Bursts now and then: contention is where the bugs are.
+      // Occasional bursts create the contention that exposes bugs.
       if (random.below(3) > 0) await clock.sleep(random.next() * 2 * meanPauseMs);
       const timeoutMs = timeouts[random.below(timeouts.length)] ?? timeouts[0];
       const call =
@@ -259,7 +261,7 @@ class RawRun {
     }
   }
 
-  /** Every client reads every key; none may need a restart or more than its deadline. */
+  /** Makes every client read every key. None may need a restart or exceed its deadline. */
   async #readAll(opened: readonly TikvClient[]): Promise<Map<string, Value>> {
     const { clock } = this.#world;
     const from = clock.monotonic();

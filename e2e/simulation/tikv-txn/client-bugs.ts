@@ -7,14 +7,17 @@ const skip = kvrpcpb.PrewriteRequest_PessimisticAction.SKIP_PESSIMISTIC_CHECK;
 const forceLock = kvrpcpb.PessimisticLockWakeUpMode.WakeUpModeForceLock;
 const lockedWithConflict = kvrpcpb.PessimisticLockKeyResultType.LockResultLockedWithConflict;
 
-/** The prewrite that a call sends, if it is to commit in less than two phases. */
+/** Returns a call's prewrite request if it uses 1PC or async commit. */
 function shortPrewrite({ command, request }: RpcCall): kvrpcpb.PrewriteRequest | undefined {
   if (command.name !== commands.KvPrewrite.name) return undefined;
   const prewrite = request as kvrpcpb.PrewriteRequest;
   return prewrite.tryOnePc || prewrite.useAsyncCommit ? prewrite : undefined;
 }
 
-/** A fair lock that had to be asked for again, or came with a newer value to look at, is taken back, and the commit goes on as if nobody had asked for it. */
+/**
+ * Rolls back a fair lock that was retried or acquired with a conflict, and then commits as if the key had never been
+ * locked.
+ */
 function forgetFairLocks(): RpcInterceptor {
   const forgotten = new Set<string>();
   const nameOf = (startTs: bigint, key: Uint8Array): string => `${startTs} ${Buffer.from(key).toString('hex')}`;
@@ -91,15 +94,14 @@ function reuseConflictTimestamp(): RpcInterceptor {
   };
 }
 
-/**
- * Bugs of clients that were put in on purpose, between them and their stores, made anew for every client: the simulation has to find
- * each.
- */
+/** The seeded client bugs that the simulation must find. Each creates an interceptor for one client. */
 export const clientBugs: Readonly<Record<string, (clock: Clock) => RpcInterceptor>> = {
   'read-at-local-time': readAtLocalTime,
   'conflict-timestamp-reused': reuseConflictTimestamp,
   'fair-lock-forgotten-on-retry': forgetFairLocks,
-  /** Async and one-phase commits do not ask for the timestamp that keeps them after whoever has ended before. */
+  /**
+   * Async commit and 1PC omit the fresh `minCommitTs` that orders them after transactions that have already completed.
+   */
   'commit-timestamp-not-asked-for': () => ({
     name: 'bug',
     intercept: (call, next) => {
@@ -110,7 +112,7 @@ export const clientBugs: Readonly<Record<string, (clock: Clock) => RpcIntercepto
       return next({ ...call, request: { ...prewrite, minCommitTs } });
     },
   }),
-  /** A commit in one phase is taken for done whether or not the store has answered. */
+  /** A one-phase commit counts as committed even if the store has not responded. */
   'unanswered-commit-taken-for-done': () => ({
     name: 'bug',
     intercept: async (call, next) => {

@@ -3,12 +3,12 @@ import type { UndoFault } from '@tikv-client/transport';
 import type { TikvClient } from 'tikv-client';
 
 interface Parts {
-  /** Crashes are those of the host, not of the machine. */
+  /** The host's machine. `ClientHost` simulates crashes itself, and never crashes the machine. */
   readonly machine: Machine;
   readonly open: () => Promise<TikvClient>;
-  /** Cuts the host off: nothing gets out or in. Returns what ends that. */
+  /** Partitions the host in both directions. Returns a function that heals the partition. */
   readonly cutOff: () => () => void;
-  /** Whether PD tells the right time now. */
+  /** Whether PD currently returns correct timestamps. */
   readonly isTimeRight: () => boolean;
 }
 
@@ -16,8 +16,8 @@ const startRetryMs = 50;
 const startTimeoutMs = 1000;
 
 /**
- * A process with a client in it, that can be killed: at once nothing leaves it any more, whatever its transactions were doing, and
- * nobody in it learns how they ended. Another process takes its place.
+ * A client process that can be killed. It then sends nothing more, whatever its transactions were doing, and never
+ * learns their outcomes. A new process takes its place.
  */
 export class ClientHost {
   readonly #parts: Parts;
@@ -34,7 +34,7 @@ export class ClientHost {
     return this.#parts.machine;
   }
 
-  /** Changes with every crash: what began under another generation died with it. */
+  /** A counter that each crash increments. Work from an earlier generation has died. */
   get generation(): number {
     return this.#generation;
   }
@@ -46,13 +46,13 @@ export class ClientHost {
     for (const go of waiting) go();
   }
 
-  /** The client, once there is one. */
+  /** Resolves with the client, once one is running. */
   async client(): Promise<TikvClient> {
     while (this.#client === undefined) await new Promise<void>((resolve) => this.#waiting.push(resolve));
     return this.#client;
   }
 
-  /** Kills the process. Returns what starts another one; one that is dead already stays so. */
+  /** Kills the process, and returns a function that starts a new one. Does nothing if the process is already dead. */
   crash(): UndoFault {
     if (this.#isDown) return () => undefined;
     this.#isDown = true;
@@ -68,8 +68,7 @@ export class ClientHost {
   }
 
   /**
-   * A client that knows the time: one that has never heard from PD would believe anything, and so would everything that it then
-   * does.
+   * Opens a client that has received a correct timestamp from PD. A client that has not could not detect a stale one.
    */
   async #open(): Promise<TikvClient> {
     for (;;) {
@@ -80,7 +79,7 @@ export class ClientHost {
         await client.pd.getTimestamp({ timeoutMs: startTimeoutMs });
         if (before && this.#parts.isTimeRight()) return client;
       } catch {
-        // PD is out of reach: a process that cannot start is started again.
+        // PD is unreachable, so retry the start.
       }
       void client?.close();
       await this.#parts.machine.clock.sleep(startRetryMs);

@@ -10,7 +10,7 @@ export class CommitOrder {
   #latest = 0n;
   #violation: string | undefined;
 
-  /** Commits, and notes a timestamp below one that was acknowledged before. */
+  /** Commits, and records a violation if the timestamp is below one that was acknowledged earlier. */
   async watch(txn: Pick<TransactionHandle, 'commit' | 'commitTs'>): Promise<void> {
     const before = this.#latest;
     await txn.commit();
@@ -22,13 +22,13 @@ export class CommitOrder {
     if (commitTs > this.#latest) this.#latest = commitTs;
   }
 
-  /** Throws `BrokenHistory` when there was one. */
+  /** Throws `BrokenHistory` if a violation was recorded. */
   demandKept(): void {
     if (this.#violation !== undefined) throw new BrokenHistory(this.#violation);
   }
 }
 
-/** Two transactions in different regions that know nothing of each other: who has ended when the other commits comes first. */
+/** Commits two independent transactions in different regions. The one that commits first must be ordered first. */
 export async function commitInTurn(target: TxnTarget, session: string): Promise<void> {
   const first = await target.begin('optimistic');
   try {

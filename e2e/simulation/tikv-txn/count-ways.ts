@@ -2,7 +2,7 @@ import { commands } from '@tikv-client/kvproto';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import type { RpcInterceptor } from 'tikv-client';
 
-/** Tells in which way each prewrite is going to commit, and of flushes. */
+/** Creates an interceptor that counts prewrites by commit protocol, and flushes. */
 export function countWays(count: (way: 'twoPhase' | 'asyncCommit' | 'onePhase' | 'flushes') => void): RpcInterceptor {
   return {
     name: 'ways of committing',

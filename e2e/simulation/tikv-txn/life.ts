@@ -5,29 +5,29 @@ import { InvariantViolation } from '@tikv-client/workloads';
 import type { ClientHost } from './client-host.js';
 import { NoAnswer } from './store-caller.js';
 
-/** A call that has ended, however it did. */
+/** A completed call, successful or not. */
 export interface EndedCall {
   readonly session: string;
-  /** As people read it. */
+  /** The call's description, for display. */
   readonly what: string;
   readonly outcome: string;
   readonly elapsedMs: number;
   readonly timeoutMs: number;
 }
 
-/** The process that made the call is no more: nobody hears of its end. */
+/** The error of a call whose process has crashed, so that its outcome is unknown. */
 export class Crashed extends Error {
   override readonly name = 'Crashed';
   readonly code = 'UNDETERMINED';
 }
 
-/** What calls of transactions may end with while faults last, and others write the same keys. */
+/** The errors that faults and contention can cause in transactional calls. */
 const expected: ReadonlySet<TikvErrorCode> = new Set<TikvErrorCode>([
   'DEADLINE_EXCEEDED',
   'RETRIES_EXHAUSTED',
   'UNDETERMINED',
   'TIMESTAMP_FALLBACK',
-  // A clock that runs fast, asked for a time just gone.
+  // A stale read of a very recent time, on a client whose clock runs fast.
   'FUTURE_TIMESTAMP',
   'KEY_WRITE_CONFLICT',
   'KEY_DEADLOCK',
@@ -39,7 +39,7 @@ const expected: ReadonlySet<TikvErrorCode> = new Set<TikvErrorCode>([
 ]);
 
 /** Throws `InvariantViolation` for an error that no fault and no other client explains. */
-export function demandExpected(error: unknown): void {
+export function assertExpected(error: unknown): void {
   if (error instanceof Crashed || error instanceof NoAnswer || (error instanceof TikvError && expected.has(error.code)))
     return;
   if (error instanceof InvariantViolation) throw error;
@@ -50,15 +50,18 @@ export interface LifeParts {
   readonly name: string;
   readonly host: ClientHost;
   readonly clock: Clock;
-  /** Told of every call that has ended, in the order in which they end. */
+  /** Called for each completed call, in completion order. */
   readonly onCall: (call: EndedCall) => void;
-  /** Told of writes that stay in the process until the commit. */
+  /** Called for each write that is buffered until the commit. */
   readonly onWrite: () => void;
-  /** Told of what is wrong whatever the history says; whoever made the call may not pass it on. */
-  readonly onBroken: (promise: InvariantViolation) => void;
+  /**
+   * Called with a violation that does not depend on the history. It is reported here, because the caller may swallow
+   * the error.
+   */
+  readonly onViolation: (violation: InvariantViolation) => void;
 }
 
-/** The calls of one transaction, as long as the process it began in lives. */
+/** The calls of one transaction, which fail once the process that began it has crashed. */
 export class Life {
   readonly #parts: LifeParts;
   readonly #generation: number;
@@ -81,9 +84,12 @@ export class Life {
     this.#parts.onWrite();
   }
 
-  /** `inner`: within a call that is judged as a whole. It may be ended from outside, when the whole runs out of time. */
+  /**
+   * Makes a call. An `inner` call is part of an enclosing one, whose timeout may abort it, so its errors are not
+   * checked.
+   */
   async call<T>(what: string, make: () => Promise<T>, inner = false): Promise<T> {
-    const { clock, name, onCall, onBroken } = this.#parts;
+    const { clock, name, onCall, onViolation } = this.#parts;
     if (this.isOver) throw new Crashed();
     const from = clock.monotonic();
     const end = (outcome: string): void => {
@@ -102,9 +108,9 @@ export class Life {
       }
       end(error instanceof TikvError ? error.code : String(error));
       try {
-        if (!inner) demandExpected(error);
+        if (!inner) assertExpected(error);
       } catch (broken) {
-        onBroken(broken as InvariantViolation);
+        onViolation(broken as InvariantViolation);
       }
       throw error;
     }

@@ -2,13 +2,15 @@ import { commands } from '@tikv-client/kvproto';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import type { RpcInterceptor } from 'tikv-client';
 
-/** What a client gives the locks of a small transaction at least, and those that it flushes before the commit. */
-const usualMs = { prewritten: 3000n, flushed: 20_000n } as const;
+/** The client's minimum TTL for the locks of a small transaction, and for pipelined flushes. */
+const defaultTtlMs = { prewritten: 3000n, flushed: 20_000n } as const;
 
-/** Gives locks that are written another time to live: shorter ones expire while their client still lives. */
+/**
+ * Creates an interceptor that changes the TTL of written locks. Short TTLs expire while their client is still alive.
+ */
 export function lockLives(lives: { readonly prewritten: number; readonly flushed: number }): RpcInterceptor {
-  const shortened = (lockTtl: bigint, kind: keyof typeof usualMs): bigint =>
-    lockTtl - usualMs[kind] + BigInt(lives[kind]);
+  const shortened = (lockTtl: bigint, kind: keyof typeof defaultTtlMs): bigint =>
+    lockTtl - defaultTtlMs[kind] + BigInt(lives[kind]);
   return {
     name: 'lock lives',
     intercept: (call, next) => {

@@ -9,9 +9,12 @@ const timeouts = [300, 1000, 3000] as const;
 const meanPauseMs = 25;
 const style = { mode: 'optimistic', ends: 'caller', locks: false } as const;
 
-/** Pipelined transactions one after the other, until so many calls have been made: their writes are in the stores long before their end. */
+/**
+ * Runs pipelined transactions in sequence until `calls` calls have been made. Their writes reach the stores long before
+ * they commit.
+ */
 export async function runPipelinedSession(parts: TxnSessionParts, calls: number): Promise<void> {
-  const { clock, random, host, name, recorder, order, onBroken } = parts;
+  const { clock, random, host, name, recorder, order, onViolation } = parts;
   const session = new TransactionSession({ name, recorder });
   const drafts = random.fork('drafts');
   let made = 0;
@@ -21,11 +24,11 @@ export async function runPipelinedSession(parts: TxnSessionParts, calls: number)
     const client = await host.client();
     const life = new Life(parts, timeoutMs, () => (made += 1));
     const workload = pipelinedWorkloads[random.below(pipelinedWorkloads.length)] ?? pipelinedWorkloads[0];
-    const target = watchedTarget(pipelinedTarget(client, { timeoutMs, random: drafts, onBroken }), life, order);
+    const target = watchedTarget(pipelinedTarget(client, { timeoutMs, random: drafts, onViolation }), life, order);
     try {
       await session.run(target, workload.draw(random), { ...style, rollsBack: random.below(8) === 0 });
     } catch (error) {
-      // What a call failed with has been judged where it was made.
+      // Any other error has already been checked where the call was made.
       if (error instanceof InvariantViolation) throw error;
     }
   }

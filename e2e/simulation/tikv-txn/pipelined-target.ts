@@ -7,16 +7,16 @@ import type { PipelinedTransaction, TikvClient } from 'tikv-client';
 interface Parts {
   readonly timeoutMs: number;
   readonly random: Random;
-  /** Told of a transaction that reads back something else than it wrote. */
-  readonly onBroken: (promise: InvariantViolation) => void;
+  /** Called if a transaction reads back something other than what it wrote. */
+  readonly onViolation: (violation: InvariantViolation) => void;
 }
 
-/** Every write is due at once, and goes out as soon as the flush before it has ended. */
+/** Flush every write as soon as the previous flush has completed. */
 const flushing = { flushKeys: 1, flushBytes: 1, maxBufferedBytes: 1 } as const;
 
 /**
- * A client whose transactions are pipelined, for workloads that neither scan nor lock. Many of their values replace one that is flushed
- * before, and now and then all is read back before the commit.
+ * A target whose transactions are pipelined, for workloads that neither scan nor lock. Many writes overwrite a value
+ * that was flushed earlier, and half of the transactions read all their writes back before they commit.
  */
 export function pipelinedTarget(client: TikvClient, parts: Parts): TxnTarget {
   return {
@@ -29,19 +29,19 @@ export function pipelinedTarget(client: TikvClient, parts: Parts): TxnTarget {
   };
 }
 
-function handleOf(txn: PipelinedTransaction, { timeoutMs, random, onBroken }: Parts): TransactionHandle {
+function handleOf(txn: PipelinedTransaction, { timeoutMs, random, onViolation }: Parts): TransactionHandle {
   const timing = { timeoutMs };
-  /** The time of a commit is shared with the reads before it. */
+  /** The commit shares its timeout with the preceding read-back. */
   const half = { timeoutMs: timeoutMs / 2 };
   const written = new Map<string, string | undefined>();
   const write = (key: Uint8Array, value: Uint8Array): void => {
     const draft = random.below(4);
-    if (draft === 0) void txn.put(key, bytesOf('draft')).catch(heardAtCommit);
-    if (draft === 1) void txn.delete(key).catch(heardAtCommit);
-    void txn.put(key, value).catch(heardAtCommit);
+    if (draft === 0) void txn.put(key, bytesOf('draft')).catch(reportedAtCommit);
+    if (draft === 1) void txn.delete(key).catch(reportedAtCommit);
+    void txn.put(key, value).catch(reportedAtCommit);
     written.set(textOf(key), textOf(value));
   };
-  /** What is not as it was written. */
+  /** Describes the first key that does not read back as it was written. */
   const readBack = async (): Promise<string | undefined> => {
     const keys = [...written.keys()];
     const values = await txn.batchGet(keys.map(bytesOf), half);
@@ -68,7 +68,7 @@ function handleOf(txn: PipelinedTransaction, { timeoutMs, random, onBroken }: Pa
     put: write,
     insert: write,
     delete(key) {
-      void txn.delete(key).catch(heardAtCommit);
+      void txn.delete(key).catch(reportedAtCommit);
       written.set(textOf(key), undefined);
     },
     getForUpdate: () => isUnsupported('locks'),
@@ -84,8 +84,8 @@ function handleOf(txn: PipelinedTransaction, { timeoutMs, random, onBroken }: Pa
     async commit() {
       const mistake = random.below(2) === 0 ? await readBack() : undefined;
       await txn.commit(half);
-      // One that others have rolled back meanwhile sees its writes no more, and cannot commit.
-      if (mistake !== undefined) onBroken(new InvariantViolation(`${txn.startTs} ${mistake}, and commits`));
+      // A transaction that another one rolled back no longer sees its writes, but then its commit must fail.
+      if (mistake !== undefined) onViolation(new InvariantViolation(`${txn.startTs} ${mistake}, and commits`));
     },
   };
 }
@@ -94,6 +94,6 @@ function isUnsupported(what: string): Promise<never> {
   return Promise.reject(new InvalidArgumentError('workload', `one without ${what}`));
 }
 
-function heardAtCommit(): void {
-  // What a flush failed with ends the transaction, and is told by whichever call comes next.
+function reportedAtCommit(): void {
+  // A failed flush fails the transaction, and the next call reports the error.
 }

@@ -4,7 +4,7 @@ import { commands, kvrpcpb } from '@tikv-client/kvproto';
 import type { Random } from '@tikv-client/runtime';
 import type { TikvClient } from 'tikv-client';
 import { bytesOf, elementsOf, textOf } from '@tikv-client/workloads';
-import { Crashed, Life, demandExpected } from './life.js';
+import { Crashed, Life, assertExpected } from './life.js';
 import { NoAnswer } from './store-caller.js';
 import type { StoreCaller } from './store-caller.js';
 import { lists } from './txn-keys.js';
@@ -22,7 +22,7 @@ interface Append {
   readonly deadline: number;
 }
 
-/** What became of a prewrite. `unknown`: its locks, if there are any, are left to whoever meets them. */
+/** The outcome of a prewrite. With `unknown`, any locks are left for other transactions to resolve. */
 type Outcome =
   | { readonly kind: 'committed'; readonly commitTs: bigint }
   | { readonly kind: 'refused' }
@@ -31,11 +31,11 @@ type Outcome =
 const meanPauseMs = 25;
 const timeoutMs = 1000;
 const lockTtls = [60, 300, 1500] as const;
-const longestCommitDelay = 2000n << 18n;
+const maxCommitDelay = 2000n << 18n;
 
 /**
- * Appends to lists by async commit and one-phase commit, which the client does not choose by itself: the stores compute the commit
- * timestamps, from what they let others read. Whatever goes wrong it leaves its locks where they are, as one that has died.
+ * Appends to lists with hand-built async commit and 1PC requests, for which the stores compute the commit timestamp
+ * from the reads that they have served. After any failure it abandons its locks, like a crashed client.
  */
 export class ShortCommitSession {
   readonly #parts: Parts;
@@ -50,7 +50,7 @@ export class ShortCommitSession {
     const { clock, random, host } = this.#parts;
     while (this.#calls < calls) {
       if (random.below(3) > 0) await clock.sleep(random.next() * 2 * meanPauseMs);
-      const keys = drawLists(random);
+      const keys = randomLists(random);
       const client = await host.client();
       await this.#append(client, keys, new Life(this.#parts, timeoutMs, () => (this.#calls += 1)));
     }
@@ -83,7 +83,7 @@ export class ShortCommitSession {
       if (outcome.kind === 'unknown') return recorded.info({ startTs });
       recorded.ok({ steps: [...reads, ...appends], startTs, commitTs: outcome.commitTs });
     } catch (error) {
-      if (!(error instanceof NoAnswer)) demandExpected(error);
+      if (!(error instanceof NoAnswer)) assertExpected(error);
       recorded.info({ startTs });
     }
   }
@@ -97,12 +97,16 @@ export class ShortCommitSession {
     };
     const response = await caller.send(client, commands.KvPrewrite, key, request, append.deadline);
     if (response.onePcCommitTs > 0n) return { kind: 'committed', commitTs: response.onePcCommitTs };
-    // An earlier request may have been carried out meanwhile. A conflict stays; a lock goes, and a second copy may arrive after it.
+    // An earlier attempt may have been executed. A write conflict is permanent, but a lock may disappear before a
+    // duplicate arrives.
     const conflicts = response.errors.some(({ conflict }) => conflict !== undefined);
     return conflicts && sent === 1 ? { kind: 'refused' } : { kind: 'unknown' };
   }
 
-  /** Committed as soon as all locks are there; the commits of the keys may be left to others. */
+  /**
+   * Runs an async commit, which is committed once all locks are written. Committing the keys may be left to other
+   * transactions.
+   */
   async #async(client: TikvClient, append: Append, random: Random): Promise<Outcome> {
     const { caller } = this.#parts;
     const { keys, startTs, deadline } = append;
@@ -118,7 +122,7 @@ export class ShortCommitSession {
         (context) => prewriteOf(append, [key], { context, ...more }),
         deadline,
       );
-      // No timestamp: the store could not promise one, and the lock is one of two phases.
+      // Without a `minCommitTs`, the store has fallen back to a two-phase commit lock.
       if (response.errors.length > 0 || response.minCommitTs === 0n) return { kind: 'unknown' };
       if (response.minCommitTs > commitTs) commitTs = response.minCommitTs;
     }
@@ -133,7 +137,7 @@ export class ShortCommitSession {
             primaryKey: bytesOf(primary),
             useAsyncCommit: true,
           });
-        // It is committed whether or not this is heard.
+        // The transaction is committed whether or not this request succeeds.
         await caller.send(client, commands.KvCommit, key, request, deadline).catch(ignoreFailure);
       }
     }
@@ -141,8 +145,8 @@ export class ShortCommitSession {
   }
 }
 
-/** One list or two. */
-function drawLists(random: Random): readonly string[] {
+/** Picks one or two lists. */
+function randomLists(random: Random): readonly string[] {
   const first = random.below(lists.length);
   const second = (first + 1 + random.below(lists.length - 1)) % lists.length;
   return lists.filter((_, at) => at === first || (at === second && random.below(2) === 0));
@@ -167,7 +171,7 @@ function prewriteOf(
     lockTtl: BigInt(lockTtlMs),
     txnSize: BigInt(keys.length),
     minCommitTs: startTs + 1n,
-    maxCommitTs: startTs + longestCommitDelay,
+    maxCommitTs: startTs + maxCommitDelay,
     useAsyncCommit: true,
     tryOnePc,
     secondaries: secondaries.map(bytesOf),

@@ -5,19 +5,22 @@ import type { Channel, Transport } from '@tikv-client/transport';
 import type { TikvClient } from 'tikv-client';
 import { borderOf } from './txn-keys.js';
 
-interface Answer {
+interface RegionResponse {
   readonly regionError?: errorpb.Error | undefined;
 }
 
 const attemptMs = 400;
 const retryMs = 20;
 
-/** Nobody knows whether the request was carried out. */
+/** The error for a request whose outcome is unknown. */
 export class NoAnswer extends Error {
   override readonly name = 'NoAnswer';
 }
 
-/** Sends single requests to the leader of a key as PD knows it: a client of the least kind, for what `TikvClient` does not choose. */
+/**
+ * A minimal client that sends single requests to a key's leader according to PD, for requests that `TikvClient` would
+ * not send.
+ */
 export class StoreCaller {
   readonly #transport: Transport;
   readonly #clock: Clock;
@@ -28,8 +31,11 @@ export class StoreCaller {
     this.#clock = clock;
   }
 
-  /** Asks again after region errors and lost answers, the latter marked as a repeat. Throws `NoAnswer`, or what PD failed with. */
-  async send<Req, Res extends Answer>(
+  /**
+   * Sends a request, and retries after region errors and lost responses. The latter set `isRetryRequest`. Throws
+   * `NoAnswer` or PD's error.
+   */
+  async send<Req, Res extends RegionResponse>(
     client: TikvClient,
     command: Command<Req, Res>,
     key: string,

@@ -2,7 +2,7 @@ import { encodeBytes } from '@tikv-client/codec';
 import { bank, bytesOf, listAppend, registers as registersOf } from '@tikv-client/workloads';
 import type { TransactionWorkload } from '@tikv-client/workloads';
 
-/** Accounts of the bank, each with the same money to begin with. */
+/** The bank's accounts, which all have the same opening balance. */
 const accounts: readonly string[] = ['a0', 'a1', 'a2', 'a2\0', 'a3', 'a4', 'a5', 'a6'];
 const openingBalance = 100;
 
@@ -15,20 +15,20 @@ const registers: readonly string[] = ['qr0', 'qr1', 'qr1\0', 'qr2', 'qr3', 'qr4'
 const transfers = bank({ accounts, openingBalance, largestTransfer: 20, records: 'x/' });
 const appends = listAppend({ lists });
 
-/** What the sessions do, each with its share of a hundred transactions; the others read everything. */
+/** The workloads, each with its percentage of the transactions. The remaining transactions read everything. */
 export const workloads: ReadonlyArray<readonly [workload: TransactionWorkload, share: number]> = [
   [transfers, 34],
   [appends, 32],
   [registersOf({ registers }), 16],
 ];
 
-/** Those that pipelined transactions can do: they neither scan nor lock. */
+/** The workloads that pipelined transactions can run, which neither scan nor lock. */
 export const pipelinedWorkloads = [transfers, appends] as const;
 
-/** Where the cluster is split before the sessions begin. */
+/** The split keys before the sessions begin. */
 export const firstSplits: readonly string[] = ['a2', 'l1', 'qr'];
 
-/** Where faults split it later: at keys, right after them, and between. */
+/** The split keys of faults: at keys, right after keys, and between them. */
 export const laterSplits: readonly string[] = [
   'a1',
   'a2\0',
@@ -43,7 +43,7 @@ export const laterSplits: readonly string[] = [
   'x/c1',
 ];
 
-/** The border of a region that begins with a key. */
+/** Returns the boundary of a region that begins with a key. */
 export function borderOf(key: string): Uint8Array {
   return encodeBytes(bytesOf(key));
 }

@@ -36,13 +36,13 @@ import { borderOf, firstSplits, laterSplits, workloads } from './txn-keys.js';
 import { runTxnSession } from './txn-session.js';
 import type { TxnSessionParts } from './txn-session.js';
 
-/** How long the locks of each client live: `prewritten` without, `pessimistic` with a heartbeat. */
+/** The lock TTLs of each client in milliseconds. `prewritten` locks have no heartbeat, and `pessimistic` ones do. */
 const lives = [
   { prewritten: 3000, pessimistic: 4000 },
   { prewritten: 60, pessimistic: 120 },
   { prewritten: 250, pessimistic: 600 },
 ] as const;
-const longestLifeMs = 4000;
+const maxLockTtlMs = 4000;
 const sessionsPerClient = 3;
 const callsPerSession = 49;
 const callsPerPipelinedSession = 24;
@@ -51,16 +51,19 @@ const shortCommitSessions = 2;
 const callsPerShortCommitSession = 33;
 const stores = 3;
 const pds = 3;
-const mostClockOffsetMs = 6 * 3_600_000;
+const maxClockOffsetMs = 6 * 3_600_000;
 const faultsWithinMs = 1200;
-/** Clients ask a store to wait no longer than this for a lock, and ask again. */
-const longestLockWaitMs = 2_000;
-const healedReadMs = longestLifeMs + 3000;
+/** The maximum time that a lock request waits on a store before the client retries. */
+const maxLockWaitMs = 2_000;
+const healedReadMs = maxLockTtlMs + 3000;
 const afterCloseMs = 60_000;
-/** What the deadline wheel may add to a deadline, and then some. */
+/** The tolerance for a late deadline: the deadline wheel's resolution plus a margin. */
 const deadlineSlackMs = 50;
 
-/** What transactional clients meet. Of times of the past they alone hear: a cluster that takes them for true is another matter. */
+/**
+ * The faults of the transaction scenario. Only clients get stale timestamps, because a cluster that accepts them is out
+ * of scope.
+ */
 export const txnFaults: FaultMix = {
   always: [...commonFaults.always, 'crash-client', 'stale-timestamps'],
   sometimes: [
@@ -74,7 +77,7 @@ export const txnFaults: FaultMix = {
   extra: 6,
 };
 
-/** RPCs that get lost, come late or fail. */
+/** The RPCs that are dropped, delayed or failed. */
 const methods = [
   'KvPrewrite',
   'KvPrewrite',
@@ -98,10 +101,12 @@ const methods = [
 ];
 
 /**
- * Real clients on a real cluster over a network that misbehaves, by clocks that are wrong: transactions, optimistic, pessimistic and
- * pipelined, of short and long lives, transfer money, append to lists and write registers, while regions split, leaders move, stores restart, clients die and messages
- * get lost, late or doubled. Fails when a transaction is not atomic, not isolated, not what its client was told; when a call
- * outlives its deadline; and when locks cannot be got rid of.
+ * Real clients with skewed clocks on a real cluster over a faulty network. Optimistic, pessimistic and pipelined
+ * transactions with short and long lock TTLs transfer money, append to lists and write registers. Meanwhile regions
+ * split, leaders move, stores restart, clients crash, and messages are lost, delayed or duplicated.
+ *
+ * The run fails if a transaction is not atomic or isolated, its reported outcome is wrong, a call exceeds its deadline,
+ * or locks cannot be resolved.
  */
 export function txnScenario(options: ScenarioOptions = {}): Scenario {
   return tikvScenario('txn', options, (world, startCluster) => new TxnRun(world, options).run(startCluster));
@@ -120,9 +125,9 @@ export class TxnRun {
   readonly #recorder: TransactionRecorder;
   readonly #rewind: TsoRewind;
   readonly #order = new CommitOrder();
-  /** When the workloads found everything in place. */
+  /** The commit timestamp of the workloads' initial data. */
   #openedAt = 0n;
-  #broken: InvariantViolation | undefined;
+  #violation: InvariantViolation | undefined;
 
   constructor(world: World, options: ScenarioOptions, companion?: TxnCompanion) {
     this.#companion = companion;
@@ -165,7 +170,7 @@ export class TxnRun {
     await this.#openBank(hosts);
     await this.#companion?.start(cluster, hosts);
 
-    // The last host is that of the sessions that commit in their own way.
+    // The last host runs the sessions with hand-built commits.
     const callers = hosts.slice(-1).map(({ machine }) => new StoreCaller(machine.network, machine.clock));
     const clients = hosts.length - callers.length;
     const sessions = hosts.flatMap((host, at) => {
@@ -175,19 +180,19 @@ export class TxnRun {
     await Promise.all([this.#disturb(cluster, listener, hosts), ...sessions, this.#companion?.work()]);
     await this.#companion?.settle();
 
-    this.#demandUnbroken();
+    this.#assertNoViolation();
     const opened = await Promise.all(hosts.map((host) => host.client()));
     await this.#readEverything(opened);
     await this.#cleanUp(cluster, opened);
-    await this.#judge(cluster, opened);
-    this.#demandUnbroken();
+    await this.#check(cluster, opened);
+    this.#assertNoViolation();
     await this.#companion?.check();
     totals?.count('simulatedMs', clock.monotonic());
 
     for (const caller of callers) caller.close();
     await Promise.all(opened.map((client) => client.close()));
     await cluster.close();
-    // Packets and copies of requests that are still on their way get lost meanwhile; what is set again and again stays.
+    // Packets and duplicates in flight expire meanwhile, so only leaked periodic timers remain.
     await clock.sleep(afterCloseMs);
     if (clock.pendingTimers > 0)
       throw new InvariantViolation(`${clock.pendingTimers} timers are left after closing everything`);
@@ -213,10 +218,10 @@ export class TxnRun {
     return hosts;
   }
 
-  /** Its clock is hours from the truth, and too fast or too slow. */
+  /** Starts a machine whose clock is off by hours, and runs fast or slow. */
   #startMachine(name: string, random: Random): Machine {
     const machine = this.#world.start(name);
-    const wallMs = (random.next() - 0.5) * 2 * mostClockOffsetMs;
+    const wallMs = (random.next() - 0.5) * 2 * maxClockOffsetMs;
     this.#world.skew(name, { wallMs, rate: 1 + (random.next() - 0.5) * 2 * maxClockDrift });
     return machine;
   }
@@ -237,7 +242,7 @@ export class TxnRun {
         apiVersion: 'v1',
         timeoutMs: 2000,
         attemptTimeoutMs: 1000,
-        // What is still going on in a client that dies is not waited for.
+        // A crashing client does not wait for its background work.
         txn: {
           managedLockTtlMs,
           closeGraceMs: 0,
@@ -303,7 +308,7 @@ export class TxnRun {
       onCall: (call) => this.#ended(call),
       onWrite: () => this.#world.countOperations(),
       onStaleRead: () => this.#options.totals?.count('staleReads'),
-      onBroken: (promise) => (this.#broken ??= promise),
+      onViolation: (violation) => (this.#violation ??= violation),
     };
   }
 
@@ -326,7 +331,7 @@ export class TxnRun {
       if (refusal !== undefined) this.#world.note(refusal);
     });
     this.#world.note('healed');
-    // At once, while the sessions go on: the first read after the faults has to get through.
+    // Read immediately, while the sessions continue, because the first read after the faults must succeed.
     await this.#readEverything(await Promise.all(hosts.map((host) => host.client())));
   }
 
@@ -336,14 +341,14 @@ export class TxnRun {
     this.#world.note(line);
     this.#options.totals?.count(outcome === 'ok' ? 'answered' : 'failed');
     if (elapsedMs > timeoutMs + deadlineSlackMs)
-      this.#broken ??= new InvariantViolation(`outlived its deadline: ${line}`);
+      this.#violation ??= new InvariantViolation(`outlived its deadline: ${line}`);
   }
 
-  #demandUnbroken(): void {
-    if (this.#broken !== undefined) throw this.#broken;
+  #assertNoViolation(): void {
+    if (this.#violation !== undefined) throw this.#violation;
   }
 
-  /** Every client reads everything; none may need a restart, or longer than the longest lock lives. */
+  /** Makes every client read everything. None may need a restart, or wait much longer than the longest lock TTL. */
   async #readEverything(opened: readonly TikvClient[]): Promise<void> {
     const { clock } = this.#world;
     const from = clock.monotonic();
@@ -357,7 +362,7 @@ export class TxnRun {
     this.#world.note(`reading everything took ${(clock.monotonic() - from).toFixed(1)} ms`);
   }
 
-  async #judge(cluster: EmbeddedCluster, [client]: readonly TikvClient[]): Promise<void> {
+  async #check(cluster: EmbeddedCluster, [client]: readonly TikvClient[]): Promise<void> {
     if (client === undefined) return;
     this.#order.demandKept();
     const { totals } = this.#options;
@@ -373,11 +378,11 @@ export class TxnRun {
     demandKept(invariants);
   }
 
-  /** Nobody is left who could hold a lock: once the locks have expired, one pass has to remove them all. */
+  /** Checks that one pass resolves all remaining locks, now that no transaction is running. */
   async #cleanUp(cluster: EmbeddedCluster, opened: readonly TikvClient[]): Promise<void> {
     for (const client of opened) await client.txn.backgroundIdle();
-    // A request whose caller has gone may wait at a store until then, and is given the lock if it becomes free.
-    await this.#world.clock.sleep(longestLockWaitMs);
+    // A request whose caller is gone may wait on a store this long, and gets the lock if it becomes free.
+    await this.#world.clock.sleep(maxLockWaitMs);
     const left = cluster.locks().length;
     this.#options.totals?.count('locksLeft', left);
     const [client] = opened;

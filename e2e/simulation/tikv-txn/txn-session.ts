@@ -14,63 +14,63 @@ import { watchedTarget } from './watched-target.js';
 export interface TxnSessionParts extends LifeParts {
   readonly random: SeededRandom;
   readonly recorder: TransactionRecorder;
-  /** Of all sessions. */
+  /** The commit order check, which all sessions share. */
   readonly order: CommitOrder;
-  /** The commit timestamp of what the workloads begin with: nothing was there before. */
+  /** The commit timestamp of the workloads' initial data. */
   readonly openedAt: bigint;
-  /** Told of snapshots of the past that any replica may answer. */
+  /** Called for each stale snapshot, which any replica may serve. */
   readonly onStaleRead: () => void;
 }
 
-/** Short ones end while faults last, long ones outlive them. */
+/** Short timeouts expire during faults, and long ones outlast them. */
 const timeouts = [300, 1000, 3000] as const;
 const replicas = ['leader', 'follower', 'mixed'] as const;
 const meanPauseMs = 25;
 const inTurnOneOf = 8;
-/** The least may be younger than what stores know to be final. */
-const staleness = { leastMs: 3, oftenBelowMs: 60, mostMs: 600 } as const;
+/** The range of staleness. The minimum may be newer than the stores' resolved timestamp. */
+const staleness = { minMs: 3, oftenBelowMs: 60, maxMs: 600 } as const;
 
-/** One of several that use a client at once: transactions one after the other, until so many calls have been made. */
+/** Runs transactions in sequence until `calls` calls have been made. Several sessions share one client. */
 export async function runTxnSession(parts: TxnSessionParts, calls: number): Promise<void> {
   const { clock, random, host, name, recorder, order } = parts;
   const session = new TransactionSession({ name, recorder });
   const turns = random.fork('turns');
   let made = 0;
   while (made < calls) {
-    // Bursts now and then: contention is where the bugs are.
+    // Occasional bursts create the contention that exposes bugs.
     if (random.below(3) > 0) await clock.sleep(random.next() * 2 * meanPauseMs);
     const timeoutMs = pick(random, timeouts);
     const client = await host.client();
     const life = new Life(parts, timeoutMs, () => (made += 1));
-    const workload = drawWorkload(random);
+    const workload = randomWorkload(random);
     try {
       if (turns.below(inTurnOneOf) === 0) {
         await commitInTurn(watchedTarget(txnTargetOf(client, { timeoutMs }), life, order), name);
       }
       if (workload === undefined) {
         const reads = txnTargetOf(client, { timeoutMs, replicaRead: pick(random, replicas) });
-        const past = turns.below(3) > 0 ? reads : staleReads(parts, client, timeoutMs, drawStaleness(turns));
+        const past = turns.below(3) > 0 ? reads : staleReads(parts, client, timeoutMs, randomStaleness(turns));
         const target = watchedTarget(past, life, order);
         const all = workloads.map(([one]) => one);
         await session.observe(target, all, { byScan: random.below(2) === 0 });
       } else {
         const target = watchedTarget(txnTargetOf(client, { timeoutMs }), life, order);
-        await session.run(target, workload.draw(random), drawStyle(random));
+        await session.run(target, workload.draw(random), randomStyle(random));
       }
     } catch (error) {
-      // What a call failed with has been judged where it was made.
+      // Any other error has already been checked where the call was made.
       if (error instanceof InvariantViolation) throw error;
     }
   }
 }
 
-/** Half of them are so young that a replica may lack some of what it is asked for. */
-function drawStaleness(random: Random): number {
-  const { leastMs, oftenBelowMs, mostMs } = staleness;
-  return leastMs + random.below((random.below(2) === 0 ? oftenBelowMs : mostMs) - leastMs);
+/** Picks a staleness. Half are so small that a replica may not have the data yet. */
+function randomStaleness(random: Random): number {
+  const { minMs, oftenBelowMs, maxMs } = staleness;
+  return minMs + random.below((random.below(2) === 0 ? oftenBelowMs : maxMs) - minMs);
 }
 
-/** Snapshots of the past, which the nearest replica answers by itself where its data is final. */
+/** Returns a target with stale snapshots, which the nearest replica serves locally if its resolved timestamp allows. */
 function staleReads(
   { openedAt, onStaleRead }: TxnSessionParts,
   client: TikvClient,
@@ -84,7 +84,7 @@ function staleReads(
         {
           begin: (options) => client.begin(options),
           runTransaction: (work, options) => client.runTransaction(work, options),
-          // A client that heard of the time late takes now for a time long ago.
+          // A client whose last timestamp was delayed may compute a time before the initial data.
           snapshot: async () => {
             const half = { timeoutMs: timeoutMs / 2 };
             const past = await client.snapshot({ ...half, staleRead: true, stalenessMs });
@@ -98,7 +98,7 @@ function staleReads(
   };
 }
 
-function drawStyle(random: Random): SessionStyle {
+function randomStyle(random: Random): SessionStyle {
   return {
     mode: random.below(2) === 0 ? 'optimistic' : 'pessimistic',
     ends: random.below(3) === 0 ? 'client' : 'caller',
@@ -107,8 +107,8 @@ function drawStyle(random: Random): SessionStyle {
   };
 }
 
-/** Undefined: everything is read. */
-function drawWorkload(random: Random): TransactionWorkload | undefined {
+/** Picks a workload, or `undefined` for a read of everything. */
+function randomWorkload(random: Random): TransactionWorkload | undefined {
   let rest = random.below(100);
   for (const [workload, share] of workloads) {
     rest -= share;

@@ -2,7 +2,7 @@ import type { TransactionBody, TransactionHandle, TxnReads, TxnTarget } from '@t
 import type { CommitOrder } from './commit-order.js';
 import type { Life } from './life.js';
 
-/** A target whose every call is timed, counted and judged, and dies with the process it was made in. */
+/** Wraps a target so that every call is timed, counted and checked, and fails if its process crashes. */
 export function watchedTarget(target: TxnTarget, life: Life, order: CommitOrder): TxnTarget {
   const reads = (from: TxnReads, inner: boolean): TxnReads => ({
     get: (key) => life.call('get', () => from.get(key), inner),

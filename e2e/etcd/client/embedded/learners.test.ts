@@ -7,7 +7,7 @@ beforeEach(async () => {
 });
 afterEach(() => etcd.close());
 
-test('a follower promotes a learner for root and for nobody else (etcd-io/etcd#20757)', async () => {
+test('a follower promotes a learner only for root (etcd-io/etcd#20757)', async () => {
   const { auth } = etcd.client();
   for (const user of ['root', 'app']) await auth.addUser(user, 'secret');
   await auth.addRole('root');

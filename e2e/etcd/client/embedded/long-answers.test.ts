@@ -3,7 +3,7 @@ import { createEtcdCluster } from '@tikv-client/etcd-raft';
 import { createGrpcTransport } from '@tikv-client/transport';
 import { expect, onTestFinished, test } from 'vitest';
 
-test('a write whose answer is too long for its client was carried out, and is no refusal', async () => {
+test('a write whose response is too large for the client was executed, and is not reported as rejected', async () => {
   const cluster = await createEtcdCluster({ members: 1 });
   const client = createEtcdClient({ endpoints: cluster.endpoints, channel: { maxReceiveBytes: 1_000 } });
   onTestFinished(async () => {
@@ -15,7 +15,7 @@ test('a write whose answer is too long for its client was carried out, and is no
   expect((await client.get('key'))?.text).toBe('new');
 });
 
-test('a backup that is read slowly waits at the member, and other calls do not', async () => {
+test('a slowly read backup applies backpressure to the member without delaying other calls', async () => {
   const cluster = await createEtcdCluster({ members: 1 });
   const transport = createGrpcTransport();
   let arrived = 0;

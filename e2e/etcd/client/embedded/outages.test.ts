@@ -13,7 +13,7 @@ beforeEach(async () => {
 afterEach(() => etcd.close());
 const run = <T>(work: Promise<T>): Promise<T> => etcd.run(work);
 
-test('reads in a hurry leave the writes beside them alone', async () => {
+test('reads with short timeouts do not affect concurrent writes', async () => {
   etcd.link = (from, to) => ({ delayMs: from === 'client' || to === 'client' ? 50 : 1 });
   const writing = client.put('a', '2');
   const hasty = Array.from({ length: 4 }, () => client.get('a', { timeoutMs: 10 }).catch((error: unknown) => error));
@@ -21,7 +21,7 @@ test('reads in a hurry leave the writes beside them alone', async () => {
   await expect(run(writing)).resolves.toMatchObject({ previous: undefined });
 });
 
-test('members without a leader are asked again over the same connections', async () => {
+test('members without a leader are retried over the same connections', async () => {
   const [, ...others] = etcd.cluster.members;
   let connects = 0;
   for (const { name } of others) await run(etcd.cluster.killMember(name));
@@ -37,7 +37,7 @@ test('members without a leader are asked again over the same connections', async
   expect((await run(client.get('a')))?.text).toBe('1');
 });
 
-test('a scan that nobody wants any more ends at once, whoever is silent', async () => {
+test('an abandoned scan ends immediately, even if members are silent', async () => {
   etcd.link = () => 'stall';
   const scan = client.scan({ prefix: '' });
   const reading = scan.next();
@@ -49,7 +49,7 @@ test('a scan that nobody wants any more ends at once, whoever is silent', async 
   etcd.network.wake();
 });
 
-test('a watch hears that its cluster was restored from before what it has seen (etcd-io/etcd#14303)', async () => {
+test('a watch detects that its cluster was restored to an earlier revision (etcd-io/etcd#14303)', async () => {
   const watch = await run(client.watch({ prefix: '' }));
   for (let place = 0; place < 20; place += 1) await run(client.put('a', `${place}`));
   for (let seen = 0; seen < 20;) seen += (await run(watch.next())).value!.events.length;
@@ -57,12 +57,12 @@ test('a watch hears that its cluster was restored from before what it has seen (
   const { clock, network: transport } = etcd;
   etcd.cluster = await run(createEtcdCluster({ members: 3 }, { clock, transport }));
   await expect(run(watch.next())).rejects.toMatchObject({ kind: 'futureRevision' });
-  // The same in a program that was not there meanwhile.
+  // The same holds for a watch that is opened only after the restore.
   const late = await run(client.watch({ prefix: '' }, { from: 22n }));
   await expect(run(late.next())).rejects.toMatchObject({ kind: 'futureRevision' });
 });
 
-test('a watch on a member that lags goes on', async () => {
+test('a watch continues on a member that lags', async () => {
   const [first, second, third] = etcd.cluster.members;
   const watch = await run(client.watch('a'));
   etcd.cluster.partitionMember(third!.name);
@@ -79,7 +79,7 @@ test('a watch on a member that lags goes on', async () => {
   expect((await run(watch.next())).value!.events.map(({ kv }) => kv.text)).toEqual(['after']);
 });
 
-test('a watch that is asked for after an outage does not wait for the pauses of the one before', async () => {
+test('a watch opened after an outage does not inherit the backoff of the previous one', async () => {
   etcd.link = (from, to) => (from === 'client' || to === 'client' ? 'drop-connection' : { delayMs: 1 });
   await expect(run(client.watch('a', { timeoutMs: 3_000 }))).rejects.toMatchObject({ code: 'DEADLINE_EXCEEDED' });
   etcd.link = undefined;
@@ -92,21 +92,21 @@ test.each<[string, (one: EtcdClient) => Promise<unknown>]>([
   ['read', (one) => one.get('a')],
   ['write', (one) => one.put('a', '2')],
   ['watch', (one) => one.watch('a')],
-])('a member that is off costs the first %s of a client less than half a second', async (_, call) => {
+])('a member that is down costs the first %s of a client less than half a second', async (_, call) => {
   etcd.cutOff({ members: etcd.cluster.endpoints.slice(0, 1) });
   const startedAt = etcd.clock.monotonic();
   await run(call(etcd.client({}, 'new')));
   expect(etcd.clock.monotonic() - startedAt).toBeLessThan(500);
 });
 
-test('a call that nobody can be reached for says so', async () => {
+test('a call reports that no member is reachable', async () => {
   etcd.cutOff({});
   const call = run(etcd.client({}, 'new').put('a', '2', { timeoutMs: 1_000 }));
   await expect(call).rejects.toThrow(/no connection within \d+ ms/);
   etcd.heal();
 });
 
-test('a write without an answer keeps only itself waiting, and not for its whole time', async () => {
+test('a write without a response does not delay later calls, and fails before its timeout', async () => {
   etcd.cutOff({ members: etcd.cluster.endpoints.slice(0, 1) });
   const startedAt = etcd.clock.monotonic();
   const hanging = client.put('a', '2', { timeoutMs: 60_000 }).catch((error: unknown) => error);
@@ -118,7 +118,7 @@ test('a write without an answer keeps only itself waiting, and not for its whole
   expect(etcd.clock.monotonic() - startedAt).toBeLessThan(9_000);
 });
 
-test('a member that was asked by name alone gets no other calls', async () => {
+test('a member that was only addressed by name gets no other calls', async () => {
   const [own, , other] = etcd.cluster.endpoints as [string, string, string];
   const narrow = etcd.client({ endpoints: own }, 'narrow');
   await run(narrow.maintenance.status({ endpoint: other }));
@@ -127,7 +127,7 @@ test('a member that was asked by name alone gets no other calls', async () => {
   expect((await run(client.get('a')))?.text).toBe('1');
 });
 
-test('an address where something else answers costs no call', async () => {
+test('an endpoint that is not an etcd member fails no call', async () => {
   const web = await run(etcd.network.listen({}, { address: 'web:80' }));
   const astray = etcd.client({ endpoints: ['web:80', ...etcd.cluster.endpoints] });
   await run(astray.put('a', '2'));

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { EmbeddedEtcd } from '../embedded-etcd.js';
 
-test('a restart of one member after the other fails no write, doubles none and holds nobody up for long', async () => {
+test('a rolling restart fails no write, duplicates none and delays none for long', async () => {
   const etcd = await EmbeddedEtcd.start({ members: 3, withUsers: false });
   onTestFinished(() => etcd.close());
   const { clock, cluster } = etcd;
@@ -19,7 +19,7 @@ test('a restart of one member after the other fails no write, doubles none and h
         (error: unknown) => failures.push(error),
       );
       longest = Math.max(longest, clock.monotonic() - began);
-      // Not in step with each other, so that some are under way whenever a member stops.
+      // Stagger the writers, so that some writes are in flight whenever a member stops.
       await clock.sleep((7 * writer + 3 * number) % 20);
     }
   });
@@ -30,7 +30,7 @@ test('a restart of one member after the other fails no write, doubles none and h
   isOver = true;
   await etcd.run(Promise.all(writers));
   expect(failures).toEqual([]);
-  // A member that comes back hears of its leader with the next heartbeat, and clients may wait for it.
+  // A restarted member learns its leader with the next heartbeat, and clients may have to wait for that.
   expect(longest).toBeLessThan(110);
   const versions: bigint[] = [];
   const reading = async (): Promise<void> => {
