@@ -73,7 +73,11 @@ const cases: ReadonlyArray<readonly [name: string, ok: boolean, history: string]
   ['a loser that names the winner', true, 'A 1 4 cas . a\nB 1 4 cas! . b a'],
   ['a loser that found what it expected', false, 'A 1 2 put a\nB 3 4 cas! a b a'],
   ['a loser without a reported value needs another value', false, 'A 1 2 put a\nB 3 4 cas! a b'],
-  ['a loser without a reported value, explained by an unread open write', true, 'A 1 2 put a\nC 2 - put c\nB 3 4 cas! a b'],
+  [
+    'a loser without a reported value, explained by an unread open write',
+    true,
+    'A 1 2 put a\nC 2 - put c\nB 3 4 cas! a b',
+  ],
   [
     'an open compare-and-swap explains a value, through another open one',
     true,

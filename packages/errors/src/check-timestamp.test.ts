@@ -2,9 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { InvalidArgumentError, checkTimestamp } from './index.js';
 
 describe('checkTimestamp', () => {
-  test.each([1n, 100n, 10n ** 12n - 1n, 10n ** 13n, 1_795_256_809_956n << 18n, 2n ** 64n - 1n])('accepts %i', (value) => {
-    expect(checkTimestamp('startTs', value)).toBe(value);
-  });
+  test.each([1n, 100n, 10n ** 12n - 1n, 10n ** 13n, 1_795_256_809_956n << 18n, 2n ** 64n - 1n])(
+    'accepts %i',
+    (value) => {
+      expect(checkTimestamp('startTs', value)).toBe(value);
+    },
+  );
 
   test('accepts 0 where it means no timestamp', () => {
     expect(checkTimestamp('safePoint', 0n, 0n)).toBe(0n);

@@ -72,14 +72,11 @@ test('a connection that breaks returns its unsent calls', () => {
   pair.close();
 });
 
-test.each(['client', 'server'] as const)(
-  'corrupted bytes sent to a %s throw nothing, and every call ends',
-  (to) => {
-    const random = new SeededRandom(20_260);
-    let inputs = 0;
-    while (inputs < 250) inputs += spoiledConversation(random, to);
-  },
-);
+test.each(['client', 'server'] as const)('corrupted bytes sent to a %s throw nothing, and every call ends', (to) => {
+  const random = new SeededRandom(20_260);
+  let inputs = 0;
+  while (inputs < 250) inputs += spoiledConversation(random, to);
+});
 
 test.each([0.2, 1, 59.9, 60, 1234, 4999.98, 100_000_000, 1e13])(
   'a timeout of %d ms is sent rounded up by at most 5 percent',

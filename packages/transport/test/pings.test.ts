@@ -67,26 +67,23 @@ test.each(implementations)('%s pings a connection while calls run, and never wit
   expect(pings.slice(0, -1)).toEqual(before);
 });
 
-test.each(implementations)(
-  '%s reports excess pings to the logger, and not to the console',
-  async (implementation) => {
-    const { address, open } = await countingServer();
-    const printed = vi.spyOn(console, 'error').mockImplementation(() => {});
-    onTestFinished(() => printed.mockRestore());
-    const lines: [string, LogFields | undefined][] = [];
-    const note = (message: string, fields?: LogFields) => void lines.push([message, fields]);
-    const channel = createGrpcTransport({
-      implementation,
-      logger: { debug: note, info: note, warn: note, error: note },
-    }).open(address);
-    onTestFinished(() => channel.close());
-    channel.stream('/x/Open', { deadline: Infinity }, nothing);
-    while (open[0] === undefined) await systemClock.sleep(1);
-    open[0].goaway(constants.NGHTTP2_ENHANCE_YOUR_CALM, 0, Buffer.from('too_many_pings'));
-    while (!lines.some(([message]) => message.includes('excess pings'))) await systemClock.sleep(1);
-    expect(printed).not.toHaveBeenCalled();
-  },
-);
+test.each(implementations)('%s reports excess pings to the logger, and not to the console', async (implementation) => {
+  const { address, open } = await countingServer();
+  const printed = vi.spyOn(console, 'error').mockImplementation(() => {});
+  onTestFinished(() => printed.mockRestore());
+  const lines: [string, LogFields | undefined][] = [];
+  const note = (message: string, fields?: LogFields) => void lines.push([message, fields]);
+  const channel = createGrpcTransport({
+    implementation,
+    logger: { debug: note, info: note, warn: note, error: note },
+  }).open(address);
+  onTestFinished(() => channel.close());
+  channel.stream('/x/Open', { deadline: Infinity }, nothing);
+  while (open[0] === undefined) await systemClock.sleep(1);
+  open[0].goaway(constants.NGHTTP2_ENHANCE_YOUR_CALM, 0, Buffer.from('too_many_pings'));
+  while (!lines.some(([message]) => message.includes('excess pings'))) await systemClock.sleep(1);
+  expect(printed).not.toHaveBeenCalled();
+});
 
 test('calls that time out do not exceed the ping limit of the server', async () => {
   const server = createServer();

@@ -58,28 +58,31 @@ test.each(['plain', 'secure'])('a connection is handed over with all bytes recei
   socket.destroy();
 });
 
-test.each(['plain', 'secure'])('a declined upgrade is served as an ordinary request, with its body: %s', async (way) => {
-  const { Agent: SecureAgent } = await import('node:https');
-  const agent = new (way === 'plain' ? Agent : SecureAgent)({ keepAlive: true, maxSockets: 1 });
-  const ports = new Set<number | undefined>();
-  for (let round = 0; round < 12; round += 1) {
-    const asked = (way === 'plain' ? ask : askSecurely)({
-      ...optionsOf(way),
-      agent,
-      method: 'POST',
-      path: '/page',
-      headers: { connection: 'Upgrade, HTTP2-Settings', upgrade: 'h2c', 'http2-settings': 'AAMAAABk' },
-    });
-    asked.end('x'.repeat(100_000));
-    const [response] = (await once(asked, 'response')) as [AsyncIterable<Buffer>];
-    ports.add(asked.socket?.localPort);
-    let body = '';
-    for await (const chunk of response) body += String(chunk);
-    expect(body).toBe(`POST /page no upgrade ${'x'.repeat(100_000)}`);
-  }
-  agent.destroy();
-  expect(ports.size).toBe(1);
-});
+test.each(['plain', 'secure'])(
+  'a declined upgrade is served as an ordinary request, with its body: %s',
+  async (way) => {
+    const { Agent: SecureAgent } = await import('node:https');
+    const agent = new (way === 'plain' ? Agent : SecureAgent)({ keepAlive: true, maxSockets: 1 });
+    const ports = new Set<number | undefined>();
+    for (let round = 0; round < 12; round += 1) {
+      const asked = (way === 'plain' ? ask : askSecurely)({
+        ...optionsOf(way),
+        agent,
+        method: 'POST',
+        path: '/page',
+        headers: { connection: 'Upgrade, HTTP2-Settings', upgrade: 'h2c', 'http2-settings': 'AAMAAABk' },
+      });
+      asked.end('x'.repeat(100_000));
+      const [response] = (await once(asked, 'response')) as [AsyncIterable<Buffer>];
+      ports.add(asked.socket?.localPort);
+      let body = '';
+      for await (const chunk of response) body += String(chunk);
+      expect(body).toBe(`POST /page no upgrade ${'x'.repeat(100_000)}`);
+    }
+    agent.destroy();
+    expect(ports.size).toBe(1);
+  },
+);
 
 test('responses are sent in request order, even behind a pending one', async () => {
   const { host, port } = optionsOf('plain');
