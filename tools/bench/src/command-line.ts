@@ -67,9 +67,9 @@ export async function parseCommandLine(args: readonly string[]): Promise<Command
   const { values, positionals } = parseArgs({ args: [...args], allowPositionals: true, options: flags });
   const { help, against, rounds: givenRounds, operations: givenOperations, ...passed } = values;
   if (help) return undefined;
-  refuseUnknown('bench', positionals, Object.keys(benches));
+  rejectUnknown('bench', positionals, Object.keys(benches));
   const servers = values.servers?.split(',');
-  refuseUnknown('server', servers ?? [], serverNames);
+  rejectUnknown('server', servers ?? [], serverNames);
   const operations = givenOperations?.split(',');
   const runs: Run[] = [];
   const known: string[] = [];
@@ -94,23 +94,23 @@ export async function parseCommandLine(args: readonly string[]): Promise<Command
     const roundArgs = [name, ...roundFlags.map(([flag, value]) => `--${flag}=${value}`)];
     runs.push({ name, code, settings, rounds, roundArgs });
   }
-  refuseUnknown('operation', operations ?? [], known);
+  rejectUnknown('operation', operations ?? [], known);
   return { runs, against: against === undefined ? undefined : resolveCommit(against) };
 }
 
-function refuseUnknown(what: string, given: readonly string[], known: readonly string[]): void {
+function rejectUnknown(what: string, given: readonly string[], known: readonly string[]): void {
   const unknown = given.filter((name) => !known.includes(name));
   if (unknown.length > 0) throw new Error(`unknown ${what} ${unknown.join(', ')}; known: ${known.join(', ')}`);
 }
 
-function wholeNumbers(flag: string, text: string | undefined, most: number): number[] | undefined {
-  return text?.split(',').map((one) => wholeNumber(flag, one, most));
+function wholeNumbers(flag: string, text: string | undefined, max: number): number[] | undefined {
+  return text?.split(',').map((one) => wholeNumber(flag, one, max));
 }
 
-function wholeNumber(flag: string, text: string, most = 10_000): number {
+function wholeNumber(flag: string, text: string, max = 10_000): number {
   const value = Number(text);
-  if (!Number.isInteger(value) || value < 1 || value > most) {
-    throw new Error(`${flag}: ${JSON.stringify(text)} is not an integer from 1 to ${most}`);
+  if (!Number.isInteger(value) || value < 1 || value > max) {
+    throw new Error(`${flag}: ${JSON.stringify(text)} is not an integer from 1 to ${max}`);
   }
   return value;
 }

@@ -6,10 +6,10 @@ import type { CommandLine } from './command-line.js';
 import { pinning } from './measure/processes.js';
 import { say } from './measure/tables.js';
 
-const asked = await commandLine();
-if (asked === undefined) process.stdout.write(await usage());
-else if (asked.against === undefined) await run(asked);
-else runAgainst(asked.against, asked.runs);
+const parsed = await commandLine();
+if (parsed === undefined) process.stdout.write(await usage());
+else if (parsed.against === undefined) await run(parsed);
+else runAgainst(parsed.against, parsed.runs);
 
 async function run({ runs }: CommandLine): Promise<void> {
   say(`Node ${process.version}, ${pinning()}; load average ${load()}`);

@@ -37,9 +37,9 @@ export async function judge(folder: string, { sources, mutants }: Instrumented):
         longestCpuMs: isSecond ? longestCpuMs.second : longestCpuMs.first,
       };
       const isWhole = await runTests(folder, plan, join(work, 'plan.json'));
-      const told = eventsIn(plan.events);
-      events.push(...told);
-      for (const event of told) if (event.kind === 'ended') ended.add(event.test);
+      const newEvents = eventsIn(plan.events);
+      events.push(...newEvents);
+      for (const event of newEvents) if (event.kind === 'ended') ended.add(event.test);
       if (isWhole) {
         const leftOut = events.flatMap((event) => (event.kind === 'ended' && event.leftOut ? [event.test] : []));
         if (isSecond || leftOut.length === 0) break;
@@ -47,7 +47,7 @@ export async function judge(folder: string, { sources, mutants }: Instrumented):
         for (const test of leftOut) ended.delete(test);
         continue;
       }
-      const last = told.at(-1);
+      const last = newEvents.at(-1);
       if (last?.kind !== 'try') throw new Error('the test process exited early while no mutant was active');
       hanging.add(last.mutant);
     }

@@ -17,7 +17,7 @@ const switches = ((globalThis as { __stryker__?: Switches }).__stryker__ ??= {})
 const plan = JSON.parse(readFileSync(process.env['MUTATE_PLAN'] ?? '', 'utf8')) as Plan;
 const settled = new Set(plan.settled);
 const ended = new Set(plan.ended);
-const tell = (event: TestEvent): void => appendFileSync(plan.events, `${JSON.stringify(event)}\n`);
+const emit = (event: TestEvent): void => appendFileSync(plan.events, `${JSON.stringify(event)}\n`);
 
 /**
  * Runs each test unmutated, then under every undetected mutant that it covers, and finally unmutated again. Modules are
@@ -51,7 +51,7 @@ export default class MutantRunner extends TestRunner {
       if (repeats > this.#mutants.length + 1) test.context.skip();
       return;
     }
-    tell({ kind: 'try', mutant });
+    emit({ kind: 'try', mutant });
     switches.activeMutant = mutant;
     switches.hitCount = 0;
     switches.hitLimit = 100 * (this.#hits[mutant] ?? 0) + 1000;
@@ -90,7 +90,7 @@ export default class MutantRunner extends TestRunner {
     if (mutant !== undefined) {
       if (!failed) return;
       settled.add(mutant);
-      tell({ kind: 'noticed', mutant, test: test.name });
+      emit({ kind: 'noticed', mutant, test: test.name });
     } else if (repeats === 0) {
       this.#hits = { ...switches.mutantCoverage?.perTest[test.id] };
       this.#covered = Object.keys(this.#hits);
@@ -101,12 +101,12 @@ export default class MutantRunner extends TestRunner {
     } else if (repeats === this.#mutants.length + 1) {
       const spoilt = this.#spoilt || failed;
       const { id, name } = test;
-      tell({ kind: 'ended', test: id, name, covered: this.#covered, spoilt, leftOut: this.#leftOut });
+      emit({ kind: 'ended', test: id, name, covered: this.#covered, spoilt, leftOut: this.#leftOut });
     }
   }
 
   override onAfterRunFiles(): void {
     super.onAfterRunFiles();
-    tell({ kind: 'static', mutants: Object.keys(switches.mutantCoverage?.static ?? {}) });
+    emit({ kind: 'static', mutants: Object.keys(switches.mutantCoverage?.static ?? {}) });
   }
 }

@@ -25,15 +25,17 @@ if (process.argv.includes('--help')) {
 }
 
 const length = process.argv.includes('--long') ? 'long' : 'short';
-const asked = process.argv.slice(2).filter((argument) => argument !== '--long');
+const requested = process.argv.slice(2).filter((argument) => argument !== '--long');
 const known = [...jobs.map(({ name }) => name), ...groups];
-const unknown = asked.filter((name) => !known.includes(name));
+const unknown = requested.filter((name) => !known.includes(name));
 if (unknown.length > 0) {
   process.stderr.write(`unknown peer ${unknown.join(', ')}; known: ${known.join(', ')}\n`);
   process.exit(2);
 }
 const wanted = ({ name, group, long }: Job): boolean =>
-  asked.includes(name) || (group !== undefined && asked.includes(group)) || (asked.length === 0 && long !== true);
+  requested.includes(name) ||
+  (group !== undefined && requested.includes(group)) ||
+  (requested.length === 0 && long !== true);
 
 const worker = { file: fileURLToPath(new URL('worker.ts', import.meta.url)), args: [length] };
 const results = await runInLanes(jobs.filter(wanted), worker, ({ name, passed, failed, seconds }) => {

@@ -19,7 +19,7 @@ interface Comparison {
   /** The goal for our p50 as a multiple of client-go's, at 1 in flight. */
   readonly p50Goal?: number;
   /** The operations for two further rows, in which each client uses its non-default commit protocol. */
-  readonly otherWays?: { readonly ours: string; readonly theirs: string };
+  readonly otherProtocols?: { readonly ours: string; readonly theirs: string };
   /** Whether each call reads 100 keys, so that the warm-up needs fewer calls. */
   readonly readsMany?: boolean;
   /** Callers compete for locks. Measured at 64 in flight if that is among the settings; the goals are throughput and p99. */
@@ -47,14 +47,14 @@ const transactions: readonly Comparison[] = [
     title: operation === 'txn-1' ? 'one-key transaction' : 'ten-key transaction',
     fill: fillTxn,
     cpuGoal: 1,
-    otherWays: { ours: `${operation}-2pc`, theirs: `${operation}-1pc` },
+    otherProtocols: { ours: `${operation}-2pc`, theirs: `${operation}-1pc` },
   })),
   {
     operation: 'contention',
     title: 'pessimistic update of 16 hot keys',
     fill: fillTxn,
     contended: true,
-    otherWays: { ours: 'contention-2pc', theirs: 'contention-1pc' },
+    otherProtocols: { ours: 'contention-2pc', theirs: 'contention-1pc' },
   },
 ];
 
@@ -79,7 +79,7 @@ async function compare(
   comparison: Comparison,
   { seconds, rounds, inFlights, valueBytes = usualBytes }: Settings,
 ): Promise<void> {
-  const { operation, title, cpuGoal, p50Goal, otherWays, readsMany, contended } = comparison;
+  const { operation, title, cpuGoal, p50Goal, otherProtocols, readsMany, contended } = comparison;
   const binary = buildGo('go');
   if (binary === undefined) {
     return say(`${title}: skipped, Go is not installed`);
@@ -98,15 +98,15 @@ async function compare(
         { name: 'ours', measure: ours(operation) },
         { name: 'client-go', measure: go(operation) },
       ];
-      if (otherWays !== undefined) {
-        contenders.push({ name: 'ours, two phases', measure: ours(otherWays.ours) });
-        contenders.push({ name: 'client-go, async commit and 1PC', measure: go(otherWays.theirs) });
+      if (otherProtocols !== undefined) {
+        contenders.push({ name: 'ours, two phases', measure: ours(otherProtocols.ours) });
+        contenders.push({ name: 'client-go, async commit and 1PC', measure: go(otherProtocols.theirs) });
       }
       const results = await inRotation(contenders, rounds);
       printTable(`${title}, ${inFlight} in flight`, results);
       const [own, theirs, twoPhases, theirShorterWays] = results as [Result, Result, Result?, Result?];
       if (contended === true) {
-        for (const rival of [theirs, theirShorterWays]) if (rival !== undefined) sayContention(own, rival);
+        for (const rival of [theirs, theirShorterWays]) if (rival !== undefined) printContention(own, rival);
         continue;
       }
       const cpu = ratio(own.clientMicros, theirs.clientMicros) + goal(inFlight === 64 ? cpuGoal : undefined);
@@ -125,7 +125,7 @@ async function compare(
   }
 }
 
-function sayContention(own: Result, rival: Result): void {
+function printContention(own: Result, rival: Result): void {
   const throughput = ratio(own.operationsPerSecond, rival.operationsPerSecond);
   say(`against ${rival.name}: throughput ${throughput} (goal ≥ 1), p99 ${ratio(own.p99, rival.p99)}${goal(1)}`);
 }

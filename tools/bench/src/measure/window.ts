@@ -19,7 +19,7 @@ export interface Measurement {
   readonly serverBytes?: number | undefined;
 }
 
-const leastWarmUpMs = 1500;
+const minWarmUpMs = 1500;
 const longestWarmUpMs = 15_000;
 /** The number of warm-up operations. Operations on many keys need fewer. */
 const warmOperations = Number(process.env['BENCH_WARM_OPERATIONS'] ?? 20_000);
@@ -33,7 +33,7 @@ export async function warmUp(done: () => number): Promise<void> {
   for (;;) {
     await pause(50);
     const elapsed = performance.now() - begin;
-    if (elapsed > longestWarmUpMs || (elapsed > leastWarmUpMs && done() > warmOperations)) return;
+    if (elapsed > longestWarmUpMs || (elapsed > minWarmUpMs && done() > warmOperations)) return;
   }
 }
 

@@ -124,12 +124,12 @@ async function runTest({ suite, part, binaries, name, without }: SuiteTest): Pro
   clearTimeout(limit);
   endGroup(child);
   // The assertion's message, or the reason why the cluster did not start.
-  const said =
+  const messages =
     output.match(/Error: [\s\S]*?(?=\n\s+Test:)|_test\.go:\d+: could not .*|e2e\.go:\d+: .*|^panic: .*/gm) ?? [];
   return {
     passed: output.includes(`\n--- PASS: ${name} `) || output.includes(`\n--- SKIP: ${name} `),
     skipped: output.includes(`\n--- SKIP: ${name} `),
-    failure: (said[0] ?? output.slice(-300)).replaceAll(/\s+/g, ' ').slice(0, 600),
+    failure: (messages[0] ?? output.slice(-300)).replaceAll(/\s+/g, ' ').slice(0, 600),
   };
 }
 

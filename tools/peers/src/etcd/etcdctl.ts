@@ -13,7 +13,7 @@ const unordered = /^(?:-w \w+ )?(?:member|lease list|endpoint \w+ --cluster)/;
 
 export const formats: readonly string[] = ['simple', 'json', 'fields', 'table'];
 /** How long a command that must be interrupted may run. */
-const patienceMs = 10_000;
+const maxRunMs = 10_000;
 
 /**
  * Runs a list of etcdctl commands against one member. Each line is a command in shell syntax, with these extensions:
@@ -38,12 +38,12 @@ export async function runEtcdctl(
       const printed: string[] = [];
       const revision = lines.includes('$REV') ? await revisionAt(etcdctl, endpoint) : '';
       for (const line of lines.split('\n').flatMap((text) => inEachFormat(text, inFormats))) {
-        const [asked = '', until] = line
+        const [commandText = '', until] = line
           .replaceAll('$TMP', folder)
           .replaceAll('$REV', revision)
           .replaceAll('$HOST', endpoint)
           .split(' ... ');
-        const [command = '', input = ''] = asked.split(' | ');
+        const [command = '', input = ''] = commandText.split(' | ');
         const output = await run(etcdctl, wordsOf(command), input.replaceAll(String.raw`\n`, '\n'), endpoint, until);
         const answer = withoutOwn(output.replaceAll(folder, '$TMP'));
         const parts = unordered.test(line) ? answer.split(/[\n,"{}[\]]+/).toSorted() : [answer];
@@ -81,11 +81,11 @@ function run(
     });
     const output: Buffer[] = [];
     const errors: Buffer[] = [];
-    const patience = /^(\d+)ms$/.exec(until ?? '')?.[1];
+    const durationMs = /^(\d+)ms$/.exec(until ?? '')?.[1];
     const timer =
-      patience === undefined
-        ? setTimeout(() => child.kill('SIGKILL'), until === undefined ? 6 * patienceMs : patienceMs)
-        : setTimeout(() => child.kill('SIGINT'), Number(patience));
+      durationMs === undefined
+        ? setTimeout(() => child.kill('SIGKILL'), until === undefined ? 6 * maxRunMs : maxRunMs)
+        : setTimeout(() => child.kill('SIGINT'), Number(durationMs));
     child.stdout.on('data', (chunk: Buffer) => {
       output.push(chunk);
       if (until !== undefined && Buffer.concat(output).includes(until)) child.kill('SIGINT');
@@ -98,8 +98,8 @@ function run(
     child.once('error', reject);
     child.once('close', (code, signal) => {
       clearTimeout(timer);
-      const told = errors.length === 0 ? '' : `stderr:\n${Buffer.concat(errors).toString()}`;
-      resolve(`${Buffer.concat(output).toString()}${told}exit ${code ?? signal}`);
+      const stderr = errors.length === 0 ? '' : `stderr:\n${Buffer.concat(errors).toString()}`;
+      resolve(`${Buffer.concat(output).toString()}${stderr}exit ${code ?? signal}`);
     });
   });
 }

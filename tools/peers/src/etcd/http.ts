@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { ownAddress } from './etcdctl.js';
 import { splitScenarios } from './scenarios.js';
 import type { Transcript } from './scenarios.js';
-import { patienceMs, WebSocketTalk } from './web-socket.js';
+import { responseTimeoutMs, WebSocketTalk } from './web-socket.js';
 
 /** How long an open stream is still read after the expected text has arrived. */
 const quietMs = 700;
@@ -17,7 +17,7 @@ const uncompared = new Set(['connection', 'content-length', 'date', 'keep-alive'
 const ofEtcdsOwnPort = /^grpc-metadata-(?:access-control-|trailer)/;
 
 /** A member's URL, and how curl connects to it. */
-export interface HttpWay {
+export interface HttpRoute {
   /** The prefix of the scenario names. */
   readonly name: string;
   readonly url: string;
@@ -34,30 +34,30 @@ export interface HttpWay {
  * - The text or duration after ` ... ` specifies how far a streaming response is read.
  * - `OPEN PATH`, `SAY MESSAGE`, `HEAR` and `CLOSE CODE` use a WebSocket.
  */
-export async function runHttp(list: string, way: HttpWay): Promise<Transcript> {
+export async function runHttp(list: string, route: HttpRoute): Promise<Transcript> {
   const transcript = new Map<string, string>();
   for (const [name, lines] of splitScenarios(readFileSync(list, 'utf8'))) {
     const printed: string[] = [];
-    const talk = new WebSocketTalk(way.url, way.authority);
+    const talk = new WebSocketTalk(route.url, route.authority);
     let token = '';
     for (const line of lines.split('\n').filter((text) => text !== '')) {
       const [request = '', until] = line.split(' ... ');
-      const [asked = '', ...given] = request.split(' with ');
+      const [requestLine = '', ...given] = request.split(' with ');
       const [, method = '', path = '', body = '', authorized] =
-        /^(\S+) ?(\S*) ?(.*?)( ?authorized)?$/.exec(asked) ?? [];
+        /^(\S+) ?(\S*) ?(.*?)( ?authorized)?$/.exec(requestLine) ?? [];
       const headers = given.map((header) => header.replace('TOKEN', token));
       if (authorized !== undefined) headers.push(`Authorization: ${token}`);
       printed.push(`> ${line}`);
       if (method === 'OPEN') printed.push(await talk.open(path, headers));
       else if (method === 'CLOSE') printed.push(await talk.close(path));
       else if (method === 'SAY' || method === 'HEAR') {
-        if (method === 'SAY') talk.say(fill(asked.slice('SAY '.length)));
+        if (method === 'SAY') talk.say(fill(requestLine.slice('SAY '.length)));
         printed.push(...(await talk.hear(until)).map((message) => inOrder(withoutOwn(message))));
       } else {
         const data = body === '' ? [] : ['--data-binary', '@-'];
         const named = headers.flatMap((header) => ['-H', header]);
-        const answer = await ask(
-          ['-X', method, ...data, ...named, ...way.flags, `${way.url}${path}`],
+        const answer = await curl(
+          ['-X', method, ...data, ...named, ...route.flags, `${route.url}${path}`],
           fill(body),
           until,
         );
@@ -66,7 +66,7 @@ export async function runHttp(list: string, way: HttpWay): Promise<Transcript> {
       }
     }
     talk.end();
-    transcript.set(`${way.name}/${name}`, printed.join('\n'));
+    transcript.set(`${route.name}/${name}`, printed.join('\n'));
   }
   return transcript;
 }
@@ -76,7 +76,7 @@ function fill(body: string): string {
   return body.replace(/big\((\d+)\)/, (_, bytes: string) => Buffer.alloc(Number(bytes), 'x').toString('base64'));
 }
 
-async function ask(args: readonly string[], body: string, until: string | undefined): Promise<string> {
+async function curl(args: readonly string[], body: string, until: string | undefined): Promise<string> {
   // The empty `Expect` header stops curl from pausing before large bodies.
   const child = spawn('curl', ['-sSiN', '-H', 'Expect:', ...args], { stdio: ['pipe', 'pipe', 'inherit'] });
   // The server may reject a request before the whole body is sent.
@@ -84,7 +84,7 @@ async function ask(args: readonly string[], body: string, until: string | undefi
   child.stdin.end(body);
   const time = /^(\d+)ms$/.exec(until ?? '')?.[1];
   let output = '';
-  let timer = setTimeout(() => child.kill(), time === undefined ? patienceMs : Number(time));
+  let timer = setTimeout(() => child.kill(), time === undefined ? responseTimeoutMs : Number(time));
   for await (const chunk of child.stdout) {
     output += String(chunk);
     if (until === undefined || !output.includes(until)) continue;

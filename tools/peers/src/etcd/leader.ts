@@ -5,7 +5,7 @@ const run = promisify(execFile);
 /** A cluster without authentication ignores these credentials. */
 const asRoot = ['--user', 'root:secret'];
 /** An election takes a second or two, but the machine may be heavily loaded. */
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 /**
  * Returns a follower, or the leader if it is the only member. Waits until there is a leader and the cluster is healthy.
@@ -26,9 +26,9 @@ export async function leaderOf(etcdctl: string, endpoints: readonly string[]): P
   return until(endpoints, () => leaderNow(etcdctl, endpoints));
 }
 
-async function until(endpoints: readonly string[], look: () => Promise<string | undefined>): Promise<string> {
-  for (const end = Date.now() + patienceMs; Date.now() < end;) {
-    const found = await look();
+async function until(endpoints: readonly string[], poll: () => Promise<string | undefined>): Promise<string> {
+  for (const end = Date.now() + timeoutMs; Date.now() < end;) {
+    const found = await poll();
     if (found !== undefined) return found;
     await new Promise((resolve) => setTimeout(resolve, 50));
   }

@@ -34,8 +34,8 @@ export async function runCheckPerf(length: 'short' | 'long'): Promise<PeerResult
       notes.push(note);
     }
     if (theirs.passed) continue;
-    const most = describeCheckPerf(await checkPerfOfNothing(etcdctl, load));
-    notes.push(`${load}: a server that stores nothing and responds immediately ${most}`);
+    const toolLimit = describeCheckPerf(await checkPerfOfNothing(etcdctl, load));
+    notes.push(`${load}: a server that stores nothing and responds immediately ${toolLimit}`);
   }
   return { ...summary({ name: '', about: '' }, '3.7.1', verdicts), notes };
 }

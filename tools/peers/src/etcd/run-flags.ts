@@ -105,11 +105,11 @@ async function exchangeTokens(
       await onBoth(
         'etcdctl put a 1; etcdctl user add root:secret; etcdctl user grant-role root root; etcdctl auth enable',
       );
-      const ask = 'curl -s --cacert ca.crt $URL/v3';
-      const told = await onBoth(`${ask}/auth/authenticate -d '{"name":"root","password":"secret"}'`);
-      const tokens = told.map((answer) => /"token":"([^"]+)"/.exec(answer)?.[1]);
+      const curl = 'curl -s --cacert ca.crt $URL/v3';
+      const responses = await onBoth(`${curl}/auth/authenticate -d '{"name":"root","password":"secret"}'`);
+      const tokens = responses.map((answer) => /"token":"([^"]+)"/.exec(answer)?.[1]);
       for (const [at, scene] of scenes.entries()) {
-        const range = `${ask}/kv/range -d '{"key":"YQ=="}' -H 'Authorization: ${tokens[1 - at]}'`;
+        const range = `${curl}/kv/range -d '{"key":"YQ=="}' -H 'Authorization: ${tokens[1 - at]}'`;
         answers.push({ method: `${method} at ${at === 0 ? 'etcd' : 'ours'}`, answer: await scene.run(range) });
       }
     } finally {

@@ -120,9 +120,9 @@ function beginning(child: ChildProcess): Promise<string> {
 /** An invalid flag is reported in plain text before the usage. All other errors are in the log. */
 function reasonIn(log: string): string {
   const lines = log.split('\n');
-  const told = lines.findLast((line) => line.startsWith('{') && line.includes('"error":"'));
-  if (told === undefined) return lines[0] ?? '';
-  return (JSON.parse(told) as { readonly error: string }).error;
+  const lastError = lines.findLast((line) => line.startsWith('{') && line.includes('"error":"'));
+  if (lastError === undefined) return lines[0] ?? '';
+  return (JSON.parse(lastError) as { readonly error: string }).error;
 }
 
 function shell(line: string, cwd: string, env: NodeJS.ProcessEnv): Promise<string> {

@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs';
 import { WebSocket } from 'ws';
 
 /** The timeout for any response. */
-export const patienceMs = 20_000;
+export const responseTimeoutMs = 20_000;
 
 /** An exchange of messages with one member, over one WebSocket at a time. */
 export class WebSocketTalk {
   readonly #url: string;
   readonly #ca: Buffer | undefined;
   #socket: WebSocket | undefined;
-  #heard: string[] = [];
+  #received: string[] = [];
   #wake: () => void = () => undefined;
 
   constructor(url: string, authority: string | undefined) {
@@ -27,10 +27,10 @@ export class WebSocketTalk {
       headers: others,
     });
     this.#socket = socket;
-    const heard: string[] = [];
-    this.#heard = heard;
+    const received: string[] = [];
+    this.#received = received;
     const hear = (message: string): void => {
-      heard.push(message);
+      received.push(message);
       this.#wake();
     };
     socket.on('message', (message) => hear(String(message as Buffer)));
@@ -51,12 +51,13 @@ export class WebSocketTalk {
    */
   async hear(until = 'closed '): Promise<readonly string[]> {
     const time = /^(\d+)ms$/.exec(until)?.[1];
-    const end = new Promise<boolean>((resolve) => setTimeout(resolve, Number(time ?? patienceMs), true).unref());
+    const end = new Promise<boolean>((resolve) => setTimeout(resolve, Number(time ?? responseTimeoutMs), true).unref());
     for (;;) {
-      const last = this.#heard.findIndex((message) => message.includes(until) || message.startsWith('closed '));
-      if (last >= 0) return this.#heard.splice(0, last + 1);
+      const last = this.#received.findIndex((message) => message.includes(until) || message.startsWith('closed '));
+      if (last >= 0) return this.#received.splice(0, last + 1);
       const more = new Promise<boolean>((resolve) => (this.#wake = () => resolve(false)));
-      if (await Promise.race([more, end])) return [...this.#heard.splice(0), ...(time === undefined ? ['no end'] : [])];
+      if (await Promise.race([more, end]))
+        return [...this.#received.splice(0), ...(time === undefined ? ['no end'] : [])];
     }
   }
 

@@ -10,9 +10,9 @@ export class Disconnections {
   readonly #lines: string[] = [];
 
   /** Reads a server's log, and by default copies it to standard error. */
-  follow(log: Readable, isTold = true): void {
+  follow(log: Readable, isForwarded = true): void {
     createInterface({ input: log }).on('line', (line) => {
-      if (isTold) process.stderr.write(`${line}\n`);
+      if (isForwarded) process.stderr.write(`${line}\n`);
       if (line.includes('HTTP/2 client')) this.#lines.push(line);
     });
   }

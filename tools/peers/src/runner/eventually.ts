@@ -1,11 +1,11 @@
 /** The machine may be heavily loaded, and a killed program's lease may have to expire first. */
-const patienceMs = 90_000;
+const timeoutMs = 90_000;
 const pauseMs = 200;
 
 /** Repeats `attempt` while it rejects or returns false. Rejects with the last reason on timeout. */
 export async function eventually(what: string, attempt: () => Promise<boolean>): Promise<void> {
   let reason = 'the condition never held';
-  for (const end = Date.now() + patienceMs; Date.now() < end;) {
+  for (const end = Date.now() + timeoutMs; Date.now() < end;) {
     try {
       if (await attempt()) return;
       reason = 'the condition never held';

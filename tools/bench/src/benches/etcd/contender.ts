@@ -17,7 +17,7 @@ const warmingWidth: Width = { clients: 64, connections: 8 };
  * With fewer operations, p99 and CPU time (which has 10 ms resolution) are unreliable. Reaching this number can extend
  * a run with one call in flight on a slow disk.
  */
-const leastOperations = 1_000;
+const minOperations = 1_000;
 /** V8 optimizes the code again when the load changes between one caller and many. */
 const warmOperationsOfWidth = 4_000;
 /** The number of keys that are stored for range requests to read. */
@@ -45,7 +45,7 @@ export function contender(tool: string, cluster: Cluster, width: Width, seconds:
     async measure() {
       last ??= await runTool(tool, cluster, width, warmOperationsOfWidth, load);
       const requests = last.operations / (load.watchersPerKey ?? 1);
-      const total = Math.max(leastOperations, Math.ceil((requests / last.seconds) * seconds));
+      const total = Math.max(minOperations, Math.ceil((requests / last.seconds) * seconds));
       last = await runTool(tool, cluster, width, total, load);
       return last;
     },

@@ -9,16 +9,16 @@ import { leaderOf } from '../leader.js';
 import { takeOver } from './take-over.js';
 
 /** The actions of a program's users, in order. Each rejects if its result is wrong. */
-type Deeds = Readonly<Record<string, () => Promise<void>>>;
+type Actions = Readonly<Record<string, () => Promise<void>>>;
 
 /** A program that keeps its state in etcd. It runs from the first stage to the last. */
 export interface RunningProgram {
   /** The actions while etcd is the server. */
-  readonly onEtcd: Deeds;
+  readonly onEtcd: Actions;
   /** The actions after etcd-raft has replaced etcd. */
-  readonly onOurs: Deeds;
+  readonly onOurs: Actions;
   /** The actions after the leader of the three members was killed. */
-  readonly afterKill: Deeds;
+  readonly afterKill: Actions;
   stop(): Promise<void>;
 }
 
@@ -47,15 +47,15 @@ export async function runProgram(
   const verdicts: Verdict[] = [];
   const isVerbose = process.env['PEERS_VERBOSE'] === '1';
   const hasFailed = (): boolean => verdicts.some(({ outcome }) => outcome === 'failed');
-  const perform = async (stage: string, deeds: Deeds): Promise<void> => {
-    for (const [name, deed] of Object.entries(deeds)) {
+  const perform = async (stage: string, actions: Actions): Promise<void> => {
+    for (const [name, action] of Object.entries(actions)) {
       const id = `${stage}: ${name}`;
       if (hasFailed()) {
         verdicts.push({ id, outcome: 'skipped', reason: 'an earlier step failed' });
         continue;
       }
       const begin = Date.now();
-      const verdict = await deed().then(
+      const verdict = await action().then(
         (): Verdict => ({ id, outcome: 'passed' }),
         (error: unknown): Verdict => ({ id, outcome: 'failed', detail: String(error) }),
       );

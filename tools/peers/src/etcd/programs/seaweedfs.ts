@@ -44,21 +44,21 @@ async function startSeaweedFs(program: string, { endpoints, folder }: ProgramSur
    * Uses a new connection for each request. SeaweedFS does not clear a request's deadline, which would abort a later
    * request on that connection.
    */
-  const ask = (path: string, init: RequestInit = {}): Promise<Response> =>
+  const request = (path: string, init: RequestInit = {}): Promise<Response> =>
     fetch(`${url}/${path}`, { ...init, headers: { accept: 'application/json', connection: 'close' } });
   const sizes = { short: 100, long: 3 * shortFile };
   const write = async (tree: string): Promise<void> => {
     for (const [name, size] of Object.entries(sizes)) {
       await eventually(`${tree}/${name} is written`, async () => {
         const body = tree.padEnd(size, '.');
-        return (await ask(`${tree}/${name}`, { method: 'PUT', body })).ok;
+        return (await request(`${tree}/${name}`, { method: 'PUT', body })).ok;
       });
     }
   };
   const hasFiles = async (tree: string): Promise<void> => {
     for (const [name, size] of Object.entries(sizes)) {
       await eventually(`${tree}/${name} is read`, async () => {
-        const response = await ask(`${tree}/${name}`);
+        const response = await request(`${tree}/${name}`);
         return (await response.text()) === tree.padEnd(size, '.');
       });
     }
@@ -68,7 +68,7 @@ async function startSeaweedFs(program: string, { endpoints, folder }: ProgramSur
     );
   };
   const listed = async (tree: string): Promise<string[]> => {
-    const response = await ask(`${tree}/`);
+    const response = await request(`${tree}/`);
     const { Entries: entries } = (await response.json()) as {
       readonly Entries: readonly { readonly FullPath: string }[];
     };
@@ -79,7 +79,7 @@ async function startSeaweedFs(program: string, { endpoints, folder }: ProgramSur
     await write(made);
     await hasFiles(made);
     await eventually(`${moved}/ gets another name`, async () => {
-      const response = await ask(`was-${moved}?mv.from=/${moved}`, { method: 'POST' });
+      const response = await request(`was-${moved}?mv.from=/${moved}`, { method: 'POST' });
       await response.arrayBuffer();
       return response.ok;
     });

@@ -93,16 +93,16 @@ function valueOf(index: number, length: number): Buffer {
 /** Samples the peak growth of the resident set until `stop` is called. */
 function watchMemory(): { stop(): number } {
   const base = process.memoryUsage.rss();
-  let most = base;
+  let peak = base;
   const sample = (): void => {
-    most = Math.max(most, process.memoryUsage.rss());
+    peak = Math.max(peak, process.memoryUsage.rss());
   };
   const timer = setInterval(sample, 10);
   return {
     stop() {
       clearInterval(timer);
       sample();
-      return most - base;
+      return peak - base;
     },
   };
 }

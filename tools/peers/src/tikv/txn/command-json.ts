@@ -97,10 +97,8 @@ function boundsProblem(
   const bound = (text: Json | undefined): bigint | undefined =>
     text === undefined ? undefined : (timestamps.evaluate(plain(text)) ?? BigInt(plain(text)));
   const value = BigInt(plain(got));
-  const [least, most] = [bound(bounds['atLeast']), bound(bounds['atMost'])];
-  return (least !== undefined && value < least) || (most !== undefined && value > most)
-    ? wrong(show(bounds))
-    : undefined;
+  const [min, max] = [bound(bounds['atLeast']), bound(bounds['atMost'])];
+  return (min !== undefined && value < min) || (max !== undefined && value > max) ? wrong(show(bounds)) : undefined;
 }
 
 function sameText(got: Json | undefined, expected: Json, { prefix }: Scope, field: string): boolean {

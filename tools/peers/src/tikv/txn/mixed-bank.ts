@@ -25,7 +25,7 @@ const workloads = [
 ] as const;
 
 /** The commit protocols, by the names that the drivers use. */
-const waysOfCommitting = ['1pc', 'async_commit', '2pc'] as const;
+const commitProtocols = ['1pc', 'async_commit', '2pc'] as const;
 
 /**
  * A Go and a TypeScript client transfer money between the same accounts and append to the same lists while regions
@@ -49,9 +49,9 @@ export async function runMixedBank(): Promise<PeerResult> {
     const recorder = new TransactionRecorder({ time: () => performance.now() });
     const total = sides.length * sessionsPerClient * transactionsPerSession;
     const progress = (): number => sides.reduce((sum, { done }) => sum + done, 0) / total;
-    const ways = new Map(sides.map((side) => [side, new Map<string, number>()]));
+    const protocols = new Map(sides.map((side) => [side, new Map<string, number>()]));
     const sessions = sides.flatMap((side) =>
-      Array.from({ length: sessionsPerClient }, (_, index) => runSession(side, index, recorder, ways.get(side))),
+      Array.from({ length: sessionsPerClient }, (_, index) => runSession(side, index, recorder, protocols.get(side))),
     );
     const left = new Map<string, number>();
     const kill = async (side: Side): Promise<void> => void left.set(side.name, await killWithLocks(side, send));
@@ -70,7 +70,7 @@ export async function runMixedBank(): Promise<PeerResult> {
       const locks = left.get(side.name) ?? 0;
       if (locks === 0) problems.push(`${side.name} was not killed with locks held`);
       if (seen === 0) problems.push(`${side.name} read nothing that the other wrote`);
-      const went = waysOfCommitting.map((way) => `${ways.get(side)?.get(way) ?? 0} ${way}`);
+      const went = commitProtocols.map((protocol) => `${protocols.get(side)?.get(protocol) ?? 0} ${protocol}`);
       if (went.some((text) => text.startsWith('0 '))) problems.push(`${side.name} committed ${went.join(', ')}`);
       return `${side.name}: ${went.join(', ')}; ${seen} elements of the other read, ${locks} locks left when killed`;
     });
@@ -101,13 +101,13 @@ async function runSession(
   side: Side,
   index: number,
   recorder: TransactionRecorder,
-  ways = new Map<string, number>(),
+  protocols = new Map<string, number>(),
 ): Promise<void> {
   const name = `${side.name}/${index}`;
   const random = new SeededRandom(name);
   const session = new TransactionSession({ name, recorder });
   const send = sendTo(() => side.driver);
-  const target = driverTxnTarget(inAnyWay(send, random.fork('ways'), ways), name);
+  const target = driverTxnTarget(withRandomProtocol(send, random.fork('ways'), protocols), name);
   const style = { mode: index % 2 === 0 ? 'pessimistic' : 'optimistic', ends: 'caller', locks: true } as const;
   for (let round = 0; round < transactionsPerSession; round += 1) {
     const workload = workloads[random.below(3) === 0 ? 1 : 0];
@@ -119,12 +119,12 @@ async function runSession(
 }
 
 /** Picks the allowed commit protocols of each transaction at random, and counts the protocols that were used. */
-function inAnyWay(send: Send, random: SeededRandom, ways: Map<string, number>): Send {
+function withRandomProtocol(send: Send, random: SeededRandom, protocols: Map<string, number>): Send {
   return async (step) => {
     const drawn = step['op'] === 'begin' ? { asyncCommit: random.below(3) > 0, onePc: random.below(3) > 0 } : {};
     const reply = await send({ ...step, ...drawn });
-    const way = String(reply['mode']);
-    if (step['op'] === 'commit' && reply.ok) ways.set(way, (ways.get(way) ?? 0) + 1);
+    const protocol = String(reply['mode']);
+    if (step['op'] === 'commit' && reply.ok) protocols.set(protocol, (protocols.get(protocol) ?? 0) + 1);
     return reply;
   };
 }

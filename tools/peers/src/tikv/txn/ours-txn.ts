@@ -64,7 +64,7 @@ const operations = [
 ];
 
 /** The commit protocols for a step that specifies none: the client's defaults, unless the command line selects one. */
-const ways = {
+const protocols = {
   default: {},
   '2pc': { asyncCommit: false, onePhaseCommit: false },
   async: { asyncCommit: true, onePhaseCommit: false },
@@ -74,14 +74,14 @@ const ways = {
 const modeNames = { '2pc': '2pc', async: 'async_commit', '1pc': '1pc' } as const;
 
 const [apiVersion, ...rest] = process.argv.slice(2) as ['v1' | 'v2', ...string[]];
-const way = rest.find((flag) => flag.startsWith('--commit='))?.slice('--commit='.length) ?? 'default';
+const protocol = rest.find((flag) => flag.startsWith('--commit='))?.slice('--commit='.length) ?? 'default';
 const pd = rest.filter((flag) => !flag.startsWith('--'));
 // The locks of a client that is killed should not hold up the others for 20 seconds.
 const client = await createTikvClient({
   pd,
   apiVersion,
   timeoutMs: 60_000,
-  txn: { managedLockTtlMs: 3_000, closeGraceMs: 100, ...ways[way as keyof typeof ways] },
+  txn: { managedLockTtlMs: 3_000, closeGraceMs: 100, ...protocols[protocol as keyof typeof protocols] },
 });
 const commands = await SingleCommands.open(pd, apiVersion);
 const { version } = JSON.parse(
@@ -120,7 +120,7 @@ async function execute(step: SentStep): Promise<Record<string, unknown>> {
       mode: step.pessimistic === true ? 'pessimistic' : 'optimistic',
       startTs: at === undefined ? undefined : BigInt(at),
       interceptors: [abandonment],
-      ...wayOf(step),
+      ...protocolOf(step),
     });
     open.set(step.txn, txn);
     abandonments.set(step.txn, abandonment);
@@ -155,7 +155,7 @@ async function execute(step: SentStep): Promise<Record<string, unknown>> {
 }
 
 /** A case that enables one commit protocol disables the other. */
-function wayOf({ asyncCommit, onePc }: SentStep): { asyncCommit?: boolean; onePhaseCommit?: boolean } {
+function protocolOf({ asyncCommit, onePc }: SentStep): { asyncCommit?: boolean; onePhaseCommit?: boolean } {
   if (asyncCommit === undefined && onePc === undefined) return {};
   return { asyncCommit: asyncCommit === true, onePhaseCommit: onePc === true };
 }

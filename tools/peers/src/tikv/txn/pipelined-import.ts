@@ -11,7 +11,7 @@ import { importedKey, importedValue } from './imported-rows.js';
 /** PEERS_ROWS sets a smaller number during development. */
 const rows = Number(process.env['PEERS_ROWS'] ?? 1_000_000);
 /** The memory limit of the importing process, including Node itself. */
-const mostMegabytes = 320;
+const maxMegabytes = 320;
 /** The limit of its JavaScript heap in MB. It forces the client to release the rows that it has flushed. */
 const heapLimitMb = 128;
 const page = 10_000;
@@ -37,7 +37,7 @@ export async function runPipelinedImport(): Promise<PeerResult> {
     const { stdout } = await run(process.execPath, [...node, String(rows), ...cluster.pd], { cwd: peersFolder });
     const { flushes, megabytes, seconds } = JSON.parse(stdout) as Imported;
     notes.push(`${flushes} flushes in ${seconds.toFixed(0)} s, at most ${megabytes.toFixed(0)} MB resident`);
-    if (megabytes > mostMegabytes) problem = `the import took ${megabytes.toFixed(0)} MB, more than ${mostMegabytes}`;
+    if (megabytes > maxMegabytes) problem = `the import took ${megabytes.toFixed(0)} MB, more than ${maxMegabytes}`;
     problem ??= await readBack(reader);
   } catch (error) {
     problem = error instanceof Error ? error.message : String(error);

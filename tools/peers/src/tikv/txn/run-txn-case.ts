@@ -160,9 +160,9 @@ class CaseRun {
 
   private judge(reply: Reply, expect: Expectation = { ok: true }): string | undefined {
     // Some clients use the requested commit protocol but do not report it.
-    const { mode: _notTold, ...others } = expect;
-    const saysMode = this.arena.client.driver.greeting.ops.includes('mode');
-    const problem = mismatch(reply, saysMode ? expect : others, this.prefix);
+    const { mode: _unreported, ...others } = expect;
+    const reportsMode = this.arena.client.driver.greeting.ops.includes('mode');
+    const problem = mismatch(reply, reportsMode ? expect : others, this.prefix);
     if (problem !== undefined || expect.reply === undefined) return problem;
     return replyProblem(reply['reply'] as Json, expect.reply as Json, this.prefix, this.timestamps);
   }

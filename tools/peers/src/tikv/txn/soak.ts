@@ -4,7 +4,7 @@ import type { PeerResult } from '../../runner/peer-result.js';
 import { Cluster } from '../cluster.js';
 
 const transactions = 500_000;
-const betweenLooks = 50_000;
+const sampleInterval = 50_000;
 const atOnce = 64;
 const keys = 10_000;
 /**
@@ -19,7 +19,7 @@ const heapLimitMb = 256;
 /**
  * The maximum growth factor of the resident memory, from the first sample after a fifth of the run to the last sample.
  */
-const mostGrowth = 1.3;
+const maxGrowth = 1.3;
 
 /**
  * Runs half a million transactions on one embedded cluster. Its memory must stop growing after the first hundred
@@ -29,7 +29,7 @@ export async function runSoak(): Promise<PeerResult> {
   const flags = ['--gc-life-time-ms', String(gcLifeTimeMs)];
   const cluster = await Cluster.start(flags, [process.execPath, `--max-old-space-size=${heapLimitMb}`]);
   const notes: string[] = [];
-  const looks: number[] = [];
+  const samples: number[] = [];
   let problem: string | undefined;
   try {
     await using client = await createTikvClient({ pd: [...cluster.pd] });
@@ -45,9 +45,9 @@ export async function runSoak(): Promise<PeerResult> {
           if (index % 4 === 0) txn.put(`soak/other/${index % keys}`, `value ${index}`);
         });
         done += 1;
-        if (done % betweenLooks !== 0) continue;
+        if (done % sampleInterval !== 0) continue;
         const megabytes = residentMb(cluster.pid);
-        looks.push(megabytes);
+        samples.push(megabytes);
         const seconds = ((performance.now() - begin) / 1000).toFixed(0);
         const note = `${done.toLocaleString('en')} transactions after ${seconds} s: ${megabytes.toFixed(0)} MB resident`;
         notes.push(note);
@@ -55,9 +55,9 @@ export async function runSoak(): Promise<PeerResult> {
       }
     };
     await Promise.all(Array.from({ length: atOnce }, work));
-    const warm = looks[1] ?? 0;
-    const last = looks.at(-1) ?? Infinity;
-    if (last > warm * mostGrowth) problem = `memory went from ${warm.toFixed(0)} to ${last.toFixed(0)} MB`;
+    const warm = samples[1] ?? 0;
+    const last = samples.at(-1) ?? Infinity;
+    if (last > warm * maxGrowth) problem = `memory went from ${warm.toFixed(0)} to ${last.toFixed(0)} MB`;
   } catch (error) {
     problem = String(error);
   } finally {
