@@ -34,6 +34,7 @@ catalog:
   '@types/bcrypt': 6.0.0
   '@types/node': 20.19.25
   '@types/ws': 8.18.2
+  abstract-level: 3.1.1
   bcrypt: 6.0.0
   cli-table3: 0.6.5
   commander: 14.0.3
@@ -46,6 +47,7 @@ catalog:
   jest: 30.5.2
   jose: 6.2.17
   jsonc-parser: 3.3.1
+  keyv: 5.6.0
   knip: 6.44.2
   mysql2: 3.24.5
   oxfmt: 0.78.0

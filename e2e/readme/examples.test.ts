@@ -39,6 +39,8 @@ const printed: Record<string, readonly string[]> = {
     'taken over: 1',
     'finished by the slow worker: false, by the new worker: true',
   ],
+  'keyv-adapter': ['cached: Ada', 'expires in TiKV: true', 'after clear: false'],
+  'level-adapter': ["the iterator's snapshot: apples,5 pears,2", 'now: pears,2'],
   service: ['/livez 200 alive', '/readyz 200 ok', '/readyz 503 down'],
   sessions: ['session of Ada, 3600 s left', '5 of 8 calls allowed'],
   testing: ['94 and 106, although two responses were lost'],

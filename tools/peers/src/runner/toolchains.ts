@@ -1,6 +1,17 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -128,6 +139,18 @@ export function buildPython(folder: string, interpreter = 'python3'): string {
   return python;
 }
 
+/** Installs the locked npm packages of a folder, without their install scripts, and returns a `require` that finds them. */
+export function installNpm(folder: string): NodeJS.Require {
+  const out = join(cacheFolder, folder);
+  onceFor(folder, '', () => {
+    cpSync(join(programsFolder, folder), out, { recursive: true });
+    const manifest = readFileSync(join(peersFolder, '../../package.json'), 'utf8');
+    const { packageManager } = JSON.parse(manifest) as { readonly packageManager: string };
+    run('npx', ['--yes', packageManager, `--dir=${out}`, 'install', '--frozen-lockfile', '--ignore-scripts'], '.');
+  });
+  return createRequire(join(out, 'package.json'));
+}
+
 /** Another version of Node. */
 export function installNode(version: number): string {
   return installFromConda(`node-${version}`, `nodejs=${version}`, 'node');
@@ -171,7 +194,8 @@ function filesUnder(folder: string): string[] {
     });
 }
 
-function requireTool(command: string, args: readonly string[]): string {
+/** Returns the output of a program that reports its version. @throws PeerUnavailable if it is missing */
+export function requireTool(command: string, args: readonly string[]): string {
   const { status, stdout, stderr } = spawnSync(command, args, { encoding: 'utf8' });
   if (status !== 0) throw new PeerUnavailable(`${command} is not installed`);
   return `${stdout}${stderr}`;
