@@ -1,7 +1,12 @@
 import { runBrowser } from './browser/run-browser.js';
+import { runKeyv } from './tikv/adapters/run-keyv.js';
+import { runLevel } from './tikv/adapters/run-level.js';
 import { runBulk } from './tikv/raw/bulk.js';
 import { runEtcdClientPy, runJetcd } from './etcd/run-clients.js';
 import { runCheckPerf } from './etcd/run-check-perf.js';
+import { runDeploy } from './etcd/deploy/run-deploy.js';
+import { runImage } from './etcd/deploy/run-image.js';
+import { runManifests } from './etcd/deploy/run-manifests.js';
 import { runEtcdClient } from './etcd/run-etcd-client.js';
 import { runEtcdSuite } from './etcd/etcd-suite.js';
 import { runEtcd3Contention } from './etcd/run-etcd3-contention.js';
@@ -76,6 +81,8 @@ export const jobs: readonly Job[] = [
   ...peers.map(caseList),
   { name: 'mixed', about: 'client-go and ours on the same keys', lane: 'tikv', run: runMixed },
   { name: 'mixed-bank', about: 'client-go and ours in one bank', lane: 'tikv', run: runMixedBank },
+  { name: 'abstract-level', about: 'its test suite on our example adapter', lane: 'tikv', run: runLevel },
+  { name: 'keyv', about: 'its test suite on our example adapter', lane: 'tikv', run: runKeyv },
   { name: 'real-tikv-cases', about: 'the shared cases on a real TiKV', ...onRealTikv, run: runRealCases },
   { name: 'real-tikv-tests', about: 'regression tests on a real TiKV', ...onRealTikv, run: runRealScenarios },
   { name: 'real-tikv-demo', about: 'the demo on a real TiKV, one store killed', ...onRealTikv, run: runRealDemo },
@@ -128,6 +135,9 @@ export const jobs: readonly Job[] = [
     ...onEtcd,
     run: runSeaweedFs,
   },
+  { name: 'deploy', about: 'units, manifests, alerts and the dashboard', lane: 'other', run: runDeploy },
+  { name: 'deploy-image', about: "the Dockerfile's steps, without Docker", long: true, run: runImage },
+  { name: 'deploy-kubernetes', about: "the manifests in Kubernetes' API server", long: true, run: runManifests },
   { name: 'etcd-flags', about: 'flags, certificates and tokens, compared with etcd', lane: 'etcd', run: runFlags },
   {
     name: 'etcd-migrate',

@@ -28,11 +28,11 @@ interface Authority {
  * Writes certificates for scenarios, each as NAME.crt and NAME.key: `ca`, which has signed `server`, `root`, `ann`, `nameless`,
  * `elsewhere` (for another address) and `revoked`; `revoked.crl`, which tells of the last; `stranger`, of another authority, `other-ca`.
  */
-export async function writeCertificates(folder: string): Promise<void> {
+export async function writeCertificates(folder: string, serverName = 'a server'): Promise<void> {
   cryptoProvider.set(webcrypto);
   const ca = await authority(folder, 'ca');
   const other = await authority(folder, 'other-ca');
-  await signed(folder, 'server', ca, 'CN=a server', here);
+  await signed(folder, 'server', ca, `CN=${serverName}`, here);
   await signed(folder, 'root', ca, 'CN=root', here);
   await signed(folder, 'ann', ca, 'CN=ann', [{ type: 'dns', value: 'ann.example' }]);
   await signed(folder, 'nameless', ca, 'O=nobody', here);

@@ -33,7 +33,8 @@ export function frontEndProgram(): EtcdProgram {
   };
 }
 
-function commandOf(name: string): EtcdProgram['command'] {
+/** The command line of one of our servers, without flags. */
+export function commandOf(name: string): EtcdProgram['command'] {
   const fromSource = process.env['PEERS_FROM_SOURCE'] === '1';
   const main = new URL(
     `../../../../packages/${name}/${fromSource ? 'src/cli/main.ts' : 'dist/cli/main.js'}`,

@@ -5,12 +5,22 @@ import { Agent, request } from 'node:https';
 import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import { freePorts } from '@tikv-client/simulator';
+import { installFromConda } from '../../runner/toolchains.js';
 import { writeCertificates, writeTokenKeys } from '../certificates.js';
 import { end } from '../etcd-servers.js';
 
 /** How long it may take until it has made its first objects and filled its caches. */
 const startMs = 120_000;
 const token = 'peers';
+
+/** The release of Kubernetes that the jobs use. */
+export const kubernetesVersion = '1.34.3';
+
+/** Installs `kube-apiserver` and returns its path. */
+export function installKubeApi(): string {
+  const wanted = `kubernetes-server=${kubernetesVersion}`;
+  return installFromConda(`kubernetes-${kubernetesVersion}`, wanted, 'kube-apiserver');
+}
 
 export interface Answer {
   readonly status: number;

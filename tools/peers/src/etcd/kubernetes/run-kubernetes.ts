@@ -4,16 +4,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { summary, verdictOf } from '../../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../../runner/peer-result.js';
-import { buildEtcd, installFromConda } from '../../runner/toolchains.js';
+import { buildEtcd } from '../../runner/toolchains.js';
 import { EtcdServers } from '../etcd-servers.js';
 import type { EtcdProgram } from '../etcd-servers.js';
 import { leaderOf } from '../leader.js';
 import { frontEndProgram } from '../our-program.js';
 import { eventually } from '../../runner/eventually.js';
 import { takeOver } from '../programs/take-over.js';
-import { KubeApi } from './kube-api.js';
+import { installKubeApi, KubeApi, kubernetesVersion } from './kube-api.js';
 
-const version = '1.34.3';
 const path = '/api/v1/namespaces/default/configmaps';
 const objects = 120;
 
@@ -57,7 +56,7 @@ export function runKubernetesOnTikv(): Promise<PeerResult> {
 type Case = (api: KubeApi, servers: EtcdServers) => Promise<string | undefined>;
 
 async function runCases(store: EtcdProgram, size: number, all: Readonly<Record<string, Case>>): Promise<PeerResult> {
-  const program = installFromConda(`kubernetes-${version}`, `kubernetes-server=${version}`, 'kube-apiserver');
+  const program = installKubeApi();
   const folder = mkdtempSync(join(tmpdir(), 'peers-kubernetes-'));
   const servers = await EtcdServers.start(store, size);
   let api: KubeApi | undefined;
@@ -65,7 +64,7 @@ async function runCases(store: EtcdProgram, size: number, all: Readonly<Record<s
     api = await KubeApi.start(program, servers.endpoints, folder);
     const verdicts: Verdict[] = [];
     for (const [id, run] of Object.entries(all)) verdicts.push(verdictOf(id, await run(api, servers).catch(String)));
-    return summary({ name: 'kubernetes', about: '' }, version, verdicts);
+    return summary({ name: 'kubernetes', about: '' }, kubernetesVersion, verdicts);
   } finally {
     await api?.stop();
     await servers.stop();

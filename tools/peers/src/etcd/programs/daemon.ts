@@ -27,6 +27,10 @@ export class Daemon {
     return this.#process.exitCode === null && this.#process.signalCode === null;
   }
 
+  get exitCode(): number | null {
+    return this.#process.exitCode;
+  }
+
   /** Idempotent. */
   end(signal: NodeJS.Signals): Promise<void> {
     return this.#process.pid === undefined ? Promise.resolve() : end(this.#process, signal);

@@ -1,0 +1,154 @@
+groups:
+  - name: etcd-raft and etcd-tikv
+    rules:
+      - alert: EtcdClusterDown
+        # The range also finds a job whose targets have left service discovery.
+        expr: group by (job) (last_over_time(up{job=~"etcd-(raft|tikv).*"}[1h])) unless on (job) up == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: No server of {{ $labels.job }} can be scraped.
+          description: >-
+            Run "etcdctl endpoint health" to rule out a fault between Prometheus and the servers. Then read the last
+            lines of their logs: "failed to verify flags" and "failed to start the etcd server" name the cause. A front
+            end of etcd-tikv cannot start while PD or TiKV is down. Do not delete a data directory of etcd-raft.
+
+      - alert: EtcdServerDown
+        expr: up{job=~"etcd-(raft|tikv).*"} == 0
+        for: 3m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.instance }} of {{ $labels.job }} cannot be scraped.'
+          description: >-
+            Read the server's log, and check whether it ran out of memory. Postpone maintenance of the other servers,
+            because three members of etcd-raft tolerate only one failure. If a member reports a StorageError or has lost
+            its disk, replace it with "etcdctl member remove" and "etcdctl member add". A front end of etcd-tikv has no
+            data, so start another anywhere.
+
+      - alert: EtcdNoLeader
+        expr: etcd_server_has_leader{job=~"etcd-(raft|tikv).*"} == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: '{{ $labels.instance }} of {{ $labels.job }} has no leader, and cannot serve writes.'
+          description: >-
+            If only this server is affected, search its log for "cannot connect to a peer" or "cannot reach the
+            sequencer", and check the peer port and the certificates. Its /health also reports a failed disk. If all
+            servers are affected, etcd-raft has lost its quorum, so bring a majority back. Restore a backup only if their
+            data is gone. For etcd-tikv, check PD and TiKV. It resumes by itself when they do.
+
+      - alert: EtcdLeaderUnstable
+        # A rolling restart of three servers stays below this.
+        expr: max by (job) (increase(etcd_server_leader_changes_seen_total{job=~"etcd-(raft|tikv).*"}[15m])) > 5
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The leader of {{ $labels.job }} keeps changing.
+          description: >-
+            Each change delays writes. Look for restarts, and compare the times of the changes with event loop lag, WAL
+            sync latency and TiKV batch latency on the dashboard. Remove CPU limits. Raise --election-timeout only if
+            the network between the servers is slow.
+
+      - alert: EtcdRequestsTimingOut
+        expr: >-
+          sum by (job) (rate(etcd_server_proposals_failed_total{job=~"etcd-(raft|tikv).*"}[2m]) + rate(etcd_server_read_indexes_failed_total[2m]))
+          / sum by (job) (rate(grpc_server_handled_total{job=~"etcd-(raft|tikv).*", grpc_type="unary"}[2m])) > 0.05
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: More than 5 % of the requests to {{ $labels.job }} time out.
+          description: >-
+            A write that timed out may still have been applied. Check first that every server has a leader. Then look
+            for a slow disk under etcd-raft, or a TiKV store that is down under etcd-tikv. Calls that clients cancel
+            count too: the "request stats" lines in the log show slow calls with their keys and callers.
+
+      - alert: EtcdAlarmActive
+        expr: max by (job, alarm_type) (etcd_debugging_server_alarms{job=~"etcd-(raft|tikv).*"}) == 1
+        labels: { severity: critical }
+        annotations:
+          summary: '{{ $labels.job }} has a {{ $labels.alarm_type }} alarm, and rejects writes.'
+          description: >-
+            For NOSPACE, delete keys and run "etcdctl compact" and "etcdctl defrag", or raise --quota-backend-bytes. For
+            CORRUPT, "etcdctl alarm list" names the member whose data differs. Keep a copy of its data directory, and
+            replace the member. In both cases, finish with "etcdctl alarm disarm".
+
+      - alert: EtcdQuotaNearlyFull
+        expr: max by (job) (etcd_mvcc_db_total_size_in_bytes{job=~"etcd-(raft|tikv).*"} / etcd_server_quota_backend_bytes) > 0.8
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.job }} has used more than 80 % of its quota.'
+          description: >-
+            At the quota, writes are rejected. If the number of keys is steady, the history is too long: shorten
+            --auto-compaction-retention, then run "etcdctl defrag" on one member at a time. Otherwise delete keys, or
+            raise --quota-backend-bytes together with the memory and disk of the servers.
+
+      - alert: EtcdEventLoopBlocked
+        expr: nodejs_eventloop_lag_p99_seconds{job=~"etcd-(raft|tikv).*"} > 0.1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The event loop of {{ $labels.instance }} lags by more than 100 ms.
+          description: >-
+            Requests and heartbeats share one thread. If the server uses a whole core, spread clients over more servers,
+            and look for large ranges in the "request stats" lines of the log. If its heap is near --max-old-space-size,
+            garbage collection is the cause, so raise that. If neither is true, other processes or a CPU limit starve it.
+
+      - alert: EtcdFileDescriptorsLow
+        expr: process_open_fds{job=~"etcd-(raft|tikv).*"} / process_max_fds > 0.8
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.instance }} has used more than 80 % of its file descriptors.'
+          description: >-
+            Near the limit, the server rejects new client connections. Use "ss -tn" to find a client that leaks
+            connections. If the number is legitimate, raise LimitNOFILE or the container runtime's limit.
+
+  - name: etcd-raft
+    rules:
+      - alert: EtcdRaftMemberUnreachable
+        # The second metric leaves out members that have been removed.
+        expr: group by (job, Remote) (etcd_network_active_peers{job=~"etcd-raft.*"} == 0 and etcd_network_known_peers)
+        for: 3m
+        labels: { severity: warning }
+        annotations:
+          summary: Member {{ $labels.Remote }} of {{ $labels.job }} is not connected to all other members.
+          description: >-
+            One more failure may cost the quorum. "etcdctl member list" gives the member's name. If it is running, the
+            other members log "cannot connect to a peer" with the cause, such as DNS, a firewall or an expired
+            certificate. If it is gone for good, remove it before you add its replacement.
+
+      - alert: EtcdRaftDiskSlow
+        expr: histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{job=~"etcd-raft.*"}[5m])) > 0.1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: WAL syncs on {{ $labels.instance }} take more than 100 ms at the 99th percentile.
+          description: >-
+            Every write waits for the disks of a quorum. Look for other users of the disk and for exhausted IOPS. If this
+            member is the leader, run "etcdctl move-leader". For a lasting fix, put --wal-dir on a dedicated SSD.
+
+  - name: etcd-tikv
+    rules:
+      - alert: EtcdTikvBatchesFailing
+        expr: sum by (job) (rate(etcd_tikv_batch_failures_total{job=~"etcd-tikv.*"}[2m])) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: TiKV keeps failing the write batches of {{ $labels.job }}.
+          description: >-
+            Batches are retried, and all writes wait meanwhile. The log of the sequencer, which has
+            etcd_server_is_leader set, has the error. Run "tikv health", and look for a store that is down, full or
+            unreachable from the front ends.
+
+      - alert: EtcdTikvHoldsBackGc
+        # Keep this well above twice --auto-compaction-retention.
+        expr: time() - max by (job) (etcd_tikv_gc_barrier_timestamp_seconds{job=~"etcd-tikv.*"}) > 6 * 3600
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.job }} holds back garbage collection in TiKV by more than 6 hours.'
+          description: >-
+            Old versions accumulate for every user of the TiKV cluster. The hold follows the compact revision, so run
+            "etcdctl compact" with a recent revision. Then check that automatic compaction is periodic and not turned
+            off, and read the sequencer's log for errors. "tikv holds" lists all holds.
