@@ -7,8 +7,16 @@ import { recordCount, valueBytes } from '../measure/settings.js';
 const embeddedCli = fileURLToPath(new URL('../../../../packages/embedded-tikv/dist/cli/main.js', import.meta.url));
 
 /** An embedded cluster in a separate process. */
-export function startCluster(regions = 4, stores = 3): Promise<ServerProcess> {
-  return ServerProcess.start([process.execPath, embeddedCli, '--stores', String(stores), '--regions', String(regions)]);
+export function startCluster(regions = 4, stores = 3, ...flags: string[]): Promise<ServerProcess> {
+  return ServerProcess.start([
+    process.execPath,
+    embeddedCli,
+    '--stores',
+    String(stores),
+    '--regions',
+    String(regions),
+    ...flags,
+  ]);
 }
 
 export function pdOf(cluster: ServerProcess): string[] {

@@ -11,6 +11,7 @@ import { contender, warmUp } from '../etcd/contender.js';
 import { nameOf, putAll } from '../etcd/footprint/probe.js';
 import { widths } from '../etcd/loads.js';
 import { buildTool } from '../etcd/tool.js';
+import { compareDelayedPuts } from './delayed-put.js';
 import { startFrontEnds } from './front-ends.js';
 import type { Role } from './front-ends.js';
 import { hotKey, putLoad, readLoads, writeLoads } from './loads.js';
@@ -19,16 +20,18 @@ import { listContender, listSizes, pageKeys } from './paged-list.js';
 import { printResults, putTarget } from './report.js';
 
 const listOperation = 'paged-list';
+const delayedOperation = 'delayed-put';
 
 /** An `etcd-tikv` front end on an embedded TiKV cluster, beside one member each of etcd and `etcd-raft`. */
 export const etcdTikv = {
-  operations: [...[...writeLoads, ...readLoads].map(({ operation }) => operation), listOperation],
+  operations: [...[...writeLoads, ...readLoads].map(({ operation }) => operation), listOperation, delayedOperation],
   async run(settings: Settings): Promise<void> {
+    const isChosen = (operation: string): boolean => settings.operations?.has(operation) !== false;
+    if (isChosen(delayedOperation)) await compareDelayedPuts(settings);
     if (!hasGo()) {
-      say('etcd-tikv: skipped, Go is not installed');
+      say('etcd-tikv: the comparisons with etcd are skipped, Go is not installed');
       return;
     }
-    const isChosen = (operation: string): boolean => settings.operations?.has(operation) !== false;
     for (const group of [writeLoads, readLoads]) {
       const chosen = group.filter(({ operation }) => isChosen(operation));
       if (chosen.length === 0) continue;

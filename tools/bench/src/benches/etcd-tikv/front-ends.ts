@@ -13,9 +13,15 @@ const main = fileURLToPath(new URL('../../../../../packages/etcd-tikv/dist/cli/m
 /** The front end that clients call. A follower forwards their writes to a second front end, which is the sequencer. */
 export type Role = 'sequencer' | 'follower';
 
+/** Running front ends. */
+export interface FrontEnds extends Cluster {
+  /** The PD addresses of their TiKV cluster, which also serve its admin API. */
+  readonly pd: readonly string[];
+}
+
 /** Starts an embedded TiKV cluster and its front ends, each in a process on the servers' core. */
-export async function startFrontEnds(role: Role, nodeFlags: readonly string[] = []): Promise<Cluster> {
-  const tikv = await startCluster(1);
+export async function startFrontEnds(role: Role, nodeFlags: readonly string[] = []): Promise<FrontEnds> {
+  const tikv = await startCluster(1, 3, '--admin');
   const children: ChildProcess[] = [];
   const stop = async (): Promise<void> => {
     await Promise.all(children.map((child) => end(child, 'SIGKILL')));
@@ -43,6 +49,7 @@ export async function startFrontEnds(role: Role, nodeFlags: readonly string[] = 
     const { endpoint, pid } = follower ?? sequencer;
     return {
       name: `etcd-tikv, ${role}`,
+      pd: pdOf(tikv),
       endpoints: [endpoint],
       pids: [pid],
       sequencerPid: follower && sequencer.pid,
