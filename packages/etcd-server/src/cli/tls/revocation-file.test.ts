@@ -1,4 +1,4 @@
-import { X509CertificateGenerator, X509CrlGenerator, X509CrlReason } from '@peculiar/x509';
+import { Name, X509CertificateGenerator, X509CrlGenerator, X509CrlReason } from '@peculiar/x509';
 import { subtle, X509Certificate } from 'node:crypto';
 import type { webcrypto } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
@@ -38,6 +38,25 @@ async function listOf(issuer: Issued, serialNumber: string): Promise<Buffer> {
     signingKey: issuer.keys.privateKey,
   });
   return Buffer.from(rawData);
+}
+
+function element(tag: number, ...content: readonly Buffer[]): Buffer {
+  const body = Buffer.concat(content);
+  const length = body.length < 0x80 ? [body.length] : [0x83, body.length >> 16, body.length >> 8, body.length];
+  return Buffer.concat([Buffer.from([tag, ...length]), body]);
+}
+
+const time = element(0x17, Buffer.from('260101000000Z'));
+
+function entryOf(serialNumber: string): Buffer {
+  return element(0x30, element(0x02, Buffer.from(serialNumber, 'hex')), time);
+}
+
+/** An unsigned list of version 1 with any fields after `thisUpdate`. The generator cannot write large or unusual lists. */
+function rawList(issuer: Issued, ...fields: readonly Buffer[]): Buffer {
+  const algorithm = element(0x30, element(0x06, Buffer.from('2a8648ce3d040302', 'hex')));
+  const name = Buffer.from(new Name(issuer.name).toArrayBuffer());
+  return element(0x30, element(0x30, algorithm, name, time, ...fields), algorithm, element(0x03, Buffer.alloc(2)));
 }
 
 function pemOf(list: Buffer): Buffer {
@@ -80,6 +99,30 @@ test("a client's serial number counts in any list if its issuer has none, as in 
   await expect(check([leaf, issuing, root], root, '1001')).rejects.toThrow('serial 1001 revoked');
 });
 
+test('a list without nextUpdate counts, as in etcd', async () => {
+  await expect(checkFile([leaf], rawList(issuing))).resolves.toBeUndefined();
+  await expect(checkFile([leaf], rawList(issuing, element(0x30, entryOf('1001'))))).rejects.toThrow('1001 revoked');
+});
+
+test('a serial number with its highest bit set is found', async () => {
+  const list = rawList(issuing, time, element(0x30, entryOf('0083')));
+  await expect(checkFile([await issue('CN=leaf', '83', issuing)], list)).rejects.toThrow('83 revoked');
+});
+
+test.each([
+  ['a certificate', root.certificate.raw],
+  ['an entry that is not a sequence', rawList(issuing, time, element(0x30, time, entryOf('77')))],
+  ['an entry inside another', rawList(issuing, time, element(0x30, element(0x30, entryOf('77'))))],
+  ['a truncated entry', rawList(issuing, time, element(0x30, entryOf('77').subarray(0, -1)))],
+  ['entries after an unknown field', rawList(issuing, time, element(0x04), element(0x30, entryOf('77')))],
+])('a file with %s admits no client', async (_name, list) => {
+  await expect(checkFile([leaf], list)).rejects.toThrow('damaged');
+});
+
+test('an empty file admits no client', async () => {
+  await expect(checkFile([leaf])).rejects.toThrow(Error);
+});
+
 describe.each([
   ['PEM', pemOf],
   ['DER', (list: Buffer) => list],
@@ -92,6 +135,13 @@ describe.each([
     await expect(checkFile(chain, ...first)).resolves.toBeUndefined();
     await expect(checkFile(chain, ...first, await list(issuing, '1001'))).rejects.toThrow('serial 1001 revoked');
     await expect(checkFile(chain, ...first, await list(root, '1000'))).rejects.toThrow('serial 1000 revoked');
+  });
+
+  test('may have thousands of entries', async () => {
+    const others = Array.from({ length: 5000 }, (_, at) => entryOf((0x2000 + at).toString(16)));
+    const large = (last: string) => encode(rawList(issuing, time, element(0x30, ...others, entryOf(last))));
+    await expect(checkFile(chain, await list(root, '77'), large('78'))).resolves.toBeUndefined();
+    await expect(checkFile(chain, await list(root, '77'), large('1001'))).rejects.toThrow('serial 1001 revoked');
   });
 
   test('keeps the serial numbers of different issuers apart', async () => {

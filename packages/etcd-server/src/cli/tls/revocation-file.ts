@@ -1,12 +1,8 @@
 import { X509Certificate as ParsedCertificate, X509Crl } from '@peculiar/x509';
 import type { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-
-/** One certificate revocation list (CRL). */
-interface RevocationList {
-  readonly issuer: string;
-  readonly serials: ReadonlySet<bigint>;
-}
+import { elementBounds, parseRevocationList } from './revocation-list.js';
+import type { RevocationList } from './revocation-list.js';
 
 /** A file with one or more CRLs. It is read for each connection, so that it can be renewed. */
 export class RevocationFile {
@@ -22,7 +18,7 @@ export class RevocationFile {
   async check(certificates: readonly X509Certificate[]): Promise<void> {
     const bytes = await readFile(this.#path);
     if (this.#bytes?.equals(bytes) !== true) {
-      this.#lists = splitLists(bytes).map(parseList);
+      this.#lists = splitLists(bytes).map(parseRevocationList);
       this.#bytes = bytes;
     }
     const found = certificates.find((one, at) => this.#isRevoked(one, at === 0));
@@ -51,8 +47,7 @@ function splitLists(bytes: Buffer): Buffer[] {
   let rest = bytes;
   // DER is a sequence with a binary length. Text can start with the same byte, which is the digit 0.
   while (rest[0] === sequenceTag && rest.length > 2 && (rest[1]! > 0x80 || rest[2] === sequenceTag)) {
-    const lengthBytes = Math.max(0, rest[1]! - 0x80);
-    const end = 2 + lengthBytes + (lengthBytes === 0 ? rest[1]! : rest.readUIntBE(2, lengthBytes));
+    const { end } = elementBounds(rest, 0);
     if (end > rest.length) throw new Error('a certificate revocation list is incomplete');
     lists.push(rest.subarray(0, end));
     rest = rest.subarray(end);
@@ -61,17 +56,11 @@ function splitLists(bytes: Buffer): Buffer[] {
   const blocks = Array.from(text.matchAll(/-----BEGIN (?:X509 )?CRL-----([^-]+)-----END (?:X509 )?CRL-----/g));
   const boundaries = text.match(/(?:BEGIN|END) (?:X509 )?CRL/g) ?? [];
   if (boundaries.length !== 2 * blocks.length) throw new Error('a certificate revocation list is incomplete');
-  if (blocks.length === 0 && lists.length === 0) return [bytes];
+  // The library also reads hex and bare base64, and throws for anything else.
+  if (blocks.length === 0 && lists.length === 0) return [Buffer.from(new X509Crl(bytes).rawData)];
   // Text between PEM blocks is a comment. Every list in DER has a zero byte, at the start of its signature.
   if (rest.includes(0)) throw new Error('a certificate revocation list in DER follows other data');
   return [...lists, ...blocks.map(([, base64]) => Buffer.from(base64!, 'base64'))];
-}
-
-function parseList(bytes: Buffer): RevocationList {
-  const { entries, issuer, nextUpdate } = new X509Crl(bytes);
-  // RFC 5280 requires it, and the parser finds no entries without it.
-  if (nextUpdate === undefined) throw new Error('the certificate revocation list has no nextUpdate time');
-  return { issuer, serials: new Set(entries.map(({ serialNumber }) => serial(serialNumber))) };
 }
 
 /** Compared as a number, because some encoders add a leading zero. */
