@@ -18,7 +18,7 @@ import { Protection } from './shell/protection.js';
 import type { WatchOptions } from './api/watch-options.js';
 import { resolveWatchOptions } from './api/watch-options.js';
 
-/** What one feed watches. */
+/** The range and decoding of one feed. */
 export interface FeedRequest<K, V> {
   /** The first key, without a keyspace prefix. */
   readonly start: Uint8Array;
@@ -90,9 +90,10 @@ async function watch<K, V>(
     const parts = { state, convert, positions, progress, protection, autoAcknowledge, locks };
     const feed = new OpenFeed({ ...parts, signal: lifetime.signal, onEnd }, deps);
     open.add(feed);
-    // A write made after this call returns must not be stamped before the start, or it would never be delivered. Stores
-    // stamp raw writes with timestamps fetched seconds ago, and a commit with `causalConsistency` just above their
-    // `max_ts`. A resolved timestamp past the start rules out both. Raising `max_ts` is only faster, so it may fail.
+    // A write made after this call returns must get a timestamp above the feed's start, or it would never be delivered.
+    // Two kinds of write can get a lower one: raw writes use timestamps that the store fetched seconds ago, and a
+    // commit with `causalConsistency` uses one just above the store's `max_ts`. Waiting for the resolved timestamp to
+    // pass the start rules out both. Raising `max_ts` only shortens that wait, so its failure is ignored.
     let mustPassStart = codec.mode === 'raw' ? given === undefined : locks?.raiseMaxTs !== undefined;
     const raising = new AbortController();
     const onRaised = (): void => {
@@ -152,7 +153,10 @@ async function follow<K, V>(
   }
 }
 
-/** Checks a request's range, and derives what feeds and consumers share. Views widen the type of changes with errors. */
+/**
+ * Checks a request's range, and returns it with the position codec and the change decoder. With `deliversErrors`,
+ * `convert` can also return decode errors. The public wrappers add those to the type.
+ */
 function prepare<K, V>(
   { clusterId, codec }: FeedDeps,
   { start, end, decoder = asBytes as ChangeDecoder<K, V> }: FeedRequest<K, V>,
@@ -187,7 +191,8 @@ function checkWatchable({ start, end }: Span, { apiVersion, mode }: KeyspaceCode
 async function startOf(given: bigint | undefined, deps: FeedDeps, limits: CallLimits): Promise<bigint> {
   const now = await deps.getTimestamp(limits);
   if (given === undefined) return now;
-  // An async or one-phase commit can be stamped one above the last timestamp that PD has issued, which `now` covers.
+  // An async or one-phase commit can have a timestamp one above the last that PD issued. `now` is newly issued, so it
+  // is at least that high.
   if (given > now) throw new FutureTimestampError(given, now);
   const safePoint = await deps.gc.safePoint(limits);
   if (given < safePoint) throw new TxnAbortedByGcError(given, safePoint);

@@ -280,7 +280,7 @@ export interface PdClient {
    * `safePoint`.** Up to 8.5, PD also accepts one below the GC safe point. `admin.protectHistory` of `tikv-client` checks both.
    */
   updateServiceGcSafePoint(args: UpdateServiceGcSafePointArgs, options?: PdCallOptions): Promise<bigint>;
-  /** The GC safe points of the keyspaces that have their own. Empty on a PD before 7.5. */
+  /** The GC safe points of the keyspaces with keyspace-level GC. Empty on a PD before 7.5. */
   getKeyspaceGcSafePoints?(options?: PdCallOptions): Promise<{ keyspaceId: number; safePoint: bigint }[]>;
   getGcState(keyspaceId?: number, options?: PdCallOptions): Promise<pdpb.GCState | undefined>;
   /**

@@ -413,7 +413,7 @@ export class RawClient {
 
   /**
    * Opens a feed of the changes to a range, in timestamp order. It needs API v2. Without `after`, it resolves after 3 to
-   * 4 seconds, once no later write can be stamped before the feed's start.
+   * 4 seconds, once every later write will get a timestamp after the feed's start.
    *
    * The guarantee is weaker than for transactions. Whenever the feed catches up (at its start, and after a split, a
    * leader change or a pause), the store sends only the newest change of each key. Expiry and `deleteRange` send nothing.

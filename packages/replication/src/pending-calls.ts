@@ -10,7 +10,7 @@ import type { ReplicatorCall } from './replicator-call.js';
  */
 type Stage = 'queued' | 'reading' | 'sent';
 
-/** What is needed to explain a timeout. */
+/** The state that is needed to explain a timeout. */
 export interface ExpiredCall {
   /** Monotonic, in milliseconds. */
   readonly startedAt: number;

@@ -49,7 +49,7 @@ export class GroupAccount {
   readonly #reported = nothingUsed();
   /** The consumption reported by the token request in flight. */
   #reporting: Consumption | undefined;
-  /** Until the first grant, it follows the group's settings. */
+  /** Whether the group is rate-limited. It comes from the group's settings at first, and then from PD's last grant. */
   #isLimited: boolean;
   #isGranted = false;
   #trickles = false;

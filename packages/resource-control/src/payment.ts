@@ -4,7 +4,7 @@ import type { Claim, GroupLimiter } from './group-limiter.js';
 import { unitsOf } from './request-cost.js';
 import type { Consumption } from './request-cost.js';
 
-/** What one attempt pays before it is sent. */
+/** The request units that one attempt is charged before it is sent. */
 export class Payment implements Permit {
   granted: Promise<void> | undefined;
   #state: 'pending' | 'free' | 'paid' | 'void' = 'pending';
@@ -12,7 +12,10 @@ export class Payment implements Permit {
   #resolve: (() => void) | undefined;
   #reject: ((error: unknown) => void) | undefined;
 
-  /** What was taken from the group. Undefined while it waits, after a cancellation, and if the attempt is not metered. */
+  /**
+   * The amount charged to the group. Undefined while the attempt waits, after a cancellation, and if the attempt is not
+   * metered.
+   */
   get paid(): Consumption | undefined {
     return this.#state === 'paid' ? this.#submitted?.claim.cost : undefined;
   }

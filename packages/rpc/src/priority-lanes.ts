@@ -8,7 +8,7 @@ const urgent = 10;
 
 const { High, Low } = kvrpcpb.CommandPri;
 
-/** A request's priority as stores rank it: that of its resource group, or else that of the command. */
+/** A request's priority as stores rank it: its resource group's priority, or else the command's. */
 function priorityOf(context: Partial<kvrpcpb.Context> | undefined): number {
   const ofGroup = Number(context?.resourceControlContext?.overridePriority ?? 0n);
   if (ofGroup > 0) return Math.min(ofGroup, highest);

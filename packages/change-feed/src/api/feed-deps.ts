@@ -13,7 +13,7 @@ export interface FeedGc {
   unprotect(id: string, limits: CallLimits): Promise<void>;
 }
 
-/** The requests with which a transactional feed removes what holds its resolved timestamp back. */
+/** The requests with which a transactional feed clears locks that keep its resolved timestamp from advancing. */
 export interface FeedLocks {
   /**
    * Resolves the locks of finished and expired transactions in a range, and leaves live transactions alone. Resolves to
@@ -28,7 +28,10 @@ export interface FeedLocks {
    * rollback record, the store writes a rollback record, which every feed of the region then receives.
    */
   checkPrewrite(key: Uint8Array, startTs: bigint, limits: CallLimits): Promise<boolean>;
-  /** Raises `max_ts` on every leader of a range, so that later 1PC and async commits there are stamped after `timestamp`. */
+  /**
+   * Raises `max_ts` on every leader of a range, so that later 1PC and async commits there get a commit timestamp above
+   * `timestamp`.
+   */
   raiseMaxTs?(
     range: { readonly start: Uint8Array; readonly end: Uint8Array },
     timestamp: bigint,

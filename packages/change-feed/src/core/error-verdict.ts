@@ -2,7 +2,7 @@ import { ClusterMismatchError, ServerError } from '@tikv-client/errors';
 import type { cdcpb } from '@tikv-client/kvproto';
 import type { FeedRetryReason } from '../api/feed-deps.js';
 
-/** What an error event means: the error that ends the feed, or the reason to register the region again. */
+/** The classification of an error event: an error that fails the feed, or a reason to register the region again. */
 export function errorVerdict(error: cdcpb.Error, address: string): Error | FeedRetryReason {
   if (error.clusterIdMismatch !== undefined) {
     const { request: expected, current: actual } = error.clusterIdMismatch;

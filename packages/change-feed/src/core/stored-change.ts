@@ -84,7 +84,7 @@ export function toChangeOrError<K, V>(
     try {
       if (stored.previous !== '') before = { previous: decoder.value(toBytes(stored.previous), key) };
     } catch (error) {
-      // A write that repairs a value must arrive as an ordinary put.
+      // An undecodable previous value must not turn a valid new value into an error, so the change is still delivered.
       before = { previous: undefined, previousError: error as Error };
     }
     return { ...toChange({ ...stored, previous: '' }, decoder), ...before };

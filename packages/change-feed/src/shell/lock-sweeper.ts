@@ -11,7 +11,8 @@ const stuckMs = 60_000;
 const timeoutMs = 30_000;
 
 /**
- * Removes what holds a transactional feed back: abandoned locks, and prewrites whose end the store never reports.
+ * Unblocks a transactional feed's resolved timestamp. It resolves abandoned locks, and checks prewrites whose commit or
+ * rollback the store never reports.
  *
  * A store derives rows from the records that it writes. It removes a lock without writing one in a range deletion, and
  * when it rolls back a secondary key that has another transaction's commit at the lock's start timestamp. That is common

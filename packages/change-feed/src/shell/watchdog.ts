@@ -12,7 +12,10 @@ export interface Watched {
 const tickMs = 1000;
 /** A store reports every region once a second, also while its resolved timestamp stands still. */
 const maxSilenceMs = 20_000;
-/** A scan can wait long behind those of other subscribers, and starting again would put it last. */
+/**
+ * An incremental scan can queue for a long time behind other subscribers' scans. Restarting it would move it to the
+ * back of the queue.
+ */
 const maxScanSilenceMs = 300_000;
 const lookupTimeoutMs = 10_000;
 
@@ -26,7 +29,7 @@ export class Watchdog {
   readonly #sweeper: LockSweeper | undefined;
   #timer: Timer;
   #tickedAt: number;
-  /** Silence counts from here at the earliest. */
+  /** When the event loop last resumed after being blocked. Silence before this time is not counted. */
   #awakeSince = -Infinity;
 
   constructor(deps: FeedDeps, signal: AbortSignal, watched: Watched, locks: FeedLocks | undefined) {
@@ -57,7 +60,10 @@ export class Watchdog {
     void this.#sweeper?.sweep(streaming);
   }
 
-  /** A store that hangs can still respond to pings. Unlike one with a long queue of scans, it loses its leaders. */
+  /**
+   * Checks whether the region of a stalled scan has a new leader. A hung store can still respond to pings, but it loses
+   * its region leaderships, whereas a store with a long scan queue keeps them.
+   */
   async #checkLeader(stream: StoreStream, now: number): Promise<void> {
     const scan = stream.oldestScan;
     const since = Math.max(stream.scanProgressAt, this.#awakeSince, this.#queriedAt.get(stream) ?? -Infinity);

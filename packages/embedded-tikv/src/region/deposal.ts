@@ -6,7 +6,7 @@ import type { CommandDone } from './region-command.js';
  * not acknowledged. The peer then steps down and fails them with a region error, although every replica applies them.
  */
 export class Deposal {
-  /** What committed writes fail with; undefined: not armed. */
+  /** The error with which committed writes fail, or undefined if the fault is not armed. */
   error: errorpb.Error | undefined;
   #withheld: (() => void)[] = [];
 

@@ -14,7 +14,7 @@
 import { ReplicaLog } from './replica-log.js';
 import type { LogEntry, LogPosition } from './replica-log.js';
 
-/** What replicas of one region send each other. `T` is a command, `S` a whole state. */
+/** A message between replicas of one region. `T` is a command, and `S` is a snapshot of the state. */
 export type ReplicaMessage<T, S> =
   | {
       readonly kind: 'append';

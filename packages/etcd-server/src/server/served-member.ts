@@ -111,7 +111,7 @@ export class ServedMember {
   async lasting(call: CallContext): Promise<CallContext> {
     const { metadata, signal, deadline, clientName } = call;
     const caller = await this.caller(call);
-    // A JWT may predate a change of users. All other calls reject it for that reason too.
+    // A JWT may predate a change to users or roles. Reject it here, as all other calls do.
     if (caller !== undefined && caller.authRevision < this.store.state.auth.revision)
       throw new Refusal('old-auth-revision');
     return { metadata, signal, deadline, clientName, user: caller?.user };

@@ -36,7 +36,10 @@ function commonNames(certificate: X509Certificate): string[] {
   return [certificate.toLegacyObject().subject?.CN ?? []].flat();
 }
 
-/** Node's error, which lists the certificate's names. Node has none for a partial wildcard, such as `db*.example.com`. */
+/**
+ * Returns Node's mismatch error, which lists the certificate's names. Node accepts a partial wildcard such as
+ * `db*.example.com`, so that case gets a custom error.
+ */
 function mismatch(certificate: X509Certificate, host: string): Error {
   const message = `Hostname/IP does not match certificate's altnames: ${host} matches only a partial wildcard, which is not supported`;
   return (

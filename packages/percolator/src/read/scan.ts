@@ -175,7 +175,7 @@ class ScanPairs {
     this.pairs.push({ error: undefined, key, value, commitTs: 0n });
   }
 
-  /** Counts a row that the read can see. */
+  /** Counts a visible row, and returns whether `sampleStep` selects it. */
   #isSampled(): boolean {
     const { sampleStep } = this.#request;
     this.#rows += 1;

@@ -43,7 +43,7 @@ export function mayRemove(
   return undefined;
 }
 
-/** The learner counts as started. */
+/** Checks that a quorum of voters has started after a promotion, counting the promoted learner as started. */
 export function mayPromote(members: readonly Member[]): ReplicationErrorCode | undefined {
   const voters = members.filter((member) => !member.isLearner);
   return countStarted(voters) + 1 < quorum(voters.length + 1) ? 'not-enough-started-members' : undefined;

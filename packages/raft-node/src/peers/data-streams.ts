@@ -21,7 +21,10 @@ export class DataStreams {
     };
   }
 
-  /** Sends keepalives. On a slow link the sender's pings wait behind its data, and it would close the connection. */
+  /**
+   * Sends keepalives to the peers. On a slow link a peer's pings queue behind its own data, so without keepalives the
+   * peer would time out and close the connection.
+   */
   tick(now: number): void {
     if (now - this.#keptAliveAt < keepaliveIntervalMs) return;
     this.#keptAliveAt = now;

@@ -50,7 +50,7 @@ function nested<T>(tag: number, value: T, write: Write<T>, writer: BinaryWriter)
   writer.join();
 }
 
-/** Calls `field` for each tag. It returns false for an unknown field, which is then skipped. */
+/** Calls `field` for each tag, and skips the fields for which it returns false. */
 function readFields(reader: BinaryReader, length: number | undefined, field: (tag: number) => boolean): void {
   const end = reader.open(length);
   while (reader.pos < end) {

@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from '@tikv-client/errors';
 
-/** What a call does to single keys. Reads and range deletions are safe in every column family. */
+/** The kind of write that a call makes to single keys. Reads and range deletions are safe in every column family. */
 export type RawWrite = 'put' | 'delete';
 
 /**

@@ -1,4 +1,5 @@
-// The limits of a paste in addition to its size in bytes. They bound memory use and the cost of searching its steps.
+// Limits on a pasted bug report, in addition to its size in bytes. They bound memory use and the cost of searching its
+// steps.
 import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 
 const limits = { lines: 200_000, statements: 125_000, sessions: 1000, 'blocks of SQL among its results': 200 };

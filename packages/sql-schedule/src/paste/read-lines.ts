@@ -120,7 +120,7 @@ class LineReader {
     const output = found.type === 'columns' ? undefined : outputAt(this.#lines, at);
     if (output !== undefined) {
       const lines = this.#lines.slice(at, at + output.length);
-      // A drawn table of sessions looks like a result, except that no statement precedes it or it holds SQL.
+      // An ASCII table with a column per session looks like a query result. SQL in its cells distinguishes it.
       const isDrawn = lines.some((one) =>
         /^\|.*\|\s*(?:mysql>|begin;|commit;)|^\|\s*(?:mysql>|begin;|commit;)/i.test(one.text),
       );

@@ -15,7 +15,12 @@ interface Scope {
 }
 
 export interface ScanOptions {
-  /** `read`: nothing is written. `write`: everything may be, as through a view. `mixed`: only subqueries just read. */
+  /**
+   * How the statement uses its tables:
+   * - `read`: it writes none.
+   * - `write`: it may write any of them, for example through a view.
+   * - `mixed`: tables in subqueries are only read, and the others may be written.
+   */
   readonly access: 'read' | 'write' | 'mixed';
   /** Whether the tokens are an expression rather than a statement. */
   readonly isExpression?: boolean;

@@ -36,7 +36,7 @@ export function kindOf(keys: readonly string[]): StatementKind | undefined {
   return [3, 2, 1].map((length) => kinds.get(keys.slice(0, length).join(' '))).find((kind) => kind !== undefined);
 }
 
-/** What CREATE, ALTER and DROP may act on, because it is dropped with its schema. */
+/** The object types that CREATE, ALTER and DROP may act on, because they are dropped with their schema. */
 export const schemaObjects = keywords('TABLE TABLES INDEX VIEW SEQUENCE TRIGGER PROCEDURE FUNCTION EVENT');
 
 /** Functions of servers and their plugins that change state outside any schema. */

@@ -6,7 +6,10 @@ import { CommandError } from '../command-error.js';
 import type { Range } from '../format/range.js';
 
 const timestampBytes = 8;
-/** A command inspects this many keys of `default`. A watch inspects more, because a miss can crash a store. */
+/**
+ * How many keys of `default` each command samples. A watch samples the most, because an overlooked raw key can crash a
+ * store.
+ */
 const sampleKeys = { write: 16, dump: 256, watch: 4096 };
 
 /** Whether a key of the `default` column family holds a transaction's long value: a memcomparable key, then a timestamp. */
@@ -18,7 +21,10 @@ function isVersionedKey(key: Uint8Array): boolean {
   }
 }
 
-/** Looks for the `expected` kind first, because finding none takes a pass over all regions. */
+/**
+ * Looks for the `expected` kind first. It is usually present, and proving that a kind is absent takes a scan of all
+ * regions.
+ */
 async function holdsOnlyOtherKind(client: TikvClient, expected: 'raw' | 'txn', call: CallOptions): Promise<boolean> {
   const hasRaw = async (): Promise<boolean> => hasRawKeys(client, {}, sampleKeys.write, call);
   const hasTxn = async (): Promise<boolean> => hasTxnKeys(client, call);

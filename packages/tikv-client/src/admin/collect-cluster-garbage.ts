@@ -15,8 +15,9 @@ export interface CollectGarbageOptions extends CallOptions {
    */
   readonly allKeyspaces?: boolean | undefined;
   /**
-   * Announces the safe point to readers, and waits this many milliseconds before it acts on it. Clients trust a cached safe point for 90 s,
-   * so with 100,000 an unprotected read fails instead of missing versions. There is no wait if the safe point does not move. @default 0
+   * Announces the safe point to readers, and waits this many milliseconds before it acts on it. Clients trust a cached
+   * safe point for 90 s, so a wait of 100,000 ms makes an unprotected read fail instead of missing versions. There is
+   * no wait if the safe point does not move. @default 0
    */
   readonly graceMs?: number | undefined;
 }
@@ -42,7 +43,8 @@ export async function collectClusterGarbage(
   target: bigint,
   { allKeyspaces = false, ...options }: Omit<CollectGarbageOptions, 'graceMs'>,
 ): Promise<ClusterGcResult> {
-  // Keys without a keyspace prefix reach everything. Stores of API v2 accept such requests for locks, as TiDB's collector sends them.
+  // A requester that adds no keyspace prefix can reach the keys of every keyspace. API v2 stores accept such lock
+  // requests, because TiDB's GC worker sends them.
   const { requester, cache } = createModeRequester('txn', { ...modeParts, apiVersion: 'v1', keyspaceId: undefined });
   const { clock, random, logger } = modeParts.cacheDeps;
   const { redactKeys, backoffWeight } = modeParts.requester;

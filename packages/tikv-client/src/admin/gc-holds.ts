@@ -11,7 +11,10 @@ import { isKeyspaceLevel, liveKeyspaces } from './live-keyspaces.js';
 export interface GcHold {
   /** The name in PD. `protectHistory` in a keyspace appends `@` and the keyspace's id to the id that it is given. */
   readonly id: string;
-  /** The safe point that it limits: the cluster's, that of one keyspace with its own, or all of them (`global`). */
+  /**
+   * The safe point that the hold limits: the cluster's, one keyspace's (with keyspace-level GC), or all of them
+   * (`global`).
+   */
   readonly scope: 'cluster' | 'keyspace' | 'global';
   /** Set if `scope` is `keyspace`. */
   readonly keyspaceId: number | undefined;

@@ -22,7 +22,10 @@ export interface GarbageCollectorOptions {
   readonly graceMs?: number | undefined;
   /** The time limit of one round, not counting `graceMs`. @default 3600000 */
   readonly roundTimeoutMs?: number | undefined;
-  /** Also advances the safe points of other keyspaces that have their own, as in `admin.collectGarbage`. @default false */
+  /**
+   * Also advances the safe points of other keyspaces with keyspace-level GC, as in `admin.collectGarbage`. @default
+   * false
+   */
   readonly allKeyspaces?: boolean | undefined;
   /** Collects on a cluster that TiDB has used, as long as no TiDB server is running. @default false */
   readonly ignoreStoppedTidb?: boolean | undefined;

@@ -12,7 +12,7 @@ export interface Feature {
    * have it.
    */
   readonly addedDuringBeta2?: true;
-  /** What the client does where it is missing. */
+  /** The client's behaviour on a cluster without the feature. */
   readonly without: string;
 }
 

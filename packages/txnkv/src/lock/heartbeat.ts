@@ -129,8 +129,8 @@ export class Heartbeat {
   }
 
   /**
-   * The `min_commit_ts` to send. 0n allows any time after the start. Once the transaction is committing, its own
-   * timestamp applies.
+   * The `min_commit_ts` to send. 0n leaves it unchanged. Only an active large transaction raises it: one that is
+   * committing must still be able to use its commit timestamp.
    */
   async #minCommitTs({ large, ttlMs }: Beating, signal: AbortSignal): Promise<bigint> {
     if (large === undefined || this.#core.state.kind !== 'active') return 0n;

@@ -14,8 +14,8 @@ const nothing = new Uint8Array(0);
 const unknown: LockFinding = Object.freeze({ exists: undefined, value: undefined });
 
 /**
- * Locks ascending keys in any regions, and returns the results in that order. With `primaryFirst`, the first is the
- * primary.
+ * Locks keys, which must be in ascending order and may span regions, and returns the results in the same order. With
+ * `primaryFirst`, the first key is the primary key.
  */
 export async function lockKeys(
   components: ReadComponents,

@@ -12,8 +12,8 @@ interface Chunk {
 }
 
 /**
- * Stores copies of keys and values in a few large arrays. That is almost free, whereas every garbage collection would
- * move one object per entry.
+ * Stores copies of keys and values in a few large arrays. With one object per entry, V8's garbage collector would have
+ * to move them all.
  */
 export class PackedEntries {
   readonly #chunks: Chunk[] = [];

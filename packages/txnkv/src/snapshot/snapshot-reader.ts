@@ -73,7 +73,7 @@ export class SnapshotReader {
     const isKept = timestamp !== maxTs && this.isolation !== 'RCCheckTS';
     const caches = isKept && options.cache !== false && snapshotCacheBytes > 0;
     this.#cache = caches ? new ValueCache(snapshotCacheBytes) : undefined;
-    // More than one batch get can encounter.
+    // The limit must exceed the number of locks that one batch get can encounter.
     const maxLocks = Math.max(minKeptLocks, 2 * components.settings.batchGetKeys);
     this.#passed = new PassedLocks(maxLocks, baseFields(options));
     if (passes.length > 0) this.#passed.learn(passes);

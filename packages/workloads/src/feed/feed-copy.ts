@@ -12,7 +12,7 @@ export interface KnownWrite extends KeyWrite {
   readonly key: Uint8Array;
 }
 
-/** What a copy is checked against. */
+/** The reference data that a copy is checked against. */
 export interface FeedEvidence {
   /** States of the copy, each with the result of scanning the range at the same timestamp. */
   readonly snapshots: readonly {

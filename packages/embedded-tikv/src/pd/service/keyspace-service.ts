@@ -14,7 +14,7 @@ const rules: MethodRules = { ...leaderEarly, errorType: keyspaceErrorType };
 
 function metaOf(keyspace: KeyspaceRecord): keyspacepb.KeyspaceMeta {
   return keyspacepb.KeyspaceMeta.fromPartial({
-    // Zero inside a oneof would be written; PD leaves DEFAULT's id out.
+    // PD omits the DEFAULT keyspace's id, 0. Protobuf encodes a zero inside a oneof, so the field is left unset.
     keyspace: keyspace.id === 0 ? undefined : { $case: 'id', id: keyspace.id },
     name: keyspace.name,
     state: keyspacepb.KeyspaceState[keyspace.state],

@@ -18,7 +18,7 @@ export interface CommandHandler<Kind extends CommandKind> {
 /** A handler for each of these kinds. */
 export type CommandHandlers<Kinds extends CommandKind> = { readonly [Kind in Kinds]: CommandHandler<Kind> };
 
-/** What a command is applied with. */
+/** The context in which a command is applied. */
 export interface ApplyContext {
   readonly state: AppliedState;
   readonly events: ApplyEvents;

@@ -205,7 +205,7 @@ function deleteRange(
   });
 }
 
-/** Wraps a pending response as that of a transaction's operation. */
+/** Wraps a pending response as the response to one operation of a transaction. */
 function operationResponse<Kind extends 'range' | 'deleteRange' | 'txn'>(
   kind: Kind,
   { wanted, fill }: Unfilled<Extract<StoredResponse, { kind: Kind }>['response']>,

@@ -1,6 +1,6 @@
 import type { KeyString } from '../key-string.js';
 
-/** What the index knows of a key at one revision. */
+/** A key's index entry at one revision. */
 export interface KeyState {
   readonly key: KeyString;
   readonly main: number;
@@ -15,7 +15,7 @@ export interface KeyRevision extends Omit<KeyState, 'key'> {
   readonly bytes: number;
 }
 
-/** A revision that compaction has dropped; `bytes` are those of its record. */
+/** Called for each revision that compaction has dropped. `bytes` is the size of its record. */
 export type DroppedRecord = (main: number, sub: number, tombstone: boolean, bytes: number) => void;
 
 /** Numbers per revision in `#older`: main, sub, created, version and bytes. */

@@ -12,7 +12,7 @@ import { reportCommand } from './report.js';
 import { runCommand } from './run.js';
 import { workloadCommand } from './workload.js';
 
-/** Every subcommand, in the order of the help. */
+/** Every subcommand, in the order in which `--help` lists them. */
 export const commands: readonly CommandDefinition[] = [
   demoCommand,
   workloadCommand,

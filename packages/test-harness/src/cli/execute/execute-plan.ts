@@ -4,7 +4,7 @@ import type { Plan } from '../plan/plan.js';
 import { executeTests } from './execute-tests.js';
 import { executeClusterWorkloads, executeSqlWorkload } from './execute-workloads.js';
 
-/** Step 3: opens the plan's target, runs its tests or workloads with live progress, and closes the target. */
+/** Opens the plan's target, runs its tests or workloads with live progress, and closes the target. */
 export async function executePlan(plan: Plan, io: CliIo): Promise<CommandOutcome> {
   switch (plan.kind) {
     case 'tests':

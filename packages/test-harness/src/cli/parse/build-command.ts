@@ -19,7 +19,8 @@ export function buildCommand(definition: CommandDefinition, onMatch: (match: Mat
   const keys = new Map<string, string>();
   for (const [key, row] of Object.entries<Setting>({ ...definition.settings, ...logSettings })) {
     const option = new Option(row.flag, helpOf(row)).helpGroup(`${row.group ?? 'Flags of test modules'}:`);
-    // Several settings can share a flag, as in `config`, which has those of all commands. The first one gets it.
+    // Several settings can share a flag, as in `config`, which has the settings of all commands. The first setting gets
+    // the flag.
     if (keys.has(option.attributeName())) continue;
     keys.set(option.attributeName(), key);
     command.addOption(option);

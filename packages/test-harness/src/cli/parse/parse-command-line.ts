@@ -40,7 +40,7 @@ Examples:
 Exit codes: 0 success, 1 failed or inconclusive, 2 usage error or server unreachable, 130 interrupted.`;
 
 /**
- * Step 1: turns a command line, the environment and the configuration file into a command with valid settings.
+ * Turns a command line, the environment and the configuration file into a command with valid settings.
  *
  * A test module can define flags. It is imported only after the built-in flags have been validated, and the command line
  * is then parsed again with the module's flags. The first pass is skipped if it cannot tell a flag from a value.

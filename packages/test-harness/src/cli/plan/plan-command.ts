@@ -2,7 +2,7 @@ import type { ParsedCommand } from '../command.js';
 import type { CliIo } from '../io.js';
 import type { Plan } from './plan.js';
 
-/** Step 2: lets the command's definition in `commands` turn its settings into a plan. No server is contacted. */
+/** Turns a parsed command line into a plan, using the command's definition. No server is contacted. */
 export async function planCommand(
   { definition, config, args, modules, replay }: ParsedCommand,
   io: CliIo,

@@ -27,7 +27,10 @@ export function scheduleFindings(
   };
 }
 
-/** Lists the unused lines of each paste. If results were written into it, also reports whether it was reproduced. */
+/**
+ * Lists the unused lines of each pasted bug report. If results were written into it, also reports whether it was
+ * reproduced.
+ */
 function describePastes(schedules: readonly ScheduleModule[]): string {
   return schedules
     .flatMap(({ path, unused, comparison }) =>

@@ -8,7 +8,7 @@ import type { Outputs } from '../plan/outputs.js';
 import { writeReports } from './write-reports.js';
 import type { ResultOutcome } from './write-reports.js';
 
-/** Step 4: prints the summary, writes the JSON, JUnit and HTML files, and returns the exit code. */
+/** Prints the summary, writes the JSON, JUnit and HTML files, and returns the exit code. */
 export async function reportOutcome(outcome: CommandOutcome, outputs: Outputs | undefined, io: CliIo): Promise<number> {
   if (outcome.kind === 'exit') return outcome.exitCode;
   const masked = maskOutcome(outcome, io);
