@@ -64,7 +64,9 @@ describe('a workflow', () => {
     const run = await runWorkflow(defineWorkflow({ initial: 'a', states, transitions: { a: ['completed'] } }), {});
     expect(run).toMatchObject({ outcome: 'failed', error: { message: 'a: a may lead to completed, not to b' } });
     const lost = { a: { execute: () => 'nowhere' as 'a' } };
-    expect((await runWorkflow({ initial: 'a', states: lost }, {})).error).toMatchObject({ message: /no handler/ });
+    expect((await runWorkflow({ initial: 'a', states: lost }, {})).error).toMatchObject({
+      message: expect.stringMatching(/no handler/) as string,
+    });
     expect(() => defineWorkflow({ initial: 'a', states: lost, transitions: { a: ['b' as 'a'] } })).toThrow(/names b/);
   });
 
