@@ -3,7 +3,7 @@ import { commands, kvrpcpb } from '@tikv-client/kvproto';
 import type { Command, DeepPartial } from '@tikv-client/kvproto';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { checkTxnKeyMode } from '../src/command/admission.js';
-import type { Rejection } from '../src/command/refusal.js';
+import type { Rejection } from '../src/command/rejection.js';
 import type { StorageMode } from '../src/store/storage-mode.js';
 import { crc64 } from '../src/command/raw/crc64.js';
 import { boundaryOf } from '../src/region/split-region.js';

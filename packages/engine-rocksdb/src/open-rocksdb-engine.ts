@@ -1,6 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import { loadBinding } from './binding.js';
-import { checkRoom, freeBytesAt } from './check-room.js';
+import { checkRoom, freeBytesAt } from './free-space.js';
 import { FamilyKeys } from './family-keys.js';
 import { flushBatch } from './flush-batch.js';
 import { LogSync } from './log-sync.js';

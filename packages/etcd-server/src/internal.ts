@@ -44,7 +44,7 @@ export {
   peerTlsFlags,
   withFlagNames,
 } from './cli/tls-hints.js';
-export type { Networking } from './cli/tls/secure-ways.js';
+export type { Networking } from './cli/tls/secure-networking.js';
 export { urlProblem } from './cli/url-problem.js';
 export { hostOf, listOf } from './cli/urls.js';
 

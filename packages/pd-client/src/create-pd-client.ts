@@ -34,7 +34,7 @@ import { KeyspaceCalls } from './part/keyspace-calls.js';
 import { PdEtcdCalls, etcdOfClient } from './part/pd-etcd.js';
 import { RegionOperationCalls } from './part/region-operations.js';
 import { ResourceGroupCalls } from './part/resource-groups.js';
-import { regionOf, regionsOf } from './region-answer.js';
+import { regionOf, regionsOf } from './region-response.js';
 import { TsoStreams } from './tso/tso-streams.js';
 
 /** Dependencies of `createPdClient`. Each defaults to the system's. */

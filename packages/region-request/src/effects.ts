@@ -3,7 +3,7 @@ import { backoffKinds } from '@tikv-client/backoff';
 import type { RegionError } from '@tikv-client/errors';
 import type { Region, RegionCache, Target, Verdict } from '@tikv-client/region-cache';
 import { regionErrorKind, regionErrorVerdict } from '@tikv-client/region-cache';
-import { learntFrom } from './decide/answer-size.js';
+import { learntFrom } from './decide/response-size.js';
 import { regionBackoffKinds } from './decide/region-backoff.js';
 import type { RegionErrorCase } from './decide/region-error.js';
 import { isPlainlyBusy, regionErrorOf, verdictFacts } from './decide/region-error.js';

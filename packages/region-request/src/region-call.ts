@@ -7,7 +7,7 @@ import type { Command, errorpb, kvrpcpb } from '@tikv-client/kvproto';
 import type { LocateOptions, PendingBackoff, Region, Target } from '@tikv-client/region-cache';
 import { ReplicaSelector, sameVerId } from '@tikv-client/region-cache';
 import { RpcError } from '@tikv-client/rpc';
-import { ValueRequestPlan } from './decide/asked-values.js';
+import { ValueRequestPlan } from './decide/value-request-plan.js';
 import { deadlineError, redacted, serverError, tooLargeError } from './decide/call-errors.js';
 import { canFailOver, failoverMs } from './decide/failover.js';
 import { mayBeApplied, settlesEarlierAttempts } from './decide/may-be-applied.js';

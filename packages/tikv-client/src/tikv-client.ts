@@ -36,7 +36,7 @@ import type { GarbageCollectorOptions } from './gc/collector-options.js';
 import type { GarbageCollector } from './gc/garbage-collector.js';
 import { OpenReads } from './gc/open-reads.js';
 import { startCollector } from './gc/running-collector.js';
-import { healthFeedbackQuery } from './health/ask-health-feedback.js';
+import { healthFeedbackQuery } from './health/health-feedback-query.js';
 import type { TikvHealth } from './health/health.js';
 import { checkHealth } from './health/health.js';
 import { useKeyspace } from './keyspace/use-keyspace.js';

@@ -14,7 +14,7 @@ export type { SetCall } from './plans/set.js';
 export { rawRegisters } from './raw-registers/registers-on-target.js';
 export type { RawRequestMessage, RawResponseMessage } from './target/attempts/raw-messages.js';
 export { undeterminedCode } from './target/failure.js';
-export { randomPrefix } from './target/own-prefix.js';
+export { randomPrefix } from './target/random-prefix.js';
 export { pairsOf } from './target/pairs.js';
 export { persist } from './target/persist.js';
 export { KillSwitch } from './testing/kill-switch.js';

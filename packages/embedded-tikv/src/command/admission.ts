@@ -4,8 +4,8 @@ import { regionErrors } from '../region/region-errors.js';
 import { hexKey } from '../region/region-range.js';
 import type { StorageMode } from '../store/storage-mode.js';
 import type { Store } from '../store/store.js';
-import { byPanic, byRegion, byStorage } from './refusal.js';
-import type { Rejection } from './refusal.js';
+import { byPanic, byRegion, byStorage } from './rejection.js';
+import type { Rejection } from './rejection.js';
 
 /** API version names, indexed by `Context.api_version`. */
 const requestVersions = ['V1', 'V1ttl', 'V2'] as const;

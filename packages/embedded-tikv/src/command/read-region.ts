@@ -1,8 +1,8 @@
 import type { errorpb, kvrpcpb } from '@tikv-client/kvproto';
 import { regionErrors } from '../region/region-errors.js';
 import { RegionPeer } from '../region/region-peer.js';
-import { byKey, byRegion } from './refusal.js';
-import type { Reject } from './refusal.js';
+import { byKey, byRegion } from './rejection.js';
+import type { Reject } from './rejection.js';
 import type { ReadGuard } from '../store/replica-reads.js';
 import type { Store } from '../store/store.js';
 

@@ -3,7 +3,7 @@ import { kvrpcpb } from '@tikv-client/kvproto';
 import type { metapb } from '@tikv-client/kvproto';
 import { checkBusy } from './admission.js';
 import type { CommandHandler } from './read-region.js';
-import { byRegion } from './refusal.js';
+import { byRegion } from './rejection.js';
 import { rawEngineKey } from './raw/raw-key.js';
 import { regionErrors } from '../region/region-errors.js';
 import { compareKeys } from '../region/region-range.js';

@@ -3,8 +3,17 @@ import type { AnyCommand, Command, DeepPartial, kvrpcpb } from '@tikv-client/kvp
 import type { Store } from '../store/store.js';
 import type { Release } from '../version/release.js';
 import type { CommandHandler } from './read-region.js';
-import { inError, inErrorAndPair, inErrors, inKvs, inPairs, inRegionError, inText, otherRejection } from './refusal.js';
-import type { RejectionReporter } from './refusal.js';
+import {
+  inError,
+  inErrorAndPair,
+  inErrors,
+  inKvs,
+  inPairs,
+  inRegionError,
+  inText,
+  otherRejection,
+} from './rejection.js';
+import type { RejectionReporter } from './rejection.js';
 import { rawBatchGet, rawBatchScan, rawChecksum, rawGet, rawGetKeyTtl, rawScan } from './raw/raw-reads.js';
 import { rawBatchDelete, rawBatchPut, rawCompareAndSwap, rawDelete, rawDeleteRange, rawPut } from './raw/raw-writes.js';
 import { kvMvccGetByKey, kvMvccGetByStartTs, kvScanLock } from './txn/inspections.js';

@@ -17,7 +17,7 @@ import { PeerGroup, peerOn } from './peer-group.js';
 import type { PeerHost, PeerMessage } from './peer-host.js';
 import type { PeerOptions } from './peer-options.js';
 import { PendingProposals } from './pending-proposals.js';
-import { checkProposal } from './refuse-proposal.js';
+import { checkProposal } from './check-proposal.js';
 import { entryBytes } from './entry-bytes.js';
 import type { CommandDone, RegionCommand, RegionState } from './region-command.js';
 import { regionErrors } from './region-errors.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RoundRobin } from './in-turn.js';
+import { RoundRobin } from './round-robin.js';
 
 const numbered = (count: number): Map<number, number> => new Map(Array.from({ length: count }, (_, i) => [i, i]));
 

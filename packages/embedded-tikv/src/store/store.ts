@@ -19,7 +19,7 @@ import { FlushedFiles } from './flushed-files.js';
 import { VersionGc } from './gc/version-gc.js';
 import { TxnState } from './txn/txn-state.js';
 import type { TxnOptions } from './txn/txn-state.js';
-import { RoundRobin } from './in-turn.js';
+import { RoundRobin } from './round-robin.js';
 import { KeyLatches } from './key-latches.js';
 import { ReplicaReads } from './replica-reads.js';
 import type { ReadGuard, ReadIndex, ReplicaReadHost } from './replica-reads.js';

@@ -9,7 +9,7 @@ import { connectionLimit } from './connection-limit.js';
 import { addOpenFileMetrics } from './open-files.js';
 import type { NetworkConfig } from './network-config.js';
 import type { SecurePorts } from './tls/secure-ports.js';
-import type { Networking } from './tls/secure-ways.js';
+import type { Networking } from './tls/secure-networking.js';
 
 /** What a server needs from its process. */
 export interface ServerResources {
@@ -39,7 +39,7 @@ export async function serverResources(
   };
   const networkingFor = async (ports: SecurePorts | undefined, side: 'client' | 'peer'): Promise<Networking> => {
     if (ports === undefined) return plain;
-    const { secureNetworking } = await import('./tls/secure-ways.js');
+    const { secureNetworking } = await import('./tls/secure-networking.js');
     return secureNetworking(plain, ports, side, dataDir, deps);
   };
   const metrics = new Registry();

@@ -8,7 +8,7 @@ import {
   pageHeadBytes,
   pageKinds,
   version,
-} from './bbolt-form.js';
+} from './bbolt-format.js';
 
 /** Thrown for an invalid database file. */
 export class BboltError extends Error {

@@ -8,7 +8,7 @@ import {
   pageHeadBytes,
   pageKinds,
   version,
-} from './bbolt-form.js';
+} from './bbolt-format.js';
 
 export const pageBytes = 4_096;
 /** The target size of a node with several elements. A node above `pageBytes` spans consecutive overflow pages. */

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { StoreDriver } from '../../test/store-driver.js';
-import { pageKinds } from './bbolt-form.js';
+import { pageKinds } from './bbolt-format.js';
 import { BboltWriter } from './bbolt-writer.js';
 import { EtcdSnapshot } from './etcd-snapshot.js';
 import { bumpRevision } from '../store/bump-revision.js';

@@ -3,11 +3,11 @@ import type { Clock } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
 import type { Handlers, HttpRequestHead, HttpResponse, ServerStreamHandlers, Status } from '@tikv-client/transport';
 import { ReadTurns } from '../server/read-turns.js';
-import { JsonResponseWriter } from './answer-writer.js';
+import { JsonResponseWriter } from './json-response-writer.js';
 import { gatewayRoutes } from './gateway-routes.js';
 import { callOf, fromGrpc, httpStatus, json, statusOf } from './http-call.js';
 import { firstOf, isUnreadable, messagesOf, untilBroken } from './request-messages.js';
-import { StreamResponses } from './stream-answers.js';
+import { StreamResponses } from './stream-responses.js';
 import { timeExceeded, TimeLimit } from './time-limit.js';
 
 export interface GatewayOptions {

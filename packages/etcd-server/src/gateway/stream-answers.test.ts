@@ -2,9 +2,9 @@ import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { systemClock } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
 import { ReadTurns } from '../server/read-turns.js';
-import { JsonResponseWriter } from './answer-writer.js';
+import { JsonResponseWriter } from './json-response-writer.js';
 import { jsonGateway } from './json-gateway.js';
-import { StreamResponses } from './stream-answers.js';
+import { StreamResponses } from './stream-responses.js';
 
 test('a client that does not read its responses gets backpressure', async () => {
   const encoded = rpc.WatchResponse.encode(

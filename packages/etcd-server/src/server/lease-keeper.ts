@@ -4,8 +4,8 @@ import { Refusal, UndeterminedOutcome } from '../store/etcd-errors.js';
 import { LeaseClock } from '../store/lease/lease-clock.js';
 import type { LeaseTtl } from '../store/lease/lease-table.js';
 import type { LeaseTime } from '../store/lease/lease-times.js';
-import { leaseResponses, leaseRequests } from './lease-questions.js';
-import type { LeaseResponse, LeaseRequest } from './lease-questions.js';
+import { leaseResponses, leaseRequests } from './lease-requests.js';
+import type { LeaseResponse, LeaseRequest } from './lease-requests.js';
 import { command, unbounded } from './served-member.js';
 import type { CallContext, ServedMember } from './served-member.js';
 

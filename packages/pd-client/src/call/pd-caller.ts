@@ -18,7 +18,7 @@ import type { PdCallOptions } from '../pd-client.js';
 import { Breaker } from '../region-breaker.js';
 import type { Admission } from '../region-breaker.js';
 import { checkOptions } from './check-arguments.js';
-import { attemptTimeout } from './patience.js';
+import { attemptTimeout } from './attempt-timeout.js';
 import { classifyHeader, classifyStatus } from '../member/verdict.js';
 import type { Verdict } from '../member/verdict.js';
 

@@ -6,7 +6,7 @@ import { pdMethods, pdpb } from '@tikv-client/kvproto';
 import type { CallLimits, Clock, Logger, Random, Timer } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
 import type { ClientStream, Status } from '@tikv-client/transport';
-import { attemptTimeout } from '../call/patience.js';
+import { attemptTimeout } from '../call/attempt-timeout.js';
 import { classifyHeader, classifyStatus } from '../member/verdict.js';
 import type { Verdict } from '../member/verdict.js';
 import type { MemberDirectory } from '../member/member-directory.js';

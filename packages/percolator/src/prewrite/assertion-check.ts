@@ -5,7 +5,7 @@ import type { MvccReader, VersionedWrite } from '../mvcc/mvcc-reader.js';
 import { checkConstraint } from './constraint-check.js';
 import { skipsConstraint } from './prewrite-rules.js';
 import type { PrewriteMutation, PrewriteRules } from './prewrite-rules.js';
-import { Rejection } from './refusal.js';
+import { Rejection } from './rejection.js';
 
 /** The result of loading a key's newest record. `newest` is undefined if the key has none. */
 export interface LoadedRecord {

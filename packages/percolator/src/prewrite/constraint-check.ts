@@ -5,7 +5,7 @@ import type { MvccKey } from '../mvcc/mvcc-key.js';
 import type { MvccReader, VersionedWrite } from '../mvcc/mvcc-reader.js';
 import { maxTs } from '../mvcc/uint64.js';
 import type { PrewriteMutation, PrewriteRules } from './prewrite-rules.js';
-import { Rejection } from './refusal.js';
+import { Rejection } from './rejection.js';
 
 /** Checks a key's newest record, of any kind, for conflicts. Returns the record for the assertion check to reuse. */
 export function checkConstraint(

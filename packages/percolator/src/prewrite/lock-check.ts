@@ -8,7 +8,7 @@ import { ownLockOf } from '../mvcc/shared-locks.js';
 import { checkAssertion } from './assertion-check.js';
 import { mustNotExist } from './constraint-check.js';
 import type { PrewriteMutation, PrewriteRules } from './prewrite-rules.js';
-import { Rejection } from './refusal.js';
+import { Rejection } from './rejection.js';
 
 export type LockCheck =
   /** Nothing locks the key. */

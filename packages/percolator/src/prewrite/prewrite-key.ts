@@ -11,7 +11,7 @@ import { checkLock } from './lock-check.js';
 import type { LockCheck } from './lock-check.js';
 import { skipsConstraint } from './prewrite-rules.js';
 import type { PrewriteMutation, PrewriteRules } from './prewrite-rules.js';
-import { Rejection } from './refusal.js';
+import { Rejection } from './rejection.js';
 
 export type KeyOutcome =
   /**

@@ -9,7 +9,7 @@ import type { MvccWriter } from '../mvcc/mvcc-writer.js';
 import { max, prewriteKey } from './prewrite-key.js';
 import type { KeyOutcome } from './prewrite-key.js';
 import type { PrewriteMutation, PrewriteRules } from './prewrite-rules.js';
-import { Rejection } from './refusal.js';
+import { Rejection } from './rejection.js';
 
 /** The commit protocol that the request selects, and the bounds on its commit timestamp. */
 export interface CommitPlan {

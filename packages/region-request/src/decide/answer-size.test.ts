@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { bytesAfterOverflow, responseSizeOf, itemsAtOnce, learntBytes } from './answer-size.js';
+import { bytesAfterOverflow, responseSizeOf, itemsAtOnce, learntBytes } from './response-size.js';
 
 const kibibyte = 1024;
 const mebibyte = 1024 * kibibyte;

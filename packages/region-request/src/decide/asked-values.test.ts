@@ -1,6 +1,6 @@
 import { largestAnswerBytes } from '@tikv-client/rpc';
 import { describe, expect, test } from 'vitest';
-import { ValueRequestPlan } from './asked-values.js';
+import { ValueRequestPlan } from './value-request-plan.js';
 
 const mebibyte = 1024 * 1024;
 

@@ -1,7 +1,7 @@
 import type { Backoffer } from '@tikv-client/backoff';
 import { backoffKinds } from '@tikv-client/backoff';
 import type { Region } from '@tikv-client/region-cache';
-import { itemsAtOnce } from '../decide/answer-size.js';
+import { itemsAtOnce } from '../decide/response-size.js';
 import type { Regroup } from '../region-message.js';
 import { PlainAbortSignal, shareSignal } from '@tikv-client/runtime';
 import { newBackoffer } from '../new-backoffer.js';

@@ -3,8 +3,8 @@ import type { KeyRange, KeyspaceCodec } from '@tikv-client/codec';
 import { debugCommands, debugpb } from '@tikv-client/kvproto';
 import type { metapb } from '@tikv-client/kvproto';
 import type { CallLimits } from '@tikv-client/runtime';
-import { callStore } from '../stores/ask-stores.js';
-import type { StoreAccess } from '../stores/ask-stores.js';
+import { callStore } from '../stores/call-stores.js';
+import type { StoreAccess } from '../stores/call-stores.js';
 
 /** How a compaction treats the bottommost level, which holds most data. The names are TiKV's. */
 export type BottommostCompaction = 'skip' | 'default' | 'force';

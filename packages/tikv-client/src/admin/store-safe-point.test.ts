@@ -1,7 +1,7 @@
 import { metapb } from '@tikv-client/kvproto';
 import { SimulatedClock } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
-import type { StoreAccess } from '../stores/ask-stores.js';
+import type { StoreAccess } from '../stores/call-stores.js';
 import { waitForSafePoint } from './store-safe-point.js';
 
 /** More digits than a float holds. */

@@ -2,8 +2,8 @@ import { debugCommands } from '@tikv-client/kvproto';
 import type { metapb } from '@tikv-client/kvproto';
 import { RpcError } from '@tikv-client/rpc';
 import type { CallLimits } from '@tikv-client/runtime';
-import { callStore } from '../stores/ask-stores.js';
-import type { StoreAccess } from '../stores/ask-stores.js';
+import { callStore } from '../stores/call-stores.js';
+import type { StoreAccess } from '../stores/call-stores.js';
 
 /** Stores poll PD for the safe point every 10 s. This allows for one failed poll. */
 const maxWaitMs = 25_000;

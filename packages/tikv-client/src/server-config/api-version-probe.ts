@@ -6,7 +6,7 @@ import type { RpcInterceptor } from '@tikv-client/region-request';
 import type { StoreRpc } from '@tikv-client/rpc';
 import type { CallLimits, Logger } from '@tikv-client/runtime';
 import type { ApiVersion } from '../options.js';
-import { callStore } from '../stores/ask-stores.js';
+import { callStore } from '../stores/call-stores.js';
 
 const command = commands.RawChecksum;
 

@@ -4,7 +4,7 @@ import { ChangeDataService } from '../../cdc/change-data-service.js';
 import type { FaultTable } from '../../faults/fault-table.js';
 import { BatchStream } from './batch-stream.js';
 import { debugHandlers } from './debug-handlers.js';
-import { LargeResponses } from './large-answers.js';
+import { LargeResponses } from './large-responses.js';
 import { isForOtherCluster, servedCommands } from '../../command/table.js';
 import type { ServedCommand } from '../../command/table.js';
 import type { Store } from '../../store/store.js';

@@ -16,8 +16,8 @@ import {
 } from '../admission.js';
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
-import { byPanic, byRegion } from '../refusal.js';
-import type { Rejection, Reject } from '../refusal.js';
+import { byPanic, byRegion } from '../rejection.js';
+import type { Rejection, Reject } from '../rejection.js';
 import { rawEngineBound, rawEngineKey } from './raw-key.js';
 import { pointGet } from './raw-reads.js';
 import { encodeRawValue } from '../../store/raw-value.js';

@@ -3,7 +3,7 @@ import { mvccGetByKey, mvccGetByStartTs, scanLock } from '@tikv-client/percolato
 import { checkBusy } from '../admission.js';
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
-import { byKey, byPanic } from '../refusal.js';
+import { byKey, byPanic } from '../rejection.js';
 import type { RegionPeer } from '../../region/region-peer.js';
 import { raiseMaxTs } from './raise-max-ts.js';
 import { scanLimitPanic } from './request-panics.js';

@@ -4,8 +4,8 @@ import type { ActionResult, LockRecord, LockWait } from '@tikv-client/percolator
 import { checkBusy } from '../admission.js';
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
-import { byKey, byPanic, byRegion, inErrors } from '../refusal.js';
-import type { Rejection, Reject, RejectionReporter } from '../refusal.js';
+import { byKey, byPanic, byRegion, inErrors } from '../rejection.js';
+import type { Rejection, Reject, RejectionReporter } from '../rejection.js';
 import type { RegionPeer } from '../../region/region-peer.js';
 import type { ReleaseLatches } from '../../store/key-latches.js';
 import type { Store } from '../../store/store.js';

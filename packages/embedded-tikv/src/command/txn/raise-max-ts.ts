@@ -1,6 +1,6 @@
 import { kvrpcpb } from '@tikv-client/kvproto';
-import { byRegion } from '../refusal.js';
-import type { Rejection } from '../refusal.js';
+import { byRegion } from '../rejection.js';
+import type { Rejection } from '../rejection.js';
 import { regionErrors } from '../../region/region-errors.js';
 import type { Store } from '../../store/store.js';
 import { newestTs } from '../../store/txn/concurrency/max-ts.js';

@@ -3,7 +3,7 @@ import { WriteBatch } from '@tikv-client/engine';
 import { kvrpcpb } from '@tikv-client/kvproto';
 import { checkBusy, checkTxnKeyMode } from '../admission.js';
 import type { CommandHandler } from '../read-region.js';
-import { byPanic, byRegion } from '../refusal.js';
+import { byPanic, byRegion } from '../rejection.js';
 import { columnFamilies, checkBatch, tombstoneFamily } from '../../region/region-command.js';
 import { RegionPeer } from '../../region/region-peer.js';
 

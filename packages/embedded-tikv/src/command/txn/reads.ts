@@ -5,8 +5,8 @@ import type { Store } from '../../store/store.js';
 import { checkBusy } from '../admission.js';
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
-import { byKey, byPanic } from '../refusal.js';
-import type { Rejection, Reject } from '../refusal.js';
+import { byKey, byPanic } from '../rejection.js';
+import type { Rejection, Reject } from '../rejection.js';
 import { scanLimitPanic } from './request-panics.js';
 import {
   guardedConflict,

@@ -14,7 +14,7 @@ import type { FoundLocks } from '@tikv-client/percolator';
 import { checkBusy } from '../admission.js';
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
-import type { Reject } from '../refusal.js';
+import type { Reject } from '../rejection.js';
 import type { RegionPeer } from '../../region/region-peer.js';
 import type { Store } from '../../store/store.js';
 import { withoutRecordsOfRollback } from './seeded-bug-results.js';

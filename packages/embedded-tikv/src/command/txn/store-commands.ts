@@ -2,7 +2,7 @@ import { coprocessor } from '@tikv-client/kvproto';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import { checkBusy } from '../admission.js';
 import type { CommandHandler } from '../read-region.js';
-import { byPanic, otherRejection } from '../refusal.js';
+import { byPanic, otherRejection } from '../rejection.js';
 import { waitForEntry } from '../../store/txn/deadlock/deadlock-detector.js';
 
 /** Lists the lock waiters of the whole store. Like the other commands in this file, it needs no region. */

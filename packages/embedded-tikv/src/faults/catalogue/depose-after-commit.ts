@@ -1,6 +1,6 @@
 import type { DeposalError } from '../deposal-error.js';
 import { deposalErrors } from '../deposal-error.js';
-import { pick } from './draws.js';
+import { pick } from './random-choice.js';
 import type { TikvFault } from './tikv-fault.js';
 
 interface Details {

@@ -1,6 +1,6 @@
 import type { DiskUsage } from '../disk-usage.js';
 import { diskUsages } from '../disk-usage.js';
-import { pick } from './draws.js';
+import { pick } from './random-choice.js';
 import type { TikvFault } from './tikv-fault.js';
 
 const full = diskUsages.filter((usage) => usage !== 'normal');

@@ -1,4 +1,4 @@
-import { pick } from './draws.js';
+import { pick } from './random-choice.js';
 import type { TikvFault } from './tikv-fault.js';
 
 /** Merges the region that contains a key into an adjacent region. Fails if there is none. */

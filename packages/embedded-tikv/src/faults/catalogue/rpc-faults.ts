@@ -1,5 +1,5 @@
 import type { Fault } from '../fault-table.js';
-import { between, pick } from './draws.js';
+import { between, pick } from './random-choice.js';
 import type { TikvFault } from './tikv-fault.js';
 
 type Details = Omit<Fault, 'action'>;

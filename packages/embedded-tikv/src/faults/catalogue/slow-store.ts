@@ -1,4 +1,4 @@
-import { between, pick } from './draws.js';
+import { between, pick } from './random-choice.js';
 import type { TikvFault } from './tikv-fault.js';
 
 /** Every message to or from a store is delayed. */

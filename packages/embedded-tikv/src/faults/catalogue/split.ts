@@ -1,4 +1,4 @@
-import { pick } from './draws.js';
+import { pick } from './random-choice.js';
 import type { TikvFault } from './tikv-fault.js';
 
 /** Splits the region that contains a key, at that key. Does nothing if the key is already a boundary. */

@@ -1,4 +1,4 @@
-import { pick } from './draws.js';
+import { pick } from './random-choice.js';
 import type { TikvFault } from './tikv-fault.js';
 
 interface Details {

@@ -1,4 +1,4 @@
-import { between } from './draws.js';
+import { between } from './random-choice.js';
 import type { TikvFault } from './tikv-fault.js';
 
 /** PD's clock steps back, so it reissues earlier timestamps. It continues from there, so there is nothing to undo. */

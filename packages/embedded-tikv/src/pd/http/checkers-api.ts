@@ -1,4 +1,4 @@
-import { v1 } from './http-answer.js';
+import { v1 } from './http-response.js';
 import type { HttpCall, Route } from './route-table.js';
 
 const names = ['learner', 'replica', 'rule', 'split', 'merge', 'joint-state', 'affinity'];

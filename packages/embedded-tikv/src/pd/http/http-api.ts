@@ -3,7 +3,7 @@ import type { Clock } from '@tikv-client/runtime';
 import type { HttpHandler, HttpRequest, HttpResponse } from '@tikv-client/transport';
 import { checkerRoutes } from './checkers-api.js';
 import { etcdRoutes } from './etcd-gateway.js';
-import { empty, plain, v1 } from './http-answer.js';
+import { empty, plain, v1 } from './http-response.js';
 import { keyspaceRoutes } from './keyspaces-api.js';
 import { memberRoutes } from './members-api.js';
 import { regionRoutes } from './regions-api.js';

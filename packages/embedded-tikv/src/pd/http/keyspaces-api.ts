@@ -1,7 +1,7 @@
 import { percentDecode } from '@tikv-client/transport';
 import type { HttpResponse, JsonValue } from '@tikv-client/transport';
 import { parseError, parseUint64 } from './go-format.js';
-import { v2 } from './http-answer.js';
+import { v2 } from './http-response.js';
 import type { HttpCall, Route } from './route-table.js';
 import { keyspaceStates, keyspaceBoundaries } from '../state/keyspaces.js';
 import type { KeyspaceRecord } from '../state/keyspaces.js';

@@ -1,6 +1,6 @@
 import type { JsonValue } from '@tikv-client/transport';
 import { goTime } from './go-format.js';
-import { empty, v1 } from './http-answer.js';
+import { empty, v1 } from './http-response.js';
 import type { HttpCall, Route } from './route-table.js';
 import { urlOf } from '../state/members.js';
 import type { PdMember } from '../state/members.js';

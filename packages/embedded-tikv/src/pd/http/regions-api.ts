@@ -1,7 +1,7 @@
 import type { JsonValue } from '@tikv-client/transport';
 import { percentDecode } from '@tikv-client/transport';
 import { parseError, parseUint64 } from './go-format.js';
-import { regionData, v1 } from './http-answer.js';
+import { regionData, v1 } from './http-response.js';
 import { decodeHexKey } from './hex-key.js';
 import { regionJson, sizeInMib } from './region-json.js';
 import type { HttpCall, Route } from './route-table.js';

@@ -1,6 +1,6 @@
 import type { JsonValue } from '@tikv-client/transport';
 import { goBytes, goDuration, goTime, parseError, parseUint64 } from './go-format.js';
-import { v1 } from './http-answer.js';
+import { v1 } from './http-response.js';
 import type { HttpCall, Route } from './route-table.js';
 import { sizeInMib } from './region-json.js';
 import type { PdState } from '../state/pd-state.js';

@@ -1,7 +1,7 @@
 import type { JsonValue } from '@tikv-client/transport';
 import { percentDecode } from '@tikv-client/transport';
 import { parseError, parseUint64 } from './go-format.js';
-import { v1 } from './http-answer.js';
+import { v1 } from './http-response.js';
 import type { HttpCall, Route } from './route-table.js';
 import { gcWorker, nullKeyspaceId } from '../state/gc-states.js';
 import type { PdState } from '../state/pd-state.js';

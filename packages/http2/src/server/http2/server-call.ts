@@ -12,8 +12,8 @@ import { StatusCode } from '../../protocol/status.js';
 import type { Status } from '../../protocol/status.js';
 import { StreamServing, UnaryServing } from '../serving.js';
 import type { ServedCall, ServerWire } from '../serving.js';
-import { PlainHttpRequest } from './page-request.js';
-import type { PlainHttpHost } from './page-request.js';
+import { PlainHttpRequest } from './plain-http-request.js';
+import type { PlainHttpHost } from './plain-http-request.js';
 import { RequestReading } from './request-reading.js';
 import type { Methods } from './request-reading.js';
 

@@ -1,6 +1,6 @@
 import { StatusCode } from '@tikv-client/transport';
 import type { HttpResponse, ServerStream, Status } from '@tikv-client/transport';
-import type { JsonResponseWriter } from './answer-writer.js';
+import type { JsonResponseWriter } from './json-response-writer.js';
 import { fromGrpc, httpStatus, json } from './http-call.js';
 import { RetainedBytes } from './retained-bytes.js';
 

@@ -1,6 +1,6 @@
 import { largestAnswerBytes } from '@tikv-client/rpc';
 import type { AnswerSize } from '@tikv-client/rpc';
-import { responseSizeOf, bytesAfterOverflow, itemsAtOnce } from './answer-size.js';
+import { responseSizeOf, bytesAfterOverflow, itemsAtOnce } from './response-size.js';
 
 /** Plans the next attempt of a read: how many values to request, and on which connection. */
 export class ValueRequestPlan {

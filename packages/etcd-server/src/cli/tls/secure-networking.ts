@@ -2,7 +2,7 @@ import { rateLimitedLogger } from '@tikv-client/runtime';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import type { Listener, RejectedConnection, Transport } from '@tikv-client/transport';
 import { certificateProblems } from './certificate-problems.js';
-import { withSelfSignedCertificate } from './own-certificate.js';
+import { withSelfSignedCertificate } from './self-signed-certificate.js';
 import { rejectionText } from './rejection-text.js';
 import type { SecurePorts } from './secure-ports.js';
 import { systemHostNames } from './system-host-names.js';
