@@ -64,7 +64,9 @@ function releaseName(text: string): TikvVersion {
   return release.name;
 }
 
-/** Reads the arguments after the program's name. Defaults are the cluster's own. */
+/**
+ * Parses the arguments after the program's name. Omitted flags stay undefined, so that the cluster's defaults apply.
+ */
 export function parseCli(args: readonly string[], version: string): CliOptions | CliExit {
   let text = '';
   const collect = (part: string) => {

@@ -122,8 +122,8 @@ function handleLowerTerm(raft: Raft, message: Message): void {
   const { type, term, from: to } = message;
   const { name, logger, config } = raft;
   if ((config.checkQuorum || config.preVote) && (type === MessageType.MsgHeartbeat || type === MessageType.MsgApp)) {
-    // This member's vote requests are ignored while that leader is alive, so only this response shows it the newer
-    // term.
+    // The sender is a leader with a stale term. The group ignores this member's vote requests while that leader is
+    // alive, so only this response can inform the leader of the newer term.
     raft.send({ type: MessageType.MsgAppResp, to });
   } else if (type === MessageType.MsgPreVote) {
     // Without a response, a group that has just enabled pre-vote could deadlock.

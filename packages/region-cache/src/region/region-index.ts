@@ -4,7 +4,8 @@ import type { InvalidReason } from './invalid-reason.js';
 import type { Region } from './region.js';
 import { isEpochStale } from './region.js';
 
-// The package is CommonJS: as an ES module its default export is the whole module object, bundled to CommonJS it is the class.
+// sorted-btree is CommonJS. Imported from an ES module, its default export is the whole module object. In a CommonJS
+// bundle, it is the class.
 type BTreeClass = typeof sortedBtree;
 const BTree: BTreeClass = (sortedBtree as unknown as { readonly default?: BTreeClass }).default ?? sortedBtree;
 
@@ -14,7 +15,9 @@ export interface RegionIndexOptions {
   readonly ttlMs: number;
   /** Added to each expiry, uniform in [0, ttlJitterMs). */
   readonly ttlJitterMs: number;
-  /** Entries beyond this number are dropped, those nearest to the collector's cursor first. */
+  /**
+   * The maximum number of entries. Beyond it, eviction starts at the key where the next `collect` round would start.
+   */
   readonly maxRegions: number;
 }
 

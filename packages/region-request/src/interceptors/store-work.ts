@@ -32,7 +32,10 @@ export interface PoolWork {
   readonly wakeWaitNanos: PoolMeasure;
   readonly pollCpuNanos: PoolMeasure;
   readonly pollWallNanos: PoolMeasure;
-  /** Slices of other tasks that a task waited for. There are no samples if the stores' queues are not fair. */
+  /**
+   * The number of other tasks' time slices that a task waited for. There are no samples unless the stores use fair
+   * queueing.
+   */
   readonly turnsWaited: PoolMeasure;
 }
 

@@ -13,7 +13,7 @@ export interface Block {
 /** Markdown fences, and Jira's `{code:sql}` and `{noformat}`. */
 const opening = /^(?:(`{3,}|~{3,})\s*([\w+-]*)[^`]*|\{(code|noformat)(?::(\w+))?[^}]*\})$/;
 
-/** Splits a paste into fenced blocks, Markdown tables and the text between them. */
+/** Splits a pasted report into fenced blocks, Markdown tables and the text between them. */
 export function splitBlocks(paste: string): Block[] {
   const texts = paste.split(/\r?\n/);
   const count = texts.length - (texts.at(-1) === '' ? 1 : 0);

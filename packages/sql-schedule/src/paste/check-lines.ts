@@ -1,4 +1,4 @@
-// Rejects a paste if a line that is not used may be a step, a label or the start of another scenario.
+// Rejects a pasted report if a line that is not used may be a step, a label or the start of another scenario.
 import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import { undecorated } from './labels.js';
 import { hasMisspeltLabel, remarkMarker, SessionNames } from './mentions.js';

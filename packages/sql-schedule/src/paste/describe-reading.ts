@@ -4,7 +4,7 @@ import { describeReported } from './compare-output.js';
 import { isSession } from './model.js';
 import type { Reading } from './model.js';
 
-/** Formats a dry run: the statements in execution order, and a paste's ignored lines and warnings. */
+/** Formats a dry run: the statements in execution order, and a pasted report's ignored lines and warnings. */
 export function describeReading(schedule: Schedule, reading: Reading | undefined): string[] {
   const steps = reading?.steps.filter(({ session }) => isSession(session)) ?? [];
   const describe = ({ number, text, variants }: Omit<Schedule['setup'][number], 'sql'>): string => {
@@ -28,7 +28,7 @@ export function describeReading(schedule: Schedule, reading: Reading | undefined
   ];
 }
 
-/** The lines between a paste's first and last step that were not used, under a title. Empty if there are none. */
+/** The lines between a pasted report's first and last step that were not used, under a title. Empty if there are none. */
 export function describeUnused({ unused }: Reading): string[] {
   return part(
     'Lines between the steps that were not used',

@@ -6,7 +6,7 @@ import { splitPrefix } from './labels.js';
 import { continuesStatement, sqlShape } from './sql-shape.js';
 
 /**
- * Whether text that is not a valid schedule should be read as a paste. If not, the schedule's syntax error is more
+ * Whether text that is not a valid schedule should be read as a pasted report. If not, the schedule's syntax error is more
  * helpful.
  */
 export function hasPasteLayout(text: string): boolean {
@@ -25,7 +25,7 @@ export function hasPasteLayout(text: string): boolean {
 /** Matches text with several statements. Stored programs are exempt, because their bodies contain semicolons. */
 const severalStatements = /^(?!\s*create\s.*\b(?:procedure|function|trigger|event)\b).*(?:;\s*\S|\\g\s*;?\s*$)/is;
 
-/** Whether a valid schedule is really a paste. A file with expected results never is. */
+/** Whether a valid schedule is really a pasted report. A file with expected results never is. */
 export function isMisreadAsSchedule(text: string, schedule: Schedule): boolean {
   const entries = [...schedule.setup, ...schedule.lines, ...schedule.finally, ...schedule.always];
   if ([...entries, ...schedule.exactlyOne].some(({ variants }) => variants.length > 0)) return false;

@@ -36,7 +36,7 @@ export function hasMisspeltLabel(text: string): boolean {
 
 const wholeNoun = new RegExp(`^${noun}s?$`);
 
-/** Whether a text names a session or resembles a label, regardless of the names that the paste uses. */
+/** Whether a text names a session or resembles a label, regardless of the names that the pasted report uses. */
 export function mentionsAnySession(text: string): boolean {
   const { rest } = undecorated(text);
   const bare = rest.replace(/ ?[:.]$/, '');
@@ -49,11 +49,11 @@ export function mentionsAnySession(text: string): boolean {
   );
 }
 
-/** The names of a paste's sessions, and the ways in which a line can refer to them. */
+/** The names of a pasted report's sessions, and the ways in which a line can refer to them. */
 export class SessionNames {
   /** In lower case. */
   readonly #names: ReadonlySet<string>;
-  /** The names without their numbers, so that `db3` is recognized in a paste that has `db1`. */
+  /** The names without their numbers, so that `db3` is recognized in a pasted report that has `db1`. */
   readonly #stems: ReadonlySet<string>;
   /** The letters of sessions with names such as `B` or `ClientB`. */
   readonly #letters: ReadonlySet<string>;

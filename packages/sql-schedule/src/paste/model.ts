@@ -102,7 +102,7 @@ export interface Note {
   readonly text: string;
 }
 
-/** How a paste was read. */
+/** How a pasted report was read. */
 export interface Reading {
   /** The setup, then the sessions' statements, in the order in which they run. */
   readonly steps: readonly Step[];

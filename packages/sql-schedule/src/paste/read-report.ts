@@ -13,7 +13,7 @@ export interface ScheduleFile {
   readonly text: string;
   /** `text`, parsed, with the line numbers of `text`. */
   readonly parsed: Schedule;
-  /** `parsed`, with the line numbers of the file. In a paste they need not increase, and can repeat. */
+  /** `parsed`, with the line numbers of the file. In a pasted report they need not increase, and can repeat. */
   readonly schedule: Schedule;
   /** The line of the file that a line of `text` came from. */
   readonly lineOf: (line: number) => number;

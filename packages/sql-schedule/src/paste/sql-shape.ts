@@ -78,7 +78,10 @@ const opening = new RegExp(
 const english =
   /(?<![\w.@$])(?:the|this|that|these|those|should|will|would|we|you|are|was|were|does|did|has|have|but|which|please|again|both|it|below|above|following|statement(?! \w+ ?=)|blocked|blocks|hangs|fails|failed|succeeds|works|returned|returns(?! \w*(?:int|char|text|decimal|double|bool|date))|is(?! (?:not|null|true|false|unknown)\b))(?![\w.(])/i;
 
-/** Opens a comment that servers execute. MariaDB's dumps start with one for version 999999, which no server does. */
+/**
+ * Opens a comment that servers execute. MariaDB's dumps start with such a comment for version 999999, which no server
+ * executes.
+ */
 const versioned = String.raw`/\*M?!(?!999999)\d*`;
 const startOfVersioned = new RegExp(`^${versioned}`);
 const commentMarks = new RegExp(String.raw`${versioned}|/\*.*?\*/|\*/`, 'g');
@@ -158,7 +161,8 @@ const clauses: readonly (readonly [statement: RegExp, line: RegExp])[] = [
 ];
 
 /**
- * Whether a line that starts like a statement is a clause of the unterminated `sql`. A long `sql` may lack its middle.
+ * Whether a line that starts like a statement is a clause of the unterminated `sql`. If the statement is long, `sql`
+ * may be an excerpt without its middle.
  */
 export function continuesStatement(sql: string, line: string): boolean {
   const { outline } = outlineOf(sql);

@@ -1,6 +1,8 @@
 import type { Reading, SourceLine } from './model.js';
 
-/** Converts a reading to schedule syntax: one statement or comment per line, each with its source line number. */
+/**
+ * Converts a parsed bug report to schedule syntax: one statement or comment per line, each with its source line number.
+ */
 export function toSchedule({ steps, comments }: Reading): SourceLine[] {
   const lines: SourceLine[] = [];
   let written = 0;
@@ -22,7 +24,9 @@ export function toSchedule({ steps, comments }: Reading): SourceLine[] {
   return lines;
 }
 
-/** Appends the paste to its schedule as comments, so that the file runs as a schedule and loses nothing. */
+/**
+ * Appends the original bug report to its schedule as comments, so that the file runs as a schedule and loses nothing.
+ */
 export function withOriginal(schedule: string, comparison: readonly string[], paste: string): string {
   const original = paste.replace(/\r?\n$/, '').split(/\r?\n/);
   return [

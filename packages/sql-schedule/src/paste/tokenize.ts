@@ -9,7 +9,7 @@ import { readLines, withPlainSpaces } from './read-lines.js';
 import { readTable } from './read-table.js';
 import { changesConnection, opensTransaction } from './sql-shape.js';
 
-/** Reads each block of a paste in its own layout. */
+/** Reads each block of a pasted report in its own layout. */
 export function tokenize(paste: string): Token[] {
   const blocks = splitBlocks(paste);
   const isMysqltest = blocks.some(({ lines }) => lines.some(({ text }) => isDirective(withPlainSpaces(text).trim())));

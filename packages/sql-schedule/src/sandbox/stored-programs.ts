@@ -65,8 +65,8 @@ const blockOpeners = keywords('BEGIN IF CASE WHILE LOOP REPEAT FOR');
 const maxFlowControl = 100;
 
 /**
- * The number of blocks that the text between two semicolons of a body opens, less the number that it closes. Only the
- * start of a statement counts, so a column called `end` or the function `IF()` changes nothing.
+ * Returns the change in block nesting depth caused by the text between two semicolons of a stored program's body. Only
+ * the start of a statement counts, so a column called `end` or the function `IF()` changes nothing.
  */
 export function blocksOpenedBy(tokens: readonly Token[]): number {
   let opened = 0;

@@ -26,9 +26,9 @@ const maxParentheses = 200;
 export interface ScheduleModule extends TestModule {
   /** How the file was read and what the sandbox does with it, for a dry run. */
   readonly describe: (allow: unknown) => { readonly lines: readonly string[]; readonly isAllowed: boolean };
-  /** The list of the lines between a paste's steps that were not used. Empty if there are none. */
+  /** The list of the unused lines between the steps of a pasted bug report. Empty if there are none. */
   readonly unused: readonly string[];
-  /** How the results written into a paste compare with the reporter's. Empty until they are written. */
+  /** How the results written into a pasted bug report compare with the reporter's. Empty until they are written. */
   readonly comparison: () => readonly string[];
 }
 
