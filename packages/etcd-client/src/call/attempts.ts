@@ -111,7 +111,7 @@ export class Attempts<Req, Res> {
   }
 
   async allEnded(): Promise<void> {
-    await Promise.all(this.#overdue?.values() ?? []);
+    if (this.#overdue !== undefined) await Promise.all(this.#overdue.values());
   }
 
   /** Cancels the attempts in flight, and makes the call reject with `reason`. */
