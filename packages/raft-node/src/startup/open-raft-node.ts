@@ -2,6 +2,7 @@ import type { StateMachine } from '@tikv-client/replication';
 import { bootstrapMember } from './bootstrap-member.js';
 import type { BootstrapPlan } from './bootstrap-member.js';
 import { openDataDirectory } from '../directory/data-directory.js';
+import { assertNoUnfinishedRestore } from '../directory/restore-marker.js';
 import { resolveNodeOptions } from '../model/node-options.js';
 import type { RaftNodeDeps, RaftNodeOptions } from '../model/node-options.js';
 import { RaftNode } from '../node/raft-node.js';
@@ -30,6 +31,7 @@ export async function openRaftNode<Result>(
   try {
     let { identity } = directory;
     if (identity === undefined) {
+      await assertNoUnfinishedRestore(deps.disk);
       const plan = await bootstrap();
       identity = plan.identity;
       await bootstrapMember(plan, directory, deps);

@@ -1,5 +1,6 @@
 import { bootstrapMember } from './bootstrap-member.js';
 import { openDataDirectory } from '../directory/data-directory.js';
+import { withRestoreMarker } from '../directory/restore-marker.js';
 import { identify, assertValid } from './initial-cluster.js';
 import type { InitialCluster, InitialClusterDeps } from './initial-cluster.js';
 import type { RaftLogDeps } from '../log/raft-log.js';
@@ -8,7 +9,7 @@ import { StorageError } from '../model/storage-error.js';
 
 /**
  * Writes the first state of a member of a new cluster from a snapshot. All members must be given the same snapshot.
- * Afterwards the member is opened like any other.
+ * Afterwards the member is opened like any other. After an interruption, it cannot be opened until this is repeated.
  * @throws StorageError if the directory is in use or not empty, or InitialClusterError
  */
 export async function restoreMember(
@@ -22,7 +23,8 @@ export async function restoreMember(
     if (directory.identity !== undefined) {
       throw new StorageError('in-use', 'the data directory holds a member already: restore into an empty one');
     }
-    await bootstrapMember({ kind: 'restore', ...identify(initial), chunks, term }, directory, deps);
+    const plan = { kind: 'restore', ...identify(initial), chunks, term } as const;
+    await withRestoreMarker(deps.disk, () => bootstrapMember(plan, directory, deps));
   } finally {
     await directory.release();
   }
