@@ -79,7 +79,11 @@ export class TlsPort {
       reject(new Error(`the TLS handshake did not finish within ${handshakeTimeoutMs} ms`)),
     );
     const onClosed = (): void =>
-      reject(new Error("the client closed the connection during the TLS handshake: it may not trust the server's CA"));
+      reject(
+        new Error(
+          "the client closed the connection during the TLS handshake: it may not trust the server's CA, or may have timed out",
+        ),
+      );
     // Outside a `tls.Server`, Node reports errors after the handshake only as `_tlsError`.
     socket.on('error', reject).on('_tlsError', reject).once('end', onClosed).once('close', onClosed);
     socket.once('secure', () => {
