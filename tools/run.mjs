@@ -16,7 +16,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { installedProgram, node, pnpm, root } from './commands.mjs';
-import { packCommands } from './install/pack.mjs';
+import { packCommands, unknownPackages } from './install/pack.mjs';
 
 const [job = 'help', ...rawArgs] = process.argv.slice(2);
 const args = rawArgs[0] === '--' ? rawArgs.slice(1) : rawArgs;
@@ -46,6 +46,11 @@ const jobs = {
   },
   /** Tarballs of the named packages and of what they depend on. */
   async pack() {
+    const problem = unknownPackages(args);
+    if (problem !== undefined) {
+      process.stderr.write(`${problem}\n`);
+      await finish(2, 'names');
+    }
     await bundle();
     await types();
     const folder = join(root, 'packed');

@@ -80,7 +80,7 @@ async function writeStore(): Promise<void> {
     { clock },
   );
   try {
-    await frontEnd.ready(AbortSignal.timeout(30_000));
+    await frontEnd.ready(new AbortController().signal);
     const [endpoint = ''] = frontEnd.endpoints;
     await writeHead(new JsonClient(endpoint));
     await writeTail(new JsonClient(endpoint));
