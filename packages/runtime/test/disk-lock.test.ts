@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, mkdtemp, readdir, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, realpath, rm, symlink, writeFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -39,4 +40,22 @@ test('another process is rejected while the owner is alive, even if stopped, and
   const lock = await disk.lock();
   await lock.release();
   expect(await readdir(folder)).toEqual([]);
+});
+
+test("Node still follows a package's symbolic link after a killed owner's lock is taken over and released", async () => {
+  const top = await realpath(await mkdtemp(join(tmpdir(), 'lock-')));
+  onTestFinished(() => rm(top, { recursive: true, force: true }));
+  await mkdir(join(top, 'real'));
+  await symlink('real', join(top, 'link'));
+  for (const name of ['a.js', 'b.js', 'c.js']) await writeFile(join(top, 'real', name), '');
+  const { resolve } = createRequire(join(top, 'main.js'));
+  // The fault shows only below a folder that Node has already resolved.
+  resolve('./real/a.js');
+  const child = await owner(top);
+  child.kill('SIGKILL');
+  await once(child, 'exit');
+  const lock = await createSystemDisk(top).lock();
+  expect(resolve('./link/b.js')).toBe(join(top, 'real/b.js'));
+  await lock.release();
+  expect(resolve('./link/c.js')).toBe(join(top, 'real/c.js'));
 });

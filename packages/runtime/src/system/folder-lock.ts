@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { open, readdir, rename, rm } from 'node:fs/promises';
+import { open, readdir, rename, unlink } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';
 import type { Server } from 'node:net';
 import { join } from 'node:path';
@@ -44,7 +44,7 @@ export async function lockFolder(root: string): Promise<DiskLock> {
   let server: Server | undefined;
   const release = async (): Promise<void> => {
     await closeServer(server);
-    await rm(join(root, own), { force: true });
+    await removeSocket(join(root, own));
     await folder.close();
   };
   try {
@@ -80,10 +80,20 @@ async function livingOwners(root: string, at: (name: string) => string, own: str
   for (const name of await readdir(root)) {
     if (!isLockName(name) || name === own || name.startsWith(unfinished)) continue;
     const isHeld = await probeOwner(at(name));
-    if (isHeld === undefined) await rm(join(root, name), { force: true });
+    if (isHeld === undefined) await removeSocket(join(root, name));
     else living.push({ name, isHeld });
   }
   return living;
+}
+
+/**
+ * Removes a socket if it exists. `rm` would `lstat` it first, after which Node 20's next module lookup does not follow
+ * symbolic links. Under pnpm, a module that is loaded on demand would then miss its dependencies.
+ */
+async function removeSocket(path: string): Promise<void> {
+  await unlink(path).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ENOENT') throw error;
+  });
 }
 
 /** Returns whether a socket's owner holds the lock, or `undefined` if the owner is dead. */
