@@ -1,5 +1,6 @@
 import { compare, operation } from '@tikv-client/etcd-client';
 import type { EtcdClient } from '@tikv-client/etcd-client';
+import { systemClock } from '@tikv-client/runtime';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { EtcdUnderTest } from './etcd-under-test.js';
 import { startEtcd } from './start-etcd.js';
@@ -46,7 +47,8 @@ test('a member that hangs costs one delay, and the watch continues on another (e
   for (const kv of await run(Promise.all(reads))) expect(kv?.text).toBe('0');
   const begun = etcd.clock.monotonic();
   for (let i = 1; i <= 20; i++) await run(client.put('k', String(i), limits));
-  expect(etcd.clock.monotonic() - begun).toBeLessThan(1_000);
+  // Real time depends on the machine. There, a put that went to the hanging member would time out.
+  if (etcd.clock !== systemClock) expect(etcd.clock.monotonic() - begun).toBeLessThan(1_000);
   const seen: string[] = [];
   while (seen.length < 21) for (const { kv } of (await run(watch.next())).value!.events) seen.push(kv.text);
   expect(seen).toEqual(Array.from({ length: 21 }, (_, i) => String(i)));

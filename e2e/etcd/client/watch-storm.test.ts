@@ -74,7 +74,8 @@ test.each(seeds)('short-lived watches over breaking connections deliver each rev
     Promise.all(
       Array.from({ length: 5 }, async () => {
         const own: Log[] = [];
-        while (own.length < 4) {
+        // Slow servers deliver fewer events per watch, and need more watches.
+        while (own.length < 4 || (own.length < 100 && own.flatMap(({ seen }) => seen).length <= 10)) {
           const log = await watchOnce(etcd, client, random);
           if (log !== undefined) own.push(log);
         }
