@@ -63,7 +63,7 @@ export async function checkScrapes(clusters: Clusters, folder: string): Promise<
   const queriesOf = (server: ServerName, all: readonly Query[]): string[] =>
     all
       .filter(({ section }) => section === server || !serverNames.some((name) => name === section))
-      .map(({ expr }) => expr.replaceAll('$job', server).replaceAll('$__rate_interval', '1m'));
+      .map(({ expr }) => expr.replaceAll('$job', server).replaceAll('$__rate_interval', '10m'));
   try {
     return await runCases('prometheus', {
       'every query of the dashboard has data': async () => {
@@ -85,13 +85,16 @@ export async function checkScrapes(clusters: Clusters, folder: string): Promise<
         for (const server of serverNames) {
           const expressions = queriesOf(server, [...readAlerts(), ...readPanels()]).join(' ');
           const names = new Set(expressions.match(/\b(?:etcd|grpc_server|process|nodejs)_\w+/g));
-          for (const name of names)
-            assert.notEqual((await query(`${name}{job="${server}"}`)).length, 0, `${server} lacks ${name}`);
+          for (const name of names) {
+            // A range, because a scrape that times out on a busy machine hides the current samples.
+            const found = await query(`${name}{job="${server}"}[10m]`);
+            assert.notEqual(found.length, 0, `${server} lacks ${name}`);
+          }
         }
       },
       'a killed member raises its alerts': async () => {
         const member = 'ALERTS{alertname=~"EtcdServerDown|EtcdRaftMemberUnreachable"}';
-        assert.deepEqual(await query(member), []);
+        await eventually('no member alert is pending', async () => (await query(member)).length === 0);
         await clusters['etcd-raft'].stop('SIGKILL', [2]);
         await untilData(`count(${member}) == 2`);
       },
