@@ -98,7 +98,8 @@ export class ChangeDataService implements FeedStreamHost {
 
   #advance(): void {
     const { txn, options } = this.store;
-    // Under API v2 TiKV takes the lagging timestamps of raw writes for all regions, transactional ones included.
+    // Under API v2, TiKV derives the resolved timestamp of every region, even a transactional one, from the source of
+    // raw write timestamps, which lags behind PD.
     const ts = options.mode === 'V2' ? txn.rawTimestamps.resolved() : this.store.timestamp();
     if (ts === undefined) return;
     // After this, only a commit that is already in flight or has its locks written can get a timestamp up to `ts`.

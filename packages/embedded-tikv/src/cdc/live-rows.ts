@@ -6,7 +6,10 @@ import type { StorageMode } from '../store/storage-mode.js';
 import type { Release } from '../version/release.js';
 import { appliedRawChanges, rawKeyMark } from './raw-changes.js';
 
-/** The result of converting one applied batch to CDC rows. */
+/**
+ * The result of converting one applied batch to live rows. Live rows are the CDC rows that are sent as writes are
+ * applied, as opposed to the rows of the incremental scan.
+ */
 export type LiveRows =
   | { readonly kind: 'rows'; readonly isRaw: boolean; readonly rows: readonly cdcpb.Event_Row[] }
   /** TiKV fails to decode the batch and ends all registrations of the region. */
@@ -18,10 +21,10 @@ const timestampBytes = 8;
 const prefixBytes = 4;
 
 /**
- * Converts a batch that is about to be applied to `before`.
+ * Converts a batch to live rows. `before` is the region's data before the batch is applied.
  *
  * TiKV classifies each key by its first byte as if the cluster ran API v2. Under API v1 it therefore decodes
- * transactional keys that begin with `r` as raw keys, and all other raw keys as transactional keys.
+ * transactional keys that begin with `r` as raw keys, and raw keys that do not begin with `r` as transactional keys.
  */
 export function liveRows(before: SyncEngineReader, batch: WriteBatch, mode: StorageMode, release: Release): LiveRows {
   const puts = batch.operations.filter((one) => one.kind === 'put');

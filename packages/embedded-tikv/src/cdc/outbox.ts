@@ -52,7 +52,10 @@ export class Outbox {
     return true;
   }
 
-  /** Queues an event even if the quota is used up: an error, or rows of a scan, which waits for `whenEmpty` itself. */
+  /**
+   * Queues an event even if the quota is used up. It is for errors and for the rows of an incremental scan. A scan
+   * limits its own memory by waiting for `whenEmpty`.
+   */
   force(item: cdcpb.Event): void {
     this.#add({ item, bytes: bytesOf(item) });
   }

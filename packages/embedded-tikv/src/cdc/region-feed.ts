@@ -31,7 +31,8 @@ export class RegionFeed implements RegionObserver {
     try {
       if (options.release.feedIgnoresLockDeletions) this.#tracked.load(peer.data);
     } catch {
-      // The column family of locks holds raw data. The incremental scan ends the registration for that.
+      // The lock column family holds raw data, which cannot be decoded. The incremental scan will hit the same data and
+      // end the registration.
     }
   }
 
@@ -58,7 +59,7 @@ export class RegionFeed implements RegionObserver {
       const rows = live.rows.filter((row) => registration.filter.passesLive(row));
       if (rows.length === 0 || registration.outbox.offer(registration.rowsEvent(rows, live.isRaw ? index : 0)))
         continue;
-      // One consumer that does not read fails the region for all of them.
+      // If one slow consumer exhausts the quota, all registrations of the region end.
       return this.#endAll(
         release.reportsCongestion ? feedErrors.congested(region.id) : feedErrors.regionNotFound(region.id),
       );

@@ -6,10 +6,12 @@ import { startTsOfDataLock } from '@tikv-client/percolator/internal';
 const { PREWRITE, COMMIT, ROLLBACK } = cdcpb.Event_LogType;
 
 /**
- * The locks of a region as TiKV's CDC service knows them: those at the first registration, and those that live rows have
- * announced since. From 8.5 on, it ignores the deletion of a lock. A lock that is removed without a commit or rollback
- * record therefore holds the resolved timestamp back
- * until its key is prewritten again, a record is written, or the region has no registration left.
+ * The locks of a region as TiKV's CDC service knows them: the locks that existed at the first registration, and the
+ * locks that live rows have announced since.
+ *
+ * From 8.5 on, the service ignores the deletion of a lock. A lock that is removed without a commit or rollback record
+ * therefore holds the resolved timestamp back until its key is prewritten again, a record is written, or the region has
+ * no registration left.
  */
 export class TrackedLocks {
   /** Start timestamps by encoded key, as a latin1 string. */

@@ -202,9 +202,9 @@ export class EmbeddedCluster implements ClusterOperator {
   }
 
   /**
-   * Splits regions at one or more keys, skipping keys that are already boundaries. Keys must be in boundary form, so
-   * encode transactional keys with `encodeBytes` of `codec`. A client's `admin.splitRegions` does that itself. Resolves
-   * to the ids of the new regions, in key order.
+   * Splits regions at one or more keys, skipping keys that are already boundaries. The keys become region boundaries as
+   * given, so encode transactional keys with `encodeBytes` of `codec` first. (A client's `admin.splitRegions` encodes
+   * them for you.) Resolves to the ids of the new regions, in key order.
    */
   splitRegion(
     at: Uint8Array | string | { readonly regionId: bigint; readonly keys: readonly Uint8Array[] },

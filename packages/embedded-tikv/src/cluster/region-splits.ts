@@ -17,8 +17,9 @@ export class RegionSplits {
 
   /**
    * Splits the region that contains a key at that key, unless the key is already a boundary, or splits a given region
-   * at several keys. Keys must be in boundary form, so transactional keys are encoded (`encodeBytes` of `codec`). A
-   * client's `admin.splitRegions` does that itself. Resolves to the ids of the new regions, in key order.
+   * at several keys. The keys become region boundaries as given, so encode transactional keys with `encodeBytes` of
+   * `codec` first. (A client's `admin.splitRegions` encodes them for you.) Resolves to the ids of the new regions, in
+   * key order.
    */
   async splitRegion(
     at: Uint8Array | string | { readonly regionId: bigint; readonly keys: readonly Uint8Array[] },

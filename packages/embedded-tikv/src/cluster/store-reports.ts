@@ -7,7 +7,9 @@ import type { StoreLinks } from '../store/store-links.js';
 
 const capacity = 100n << 30n;
 
-/** TiKV reserves 5 % of the disk. It is almost full with at most that much free, and already full with half of that. */
+/**
+ * TiKV reserves 5 % of the disk. A disk is `almostFull` with at most 5 % free, and `alreadyFull` with at most 2.5 %.
+ */
 const diskSizes = {
   normal: { capacity, available: 90n << 30n, usedSize: 0n },
   almostFull: { capacity, available: 4n << 30n, usedSize: 96n << 30n },

@@ -28,7 +28,8 @@ function ownerOf(key: Uint8Array): KeyOwner {
 }
 
 /**
- * A range has its start key's mode. Both bounds must be set, and the end must share the first byte or be the next byte.
+ * A range has its start key's mode, provided that both bounds are set and the end stays in that mode: it has the same
+ * first byte as the start, or is exactly the following byte (such as `s` for `r`).
  */
 function rangeOwnerOf(start: Uint8Array, end: Uint8Array): KeyOwner {
   const [from] = start;
@@ -123,8 +124,8 @@ export function checkTxnKeyMode(
     const mismatched = target.keys.find((key) => ownerOf(key) !== wanted);
     return mismatched === undefined ? undefined : invalidKeyMode(mode, encodeBytes(mismatched), command);
   }
-  // TiKV checks the encoded bounds. A one-byte end is then nine bytes long, and no longer equals the next mode's
-  // prefix.
+  // TiKV checks the encoded bounds. Encoding makes a one-byte end nine bytes long, so the exception for an end that is
+  // exactly the following byte (`y` for `x`) never applies.
   const start = encodedBound(target.start);
   const end = encodedBound(target.end);
   return rangeOwnerOf(start, end) === wanted ? undefined : invalidRangeMode(mode, start, end, command);
@@ -196,7 +197,7 @@ export const ttlLengthsDiffer = byStorage({
 
 const maxPriority = 16n;
 
-/** Rejects a request that the store is too busy to serve in time (§7.3), or whose priority is out of range. */
+/** Rejects a request that the store is too busy to serve in time, or whose priority is out of range. */
 export function checkBusy(store: Store, context: kvrpcpb.Context | undefined): Rejection | undefined {
   const { slowMs, isBusy } = store;
   if (isBusy) return byRegion(regionErrors.serverIsBusy('scheduler is busy'));

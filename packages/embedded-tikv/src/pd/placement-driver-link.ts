@@ -37,7 +37,10 @@ export interface InitialRegion {
 
 /** The operations that PD can request from the stores. Every call completes by its `deadline` (monotonic ms). */
 export interface ClusterOperator {
-  /** Splits regions at these keys, given in boundary form. Returns the ids of the regions that now start at them. */
+  /**
+   * Splits regions at these keys, which are encoded like region boundaries. Returns the ids of the regions that now
+   * start at them.
+   */
   splitRegions(
     keys: readonly Uint8Array[],
     options: { readonly deadline: number },
@@ -114,7 +117,10 @@ export interface PlacementDriverDeps {
   readonly operator: ClusterOperator;
 }
 
-/** The signature of `createPlacementDriver` in `src/pd/placement-driver.ts`. Its members listen when the promise resolves. */
+/**
+ * The signature of `createPlacementDriver` in `src/pd/placement-driver.ts`. PD's members are listening when the promise
+ * resolves.
+ */
 export type CreatePlacementDriver = (
   options: PlacementDriverOptions,
   deps: PlacementDriverDeps,

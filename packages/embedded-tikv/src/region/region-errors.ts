@@ -18,12 +18,17 @@ export const regionErrors = {
     });
   },
 
-  /** From the write path: before a proposal, or after one when the peer is removed. */
+  /**
+   * `RegionNotFound` with the text of TiKV's write path. It is returned before a proposal, or for a pending proposal
+   * when the peer is removed.
+   */
   regionNotFound(regionId: bigint): errorpb.Error {
     return errorpb.Error.fromPartial({ message: `region ${regionId} not found`, regionNotFound: { regionId } });
   },
 
-  /** From the read path. A command that takes a snapshot goes through it before proposing anything. */
+  /**
+   * `RegionNotFound` with the text of TiKV's read path. A write command that first takes a snapshot gets this text too.
+   */
   regionMissing(regionId: bigint): errorpb.Error {
     return errorpb.Error.fromPartial({ message: `region ${regionId} is missing`, regionNotFound: { regionId } });
   },

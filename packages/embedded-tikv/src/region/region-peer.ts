@@ -168,7 +168,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
    * learn the outcome. `diskFullOpt` sets the disk usage at which the write is still allowed, and undefined skips that
    * check.
    *
-   * @param withheld Called if the write is applied but a deposal withholds `done`, which later reports a failure.
+   * @param withheld Called if the write is applied but the `Deposal` fault withholds `done`, to fail it later.
    */
   write(
     batch: WriteBatch,

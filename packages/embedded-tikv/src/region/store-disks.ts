@@ -36,7 +36,7 @@ export class StoreDisks {
   }
 
   /**
-   * The disks that keep a command out of a region's log (§7.1, row 18), or undefined if it may be proposed. The
+   * The disks that keep a command out of a region's log, or undefined if it may be proposed. The
    * leader's disk is checked first. Then a quorum, counting the leader, must have free space.
    */
   refuse({ id: leader, peers, quorum }: Voters, allowed: kvrpcpb.DiskFullOpt): FullDisks | undefined {

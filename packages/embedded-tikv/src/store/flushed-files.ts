@@ -13,8 +13,8 @@ export interface FlushedFile {
 }
 
 /**
- * What a real store would have in SST files. TiKV computes region properties from those alone, so it misses whatever is
- * still in a memtable. Here only a manual compaction flushes.
+ * Tracks the data that a real store would have in SST files. TiKV computes region properties from SST files alone, so
+ * they omit data that is still in a memtable. Here only a manual compaction flushes.
  */
 export class FlushedFiles {
   readonly #files = new Map<string, readonly FlushedFile[]>();

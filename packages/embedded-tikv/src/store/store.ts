@@ -421,7 +421,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     if (peer === undefined || !this.#running || !peer.replica.isLeader) return;
     const boundary = boundaryIn(peer);
     if (boundary === undefined) return;
-    // The new region is checked when it elects a leader.
+    // Check whether the region is still too large. The new region's size is checked when it elects a leader.
     this.split(peer, [boundary], () => {
       if (peer.replica.isLeader) this.#sizeSplits.check(peer);
     });

@@ -46,7 +46,7 @@ export class ViolationLog {
   }
 }
 
-/** One store's access to the cluster's record. */
+/** One store's access to the cluster's `ViolationLog`. */
 export class StoreViolations {
   readonly #storeId: bigint;
   readonly #log: ViolationLog;
@@ -59,7 +59,10 @@ export class StoreViolations {
     this.#fetchHighestIssued = fetchHighestIssued;
   }
 
-  /** The highest timestamp that PD had issued when `isIssued` last returned false, or later. */
+  /**
+   * A cached value of the highest timestamp that PD has issued. It is up to date right after `isIssued` has returned
+   * false.
+   */
   get highestIssued(): bigint {
     return this.#highestIssued;
   }

@@ -53,7 +53,10 @@ async function compact(
   return {};
 }
 
-/** The one metric that clients read. A client reads it to wait for a new safe point, so the store polls early and tests stay fast. */
+/**
+ * Returns the GC safe point, the only metric that clients read. A client that reads it is waiting for a new safe point,
+ * so this also makes the store poll PD early, which keeps tests fast.
+ */
 function metrics(store: Store): debugpb.GetMetricsResponse {
   const prometheus = `tikv_gcworker_autogc_safe_point ${Number(store.gc.safePoint)}\n`;
   store.gc.pollSoon();

@@ -1,4 +1,5 @@
-// CRC-64/XZ (reflected 0xC96C5795D7870F42, all ones in and out), as two 32-bit halves: bigint arithmetic per byte is far slower.
+// CRC-64/XZ: the reflected polynomial 0xC96C5795D7870F42, with all ones as the initial value and the final XOR. It is
+// computed in two 32-bit halves, because bigint arithmetic per byte is far slower.
 
 const highPolynomial = 0xc96c5795;
 const lowPolynomial = 0xd7870f42;

@@ -47,7 +47,8 @@ export function applyAction(
       finish(false);
       lost();
     },
-    // A split must not copy a lock that this write has removed to the new region.
+    // The write was applied, but a fault withholds its response. Drop the in-memory locks that it removed now, so that
+    // a split does not copy them to the new region.
     () => leaving?.(true),
   );
 }

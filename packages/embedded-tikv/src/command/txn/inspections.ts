@@ -30,7 +30,8 @@ export const kvScanLock: CommandHandler<kvrpcpb.ScanLockRequest, kvrpcpb.ScanLoc
       const tooMany = scanLimitPanic(request.limit);
       const beyond =
         (startKey.length === 0 ? undefined : seekOutside(peer, startKey)) ??
-        // TiKV allocates only once it has found a lock.
+        // TiKV allocates memory for `limit` results only once it has found a lock, so a huge limit is harmless in a
+        // region without locks.
         (tooMany !== undefined && peer.data.countKeys({}, 'lock') > 0 ? byPanic(tooMany) : undefined);
       const view = store.options.release.scansMemoryLocks ? viewOf(store, peer) : { reader: peer.data };
       if (beyond === undefined) tryRead(() => scanLock(view, request), done, reject);

@@ -35,7 +35,10 @@ export const kvPessimisticLock: CommandHandler<Request, Response> = (store, requ
   else reject(rejection);
 };
 
-/** Where the response reports a failure. In force mode, a wait that ends without the lock also gives a result for the key. */
+/**
+ * Reports a rejection in the response's `errors`. In force mode (`wake_up_mode` ForceLock), a wait that ends without
+ * the lock also adds a failed entry to `results`.
+ */
 export const inLockResult: RejectionReporter<Request, Response> = (rejection, request) => {
   const hasWaited = rejection.by === 'key' && rejection.error.abort === '';
   const reported = inErrors(rejection, request);

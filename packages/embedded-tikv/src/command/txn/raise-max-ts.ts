@@ -5,7 +5,10 @@ import { regionErrors } from '../../region/region-errors.js';
 import type { Store } from '../../store/store.js';
 import { newestTs } from '../../store/txn/concurrency/max-ts.js';
 
-/** The commands that raise `max_ts`. `exact`: only TiDB's requests get the drift allowance. */
+/**
+ * The commands that raise `max_ts`, and how far a timestamp may be ahead of PD. With `drift` it may be ahead by
+ * `driftAllowance`. With `exact` it may not be ahead at all, unless the request comes from TiDB.
+ */
 const limits = {
   KvGet: 'drift',
   KvBatchGet: 'drift',

@@ -70,7 +70,7 @@ export const kvBufferBatchGet: CommandHandler<kvrpcpb.BufferBatchGetRequest, kvr
   );
 };
 
-/** A read as the store's version decodes it. */
+/** Returns the request as the imitated version would decode it: older versions drop `need_commit_ts`. */
 function asDecoded<Req extends { readonly needCommitTs: boolean }>(store: Store, request: Req): Req {
   return request.needCommitTs && !store.options.release.returnsCommitTs ? { ...request, needCommitTs: false } : request;
 }
@@ -122,7 +122,8 @@ export const kvScan: CommandHandler<kvrpcpb.ScanRequest, kvrpcpb.ScanResponse> =
       const outside =
         rangeOutside(peer, request) ??
         byPanic(scanLimitPanic(request.limit)) ??
-        // Check the first seek, which a limit of 0 skips. An empty start is the lowest key, even in a reverse scan.
+        // Check that the scan's first seek is inside the region. With a limit of 0 there is no seek. An empty start key
+        // counts as the lowest key, even in a reverse scan.
         (request.limit > 0 && (reverse || request.startKey.length > 0)
           ? seekOutside(peer, request.startKey)
           : undefined);

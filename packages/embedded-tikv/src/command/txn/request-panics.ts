@@ -9,7 +9,10 @@ interface WithMutations {
   readonly mutations: readonly kvrpcpb.Mutation[];
 }
 
-/** Why a real store panics on the operations of a pessimistic lock request. An old version decodes an unknown one as `Put`. */
+/**
+ * Why a real store panics on the operations of a pessimistic lock request, if it does. An old version decodes an
+ * operation that it does not know as `Put`, which is invalid here.
+ */
 export function lockOpPanic(release: Release, { mutations }: WithMutations): string | undefined {
   for (const { op } of mutations) {
     if (op === Op.PessimisticLock || (op === Op.SharedPessimisticLock && release.hasSharedLocks)) continue;
@@ -34,7 +37,10 @@ function writesKeyTwice(mutations: readonly kvrpcpb.Mutation[]): boolean {
   return new Set(keys).size < keys.length;
 }
 
-/** At 48 bytes a row this is 48 GiB. Where a real store fails depends on its machine. */
+/**
+ * The scan limit from which a store is assumed to run out of memory: 48 GiB, at 48 bytes a row. The threshold of a real
+ * store depends on its machine.
+ */
 const maxScanLimit = 2 ** 30;
 
 /** A real store allocates memory for `limit` rows before it scans, and aborts if it cannot. */

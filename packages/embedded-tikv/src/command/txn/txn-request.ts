@@ -47,7 +47,7 @@ export function scopeOf(context: Context, version: bigint): ReadScope {
     version,
     isolation: context?.isolationLevel ?? kvrpcpb.IsolationLevel.SI,
     bypass: context?.resolvedLocks ?? [],
-    // A read cannot see through the locks of in-flight writes.
+    // The locks of in-flight writes are never read through, even if the client lists their transaction as committed.
     access: [],
     replicaRead: context?.replicaRead ?? false,
   };
@@ -73,7 +73,8 @@ export function replicaQuery(
 ): ReplicaQuery | undefined {
   if (!isReplicaRequest(context)) return undefined;
   if ((context?.isolationLevel ?? kvrpcpb.IsolationLevel.SI) !== kvrpcpb.IsolationLevel.SI) return { version };
-  // Resolved locks block the read too, because a read index request does not carry them to the leader.
+  // Locks that the client lists in `resolved_locks` block the read too, because a read index request does not carry
+  // that list to the leader.
   const scope = { ...scopeOf(context, version), bypass: [] };
   const guard: ReadGuard = (leader) => {
     // TiKV leaves max_ts alone even when a leader serves a stale read above its safe timestamp, so a commit can land below that read.

@@ -37,7 +37,7 @@ export interface FaultLimits {
   readonly storeIds: readonly bigint[];
   /** PD members. */
   readonly pds: number;
-  /** Keys in boundary form, at which regions split and near which leaders move. */
+  /** The keys at which faults split regions, or whose regions they act on. They are encoded like region boundaries. */
   readonly keys: readonly Uint8Array[];
   /** Names of the RPCs that may be dropped, delayed or failed. */
   readonly methods: readonly string[];

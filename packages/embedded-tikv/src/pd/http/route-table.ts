@@ -17,7 +17,7 @@ export interface HttpCall {
 
 export type Endpoint = (call: HttpCall) => HttpResponse | Promise<HttpResponse>;
 
-/** One row: a path, and the methods it takes. */
+/** One row of the route table: a path, and an endpoint for each HTTP method that it accepts. */
 export interface Route extends RoutePath {
   readonly methods: Readonly<Record<string, Endpoint>>;
   /** Any member serves the route, even without a leader. */

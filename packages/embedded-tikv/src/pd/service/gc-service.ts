@@ -212,7 +212,7 @@ function olderCalls(context: MemberContext): Record<string, UnaryHandler> {
         gcSafePoints: gc
           .states()
           .filter((one) => one.keyspaceId !== nullKeyspaceId)
-          // Releases list only the safe points that have been set.
+          // A PD without GC states (up to 8.5) lists only the safe points that have been set.
           .filter((one) => release.hasGcStates || one.gcSafePoint > 0n)
           .map((one) => ({
             keyspace: { $case: 'keyspaceId' as const, keyspaceId: one.keyspaceId },

@@ -55,7 +55,10 @@ export class LegacySafePoints {
     return safePoint;
   }
 
-  /** Throws while the service `..` occupies the key of the GC safe point, which PD then cannot parse. */
+  /**
+   * Throws PD's parse error if a service with the id `..` exists. PD joins service ids into a path, so that service
+   * overwrites the key of the GC safe point with text that is not a number.
+   */
   checkGcSafePoint(): void {
     const [found] = this.#meta.range(Buffer.from(this.#gcSafePointKey), noEnd).kvs;
     if (found === undefined) return;

@@ -16,7 +16,8 @@ export class ResolvedTimestamps {
   }
 
   /**
-   * The minimum over the given stores, which are those that lead a region, or the previous result if that is higher.
+   * The cluster's resolved timestamp: the minimum over `storeIds`, or the previous result if that is higher. Pass the
+   * stores that lead a region.
    */
   ofCluster(storeIds: Iterable<bigint>): bigint {
     let smallest = unknownResolvedTs;

@@ -90,7 +90,7 @@ export class ResourceGroups {
     if (name === defaultGroupName) {
       throw new ResourceGroupError('[PD:resourcemanager:ErrDeleteReservedGroup]cannot delete reserved group');
     }
-    // Releases report success for a group that does not exist.
+    // A PD without resource group error codes reports success for a group that does not exist.
     if (this.#release.hasResourceGroupErrorCodes) this.#findOrThrow(keyspaceId, name);
     const path = this.#pathOf(keyspaceId, name);
     this.#groups.delete(path);

@@ -58,7 +58,7 @@ export class SplitReports {
   }
 }
 
-/** A region that splits keeps its rightmost part. */
+/** Whether the region has split. It keeps its rightmost part in a split, so its start key moves up. */
 function hasShrunk(before: metapb.Region, after: metapb.Region): boolean {
   return Buffer.compare(after.startKey, before.startKey) > 0;
 }

@@ -8,7 +8,10 @@ import { collectTombstones } from './collect-tombstones.js';
 const pollIntervalMs = 10_000;
 /** Records examined in one step. */
 const stepRecords = 512;
-/** Steps that one tick takes as long as they find nothing to drop. A region needs two: versions and tombstones. */
+/**
+ * The maximum number of steps in one tick. A tick continues only while its steps find nothing to drop. Each region
+ * takes at least two steps: one for versions and one for tombstones.
+ */
 const maxIdleSteps = 512;
 
 export interface VersionGcDeps {
@@ -26,7 +29,7 @@ export class VersionGc {
   readonly #deps: VersionGcDeps;
   #safePoint = 0n;
   #pollAt = -Infinity;
-  /** The safe point of the latest round. */
+  /** The safe point of the latest round. A round is one sweep over all regions of the store. */
   #sweptBelow = 0n;
   #round: Iterator<boolean> | undefined;
 
@@ -51,7 +54,8 @@ export class VersionGc {
 
   tick(): void {
     if (this.#deps.clock.monotonic() >= this.#pollAt) this.poll();
-    // A round runs to its end, or the last regions would never be reached.
+    // Finish the current round before starting another. Restarting at each new safe point could starve the last
+    // regions.
     if (this.#round === undefined && this.#safePoint !== this.#sweptBelow) {
       this.#sweptBelow = this.#safePoint;
       this.#round = this.#sweep({});
@@ -66,7 +70,9 @@ export class VersionGc {
     }
   }
 
-  /** Yields after each step: whether it found nothing to drop in a whole region. */
+  /**
+   * Yields after each step. The value is true if the step was idle: it reached the end of a region and dropped nothing.
+   */
   *#sweep(range: EngineRange): Generator<boolean, void> {
     const safePoint = this.#safePoint;
     if (safePoint === 0n) return;

@@ -5,8 +5,9 @@ import { compareKeys } from '../../../region/region-range.js';
 import { keyText } from '../key-text.js';
 
 /**
- * The store's locks of in-flight async and one-phase commits. They block readers from the moment the commit timestamp
- * is chosen until the write is applied. Keys are user keys.
+ * The store's guarded locks: the in-memory locks of async and one-phase commits in flight, which TiKV keeps in its
+ * concurrency manager. They block readers from the moment the commit timestamp is chosen until the write is applied.
+ * Keys are user keys.
  */
 export class GuardedLocks {
   readonly #locks = new Map<string, GuardedLock>();

@@ -179,7 +179,10 @@ export class LockWaits {
     queue.sweep = { timer, by, sequence: this.#sequence };
   }
 
-  /** Wakes the waiters that were queued when the first was woken, stopping after one that runs again. */
+  /**
+   * Wakes the waiters that were already queued when the key's first waiter was woken. It stops after a force-mode
+   * waiter, which runs again and may take the lock.
+   */
   #sweep(text: string, queue: Queue): void {
     const { sweep } = queue;
     queue.sweep = undefined;
