@@ -75,7 +75,8 @@ function recordRow(
   }
   const commitTs = versionTs(at);
   const stored = overlappedRollback ? before.get(at, 'write') : undefined;
-  // An existing commit record is rewritten to record the rollback of the transaction that started at its timestamp.
+  // The batch only sets the overlapped rollback flag on an existing commit record. That records the rollback of another
+  // transaction, whose start timestamp is this record's commit timestamp.
   if (stored !== undefined && decodeWriteRecord(stored).startTs === startTs) {
     return changeRow({ type: ROLLBACK, startTs: commitTs, key: key.raw });
   }

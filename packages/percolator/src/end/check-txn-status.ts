@@ -85,7 +85,8 @@ const lockedRows: readonly Row<Locked>[] = [
     },
   },
   {
-    // The primary may still change, so only this lock is known to be dead, not the transaction.
+    // A pessimistic transaction may still choose another primary, so the expired lock does not prove that the
+    // transaction is dead. Remove the lock without writing a rollback record.
     when: ({ lock, request }) =>
       isExpired(lock, request.currentTs) && lock.kind === 'pessimistic' && request.resolvingPessimisticLock,
     respond: ({ status, request }) => {

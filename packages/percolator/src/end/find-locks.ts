@@ -10,7 +10,7 @@ import { holdersOf } from '../mvcc/shared-locks.js';
 export interface FoundLock {
   readonly key: Uint8Array;
   readonly lock: Lock;
-  /** All shared locks on the key. Each is also found separately. */
+  /** If the lock is shared, all shared locks on its key. The search also returns each of them as a separate result. */
   readonly bundle: SharedLocks | undefined;
 }
 

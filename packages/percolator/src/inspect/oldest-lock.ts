@@ -13,8 +13,10 @@ export interface LockPlace {
 
 /**
  * Finds the lock with the smallest start timestamp below `bound`, ignoring pessimistic locks, which write nothing.
- * Among equals it returns the last, which a clean-up removes last. It decodes no lock, because clients poll every store
- * for this and a large transaction has a lock on each key.
+ *
+ * Of several such locks it returns the last in key order, because lock resolution removes that lock last. It reads only
+ * the start timestamp of each lock, because clients poll every store for the result and a large transaction has a lock
+ * on each key.
  */
 export function oldestWritingLock(reader: SyncEngineReader, range: EngineRange, bound: bigint): LockPlace | undefined {
   let oldest: LockPlace | undefined;

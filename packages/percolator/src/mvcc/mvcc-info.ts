@@ -24,7 +24,10 @@ export function mvccInfoOf(reader: MvccReader, key: MvccKey): kvrpcpb.MvccInfo {
   return { lock: lock && mvccLockOf(lock), writes, values: [] };
 }
 
-/** The oldest shared lock represents all of them. TiKV leaves the other fields of the message unset, even TTL and `for_update_ts`. */
+/**
+ * Converts a lock record to an `MvccLock`. Of several shared locks, only the oldest is reported. As in TiKV, only the
+ * type, start timestamp, primary and short value are set, not even the TTL or `for_update_ts`.
+ */
 function mvccLockOf(record: LockRecord): kvrpcpb.MvccLock | undefined {
   const [lock] = holdersOf(record);
   if (lock === undefined) return undefined;

@@ -38,7 +38,7 @@ export function rollBackLock(
 }
 
 export interface MissingRollback {
-  /** From the transaction's `none` commit record. */
+  /** Another transaction's record at this transaction's start timestamp, as `MvccReader.commitRecord` reports it. */
   readonly overlapped: VersionedWrite | undefined;
   /** Another transaction's lock on the key. */
   readonly foreignLock: Lock | undefined;
@@ -55,7 +55,8 @@ export function rollBackMissing(
   { overlapped, foreignLock, protect, collapse }: MissingRollback,
 ): void {
   if (collapse) collapseRollback(reader, writer, key, startTs);
-  // That lock's commit record may later overwrite this rollback record, so the lock must remember the rollback.
+  // The other transaction's async commit may land at `startTs` and overwrite this rollback record, so its lock must
+  // remember the rollback.
   if (
     protect &&
     overlapped === undefined &&
@@ -68,8 +69,8 @@ export function rollBackMissing(
 }
 
 /**
- * If another transaction's record is at `startTs`, a protected rollback sets its flag and an unprotected one is
- * dropped.
+ * Writes a rollback record at `startTs`. If another transaction's record is already there, a protected rollback sets
+ * that record's `overlappedRollback` flag instead, and an unprotected rollback writes nothing.
  */
 function putRollback(
   writer: MvccWriter,

@@ -31,7 +31,10 @@ export interface LockKey {
   readonly shouldNotExist: boolean;
   /** Whether the request is for a shared lock. */
   readonly shared: boolean;
-  /** Whether the request has already waited. If it then meets shared locks, it neither closes them nor waits again. */
+  /**
+   * Whether the request has already waited. If it then meets shared locks, it fails without closing the key to new
+   * holders or waiting again.
+   */
   readonly resumed: boolean;
 }
 

@@ -16,7 +16,10 @@ export function requestRejection(error: kvrpcpb.KeyError): kvrpcpb.PessimisticLo
   return { ...empty, errors: [error] };
 }
 
-/** The response to a lock request that failed on another transaction's lock, or after waiting. In force mode its key has a result. */
+/**
+ * The response to a lock request that failed on another transaction's lock, or after waiting. In force mode, `results`
+ * also has a failed entry for the key.
+ */
 export function lockRefusal(
   request: kvrpcpb.PessimisticLockRequest,
   error: kvrpcpb.KeyError,
@@ -25,7 +28,10 @@ export function lockRefusal(
   return { ...empty, errors: [error], results: isForceLock(request) ? [failed] : [] };
 }
 
-/** The response to a normal-mode lock request that is woken: a write conflict that makes it retry, not the lock. */
+/**
+ * The error for a normal-mode lock request that is woken. The request does not get the lock. It gets a write conflict,
+ * which makes the client retry.
+ */
 export function wokenConflict(
   { startVersion: startTs, primaryLock: primary }: kvrpcpb.PessimisticLockRequest,
   { key, startTs: conflictTs, commitTs: conflictCommitTs }: ReleasedLock,

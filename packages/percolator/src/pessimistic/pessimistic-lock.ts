@@ -19,9 +19,11 @@ export interface PessimisticLockState {
 }
 
 /**
- * KvPessimisticLock: locks all keys of the request or none. `wait` reports the blocking lock. When woken, a normal-mode
- * request gets a conflict, and a force-mode request runs again. An exclusive request that meets shared locks first only
- * blocks new holders, and waits on its next attempt.
+ * KvPessimisticLock: locks all keys of the request or none. `wait` reports the blocking lock.
+ *
+ * When woken, a normal-mode request gets a conflict, and a force-mode request (`wake_up_mode` ForceLock) runs again.
+ * When an exclusive request meets shared locks, its first attempt only closes the key to new holders, and its next
+ * attempt waits.
  */
 export function pessimisticLock(
   view: MvccView,
@@ -33,7 +35,8 @@ export function pessimisticLock(
   const malformed = validationError(request, force);
   if (malformed !== undefined) return unchanged(requestRejection(keyErrors.other(malformed)));
   const hasWaited = resumed || wokenBy !== undefined;
-  // Only a wait, past or possible, fails the key. Any other error fails the request as a whole.
+  // The key gets its own failed result only if the request has waited or could wait. Any other error fails the request
+  // as a whole.
   const rejection = (error: kvrpcpb.KeyError, wait?: LockWait): kvrpcpb.PessimisticLockResponse =>
     hasWaited || wait !== undefined ? lockRefusal(request, error) : requestRejection(error);
   const reader = new MvccReader(view);

@@ -77,7 +77,8 @@ function checkRecords(
     loaded = constraint;
   }
   const isAmended = found.state === 'pessimistic' && found.lock === undefined;
-  // A later flush of a key skips the assertion but not the constraint: an insert fails on a committed value, even after a flushed delete.
+  // A repeated flush of a key skips the assertion but not the constraint check above. An insert therefore fails if the
+  // key has a committed value, even if the transaction has flushed a delete of it.
   return isAmended || found.state === 'flushed' ? undefined : checkAssertion(reader, key, item, rules, loaded);
 }
 

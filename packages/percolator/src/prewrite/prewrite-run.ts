@@ -43,7 +43,7 @@ export class PrewriteRun {
   readonly #rules: PrewriteRules;
   readonly #plan: CommitPlan;
   readonly #prepared: Prepared[] = [];
-  /** The maximum over the keys processed so far. */
+  /** The highest `min_commit_ts` of the keys processed so far. */
   #minCommitTs = 0n;
   /** Whether two-phase commit is used, by request or as a fallback. */
   #isTwoPhase: boolean;

@@ -13,10 +13,11 @@ export interface EncodedRange {
 export interface Found {
   readonly encoded: Uint8Array;
   /**
-   * The encoded record of the newest put at or below the walk's version. Undefined if a newer record forbids the read.
+   * The encoded record of the newest put at or below the walk's version. Undefined if `forbidNewer` is set and the key
+   * has a newer record.
    */
   readonly record: Uint8Array | undefined;
-  /** The newer record's key. */
+  /** The version key of that newer record, if any. */
   readonly newer: Uint8Array | undefined;
 }
 

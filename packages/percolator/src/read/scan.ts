@@ -88,7 +88,9 @@ function splitAfter(
   return { covered: { start: range.start, end: next }, left: { start: next, end: range.end } };
 }
 
-/** Finds the locks that affect the read, in the scan's order. It stops at the limit on blocking locks. */
+/**
+ * Finds the locks that affect the read, in the scan's order. It stops after `maxBlocking` locks that block the read.
+ */
 function findLocks(
   reader: SyncEngineReader,
   range: EncodedRange,
