@@ -119,7 +119,7 @@ function writePart(
 
 function decodeEnvelope(input: Uint8Array, visit: BatchVisitor): BatchResponseTrailer {
   const reader = new BinaryReader(input);
-  // Parts and ids correspond by position, but either list may come first on the wire.
+  // The nth message belongs to the nth id, but either list may come first on the wire.
   const starts: number[] = [];
   const ids: BatchId[] = [];
   let transportLayerLoad = 0n;

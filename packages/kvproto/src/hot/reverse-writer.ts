@@ -66,7 +66,8 @@ export class ReverseWriter {
 
   /** Writes a uint64 field, unless it is zero. @throws WireError if the value is out of range */
   uint64Field(tag: number, value: bigint): void {
-    // Splitting through a typed array is cheaper than comparing with 0n, and an out-of-range value reads back changed.
+    // A typed array splits the value into two 32-bit words, and testing those for zero is cheaper than comparing with
+    // 0n. An out-of-range value wraps around when it is stored, so reading it back detects it.
     wide[0] = value;
     const low = words[lowWord]!;
     const high = words[highWord]!;
