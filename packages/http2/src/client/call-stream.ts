@@ -99,8 +99,8 @@ export class CallStream extends MessageStream {
   }
 
   /**
-   * The prefix distinguishes this error from a server's identical message about the request. Here the call has been
-   * executed.
+   * Fails the call because of a bad response, which means that the server has executed it. The prefix of the text
+   * distinguishes this from a server that rejects the request with the same message.
    */
   protected onBadMessage(code: StatusCode, text: string): void {
     this.#end({ code, message: `cannot accept the response: ${text}` });

@@ -24,7 +24,8 @@ const meanings: ReadonlyArray<readonly [words: RegExp, meaning: string]> = [
     /wrong version number|packet length too long|before secure TLS connection|during the TLS handshake|^TLS: .*ECONNRESET/i,
     'this port may speak plain text, not TLS',
   ],
-  // Node's servers send no alert in this case. The two messages are this package's and grpc-js's.
+  // A Node server sends no alert when it rejects a client certificate. The pattern matches this package's and grpc-js's
+  // messages for a closed connection.
   [
     /^(?:the connection was closed|Failed to connect)$/,
     'closed right after the TLS handshake: the server may have rejected the client certificate',

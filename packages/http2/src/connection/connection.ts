@@ -61,7 +61,7 @@ const maxFrameBytes = 16_384;
 const firstStreamWindowBytes = 256 * 1024;
 /** The limit of concurrent streams until the server's SETTINGS announce the real one. */
 const streamsBeforeSettings = 100;
-/** Shorter DATA frames are charged to the frame budget. A complete message earns the charge back. */
+/** DATA frames shorter than this cost a token of the `FrameBudget`. A complete message earns a token back. */
 const shortBytes = 256;
 /** A stream that is reset within this many milliseconds counts as a rapid reset. */
 const rapidMs = 100;

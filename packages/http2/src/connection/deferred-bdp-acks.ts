@@ -8,8 +8,9 @@ const bdpPayloads = [
 /** A quarter of the initial window. A client that receives less between two pings does not need a larger window. */
 const ackAfterBytes = 16 * 1024;
 /**
- * grpc-go estimates the round-trip time as the mean of its first pings, and later mostly from the latest one. A late
- * ack among the first would inflate the estimate and keep its window from growing.
+ * The number of initial pings that are always acknowledged at once. grpc-go estimates the round-trip time as the mean
+ * of its first pings, and later mostly from the latest ping. A late ack among the first pings would inflate the
+ * estimate and keep its window from growing.
  */
 const warmUpPings = 9;
 
@@ -18,8 +19,9 @@ export type PingPayload = readonly [high: number, low: number];
 /**
  * Decides when to acknowledge a BDP ping, for the server option `deferBdpPingAcks`.
  *
- * These clients ping again with the first data after each ack, so a single caller wakes the server twice per call. The
- * ack matters only if the client's window is too small, so it is deferred until enough data has been sent.
+ * grpc-go and grpc-java ping again with the first data that they receive after each ack, so a single caller wakes the
+ * server twice per call. The ack matters only if the client's window is too small, so it is deferred until enough data
+ * has been sent.
  */
 export class DeferredBdpAcks {
   #deferred: PingPayload | undefined;

@@ -100,7 +100,8 @@ export class HpackEncoder {
   }
 
   /**
-   * Whether to index a per-call field. It is indexed once for its name, and again when a value occurs twice in a row.
+   * Whether to add a per-call field to the dynamic table. It is added if the table does not have its name yet, or if
+   * the same value is sent twice in a row.
    */
   #mayRepeat(name: string, value: string): boolean {
     const known = this.#names.get(name);

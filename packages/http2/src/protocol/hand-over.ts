@@ -1,4 +1,4 @@
-/** Copying a shorter message costs less than remembering it. */
+/** Shorter messages are copied anyway, which costs less than tracking them in `handedOver`. */
 const minBytes = 64 * 1024;
 
 const handedOver = new WeakSet<Uint8Array>();

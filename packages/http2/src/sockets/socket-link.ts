@@ -50,7 +50,7 @@ export class SocketLink {
         receive(chunk);
         return;
       }
-      // Shared memory is overwritten by the next read.
+      // Copy the chunk if it is in the reusable read buffer, which the next read overwrites.
       const kept = this.#memory === undefined ? chunk : Buffer.from(chunk);
       this.#arrivals.defer(() => receive(kept));
     };

@@ -16,12 +16,18 @@ export interface CertificateFacts {
 
 const basicConstraints = '551d13';
 const extendedKeyUsage = '551d25';
-/** These may be critical. The others are key usage, subject alternative name and certificate policies. */
+/**
+ * The extensions that may be marked critical. The three literals are key usage, subject alternative name and
+ * certificate policies.
+ */
 const supportedExtensions = new Set([basicConstraints, extendedKeyUsage, '551d0f', '551d11', '551d20']);
 /** Name constraints, policy mappings, policy constraints and inhibit anyPolicy restrict a chain even if not critical. */
 const constraintExtensions = new Set(['551d1e', '551d21', '551d24', '551d36']);
 
-/** The tag of the value of key usage, subject alternative name, both key identifiers, CRL locations and policies. */
+/**
+ * The expected DER tag of an extension's value, by object identifier. In order: key usage, subject alternative name,
+ * subject key identifier, authority key identifier, CRL distribution points and certificate policies.
+ */
 const valueTags = new Map([
   ['551d0f', 0x03],
   ['551d11', 0x30],

@@ -8,7 +8,7 @@ export type TlsRole = 'server' | 'client';
 const usageOf = { server: '2b06010505070301', client: '2b06010505070302' } as const;
 const anyUsage = '551d2500';
 
-/** These bound the work that an unauthenticated peer can cause. */
+/** `maxPresented` and `maxSignatureChecks` limit the work that an unauthenticated peer can cause. */
 const maxPresented = 10;
 const maxSignatureChecks = 32;
 

@@ -52,8 +52,9 @@ export class TlsContext {
   }
 
   /**
-   * Returns the certificate of a trusted client, followed by issuers that include a whole valid chain. `presented` can
-   * lack some: Node links issuers without verifying them, so a client could hide a revoked one from it.
+   * Returns the certificate of a trusted client, followed by issuers that include a whole valid chain. `presented` is
+   * not enough: Node builds it by linking issuers without verifying them, so a client could keep a revoked issuer out
+   * of it.
    */
   clientChain(socket: TLSSocket, presented: readonly X509Certificate[]): readonly X509Certificate[] {
     return this.#findChain(presented, 'client') ?? sentCertificates(socket);
@@ -73,7 +74,10 @@ export class TlsContext {
     return [...issuers].slice(1);
   }
 
-  /** Whether each certificate is signed by the next, a current CA, and the last one is a trust anchor. */
+  /**
+   * Whether each certificate is signed by the next, each signer is a CA within its validity period, and the last
+   * certificate is a trust anchor.
+   */
   #isSignedChain(chain: readonly X509Certificate[]): boolean {
     const now = systemClock.now();
     const last = chain.at(-1)!.raw.toString('base64');
@@ -117,7 +121,10 @@ function sentCertificates(socket: TLSSocket): X509Certificate[] {
   return sent;
 }
 
-/** With partial chains, OpenSSL lets an anchor without basic constraints issue certificates. `findChain` does not. */
+/**
+ * Whether every certificate in the bundle is a CA or self-signed. This matters because OpenSSL, when it allows partial
+ * chains, lets an anchor without basic constraints issue certificates. `findChain` does not.
+ */
 function holdsOnlyCas(pem: string): boolean {
   return readBundle(pem).every((certificate) => certificate.ca || certificate.checkIssued(certificate));
 }

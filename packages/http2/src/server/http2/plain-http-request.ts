@@ -30,7 +30,7 @@ export class PlainHttpRequest {
   readonly #host: PlainHttpHost;
   readonly #block: HeaderBlock;
   readonly #handler: HttpHandler;
-  /** An empty template. */
+  /** An empty header template, because each response supplies all of its header fields. */
   readonly #template: HeaderTemplate;
   readonly #gone = new AbortController();
   #body: Buffer[] = [];
