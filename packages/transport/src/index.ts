@@ -1,4 +1,4 @@
-// The transport seam: gRPC channels and servers, HTTP on the same port, an in-memory network.
+// Interchangeable transports: gRPC channels and servers, HTTP on the same port, and an in-memory network.
 export {
   StatusCode,
   StatusError,

@@ -235,7 +235,8 @@ export class Connection implements Dialed {
 
   #close(): void {
     this.#silence.close();
-    // Destroying the socket under TLS would crash the process if Node's TLS and HTTP/2 had a large write pending.
+    // With TLS, destroy the TLS socket and not the TCP socket beneath it. Destroying the TCP socket would crash the
+    // process if Node's TLS and HTTP/2 had a large write pending.
     if (this.#secured === undefined) this.#abort.abort();
     else this.#secured.destroy();
   }

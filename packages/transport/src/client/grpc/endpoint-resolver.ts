@@ -3,8 +3,8 @@ import type { ChannelOptions as GrpcChannelOptions } from '@grpc/grpc-js';
 
 /**
  * A resolved address for grpc-js, which cannot cancel a TCP connection attempt and caches DNS results for 30 seconds.
- * Passing it resolved addresses avoids both problems. It uses this object as the options of `net.connect`, so `signal`
- * destroys the socket in any phase.
+ * Passing it resolved addresses avoids both problems. grpc-js uses this object as the options of `net.connect`, so
+ * `signal` destroys the socket in any phase.
  */
 export interface DialAddress {
   readonly host: string;

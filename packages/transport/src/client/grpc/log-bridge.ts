@@ -17,7 +17,11 @@ export function takeLogsOf(target: string, logger: Logger): () => void {
   };
 }
 
-/** The table lives on grpc-js's own logger, so that two copies of this package share it and a logger set later replaces it. */
+/**
+ * Installs the routing logger in grpc-js if necessary, and returns its table of loggers by target. The table is a
+ * property of that logger, so two copies of this package share it. If the program sets another grpc-js logger later,
+ * the table goes away with the old logger.
+ */
 function install(): Map<string, Logger> {
   const before: GrpcLogger = getLogger();
   const known = before[installed];
