@@ -1,9 +1,9 @@
 import type { Clock } from './clock.js';
 import type { LogFields, Logger } from './logger.js';
 
-/** Lines with the same message and cause: this many at once, then one per interval. */
+/** The limit for lines with the same message and cause: `burst` lines at once, then one per interval. */
 const perCause = { burst: 5, intervalMs: 10_000 };
-/** Lines with the same message, whatever their cause. */
+/** The limit for lines with the same message, whatever their cause. */
 const perMessage = { burst: 50, intervalMs: 1_000 };
 /** Messages and causes that are tracked. The least recently seen one is evicted. */
 const maxTracked = 256;

@@ -30,7 +30,8 @@ export class InlineWritePolicy {
     const freeMs = this.#writesSinceFast < recentWriteCount ? toleratedWriteMs : fastWriteMs;
     const pauseMs = Math.max(ms - freeMs, 0) / maxBlockedFraction;
     const before = this.#notBefore ?? now;
-    // Writes on the thread pool do not block the event loop, so their pauses do not accumulate.
+    // If a pause is still running (`before > now`), this write ran on the thread pool and did not block the event loop.
+    // Its pause therefore overlaps the running pause instead of being added to it.
     this.#notBefore = before > now ? Math.max(before, now + pauseMs) : Math.max(before, now - budgetWindowMs) + pauseMs;
   }
 }
