@@ -19,11 +19,14 @@ export class AnswerMemory {
   /** The chunk's range in the message. */
   #from = 0;
   #to = 0;
-  /** Whether the previous string was long. The next one, usually a key, would then be alone in its chunk. */
+  /**
+   * Whether the previous string was long. If so, the next short string, usually a key between two long values, starts
+   * no new chunk, because it would be alone in that chunk.
+   */
   #wasLong = false;
 
   constructor(message: Uint8Array) {
-    // A Buffer's `slice` would be a view.
+    // Wrap the message in a plain `Uint8Array`, whose `slice` copies. A Buffer's `slice` would return a view.
     this.#message = new Uint8Array(message.buffer, message.byteOffset, message.length);
   }
 
