@@ -35,7 +35,7 @@ function firstExcess(text: string, syntax: Syntax, maxDepth: number): number | u
     for (const { 0: token, 1: opens, 2: closes, index } of text.slice(start, end).matchAll(tokens[syntax])) {
       if (opens !== undefined) brackets++;
       else if (closes !== undefined) brackets = Math.max(0, brackets - 1);
-      // Prose may leave a parenthesis open.
+      // The prose around SQL statements may leave a parenthesis open, so start counting again.
       else if (syntax === 'sql') brackets = 0;
       else if (syntax === 'toml') keyParts = token === '.' ? keyParts + 1 : 0;
       else {

@@ -60,10 +60,13 @@ export function readBytes(path: string, maxBytes: number): Uint8Array {
   return bytes;
 }
 
-/** Returns undefined if there are more bytes. Pipes and devices report a size of 0, so the loop counts too. */
+/**
+ * Reads to the end, or returns undefined if there are more than `maxBytes` bytes. Pipes and devices report a size of 0,
+ * so the read loop enforces the limit too.
+ */
 function readAtMost(descriptor: number, maxBytes: number): Uint8Array | undefined {
-  // Without `bigint`, the status of a pipe stays in a buffer that Node shares with `realpath`. The next module lookup
-  // then does not follow symbolic links, which breaks under pnpm.
+  // Without `bigint`, Node leaves the `fstat` result in a buffer that it shares with `realpath`. If that result
+  // describes a pipe, the next module lookup does not follow symbolic links, which breaks under pnpm.
   if (fstatSync(descriptor, { bigint: true }).size > maxBytes) return undefined;
   const chunks: Uint8Array[] = [];
   const buffer = Buffer.alloc(64 * 2 ** 10);
