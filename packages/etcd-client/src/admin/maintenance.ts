@@ -145,7 +145,8 @@ export class Maintenance {
       try {
         return yield* this.#blobs(endpoint, limits);
       } catch (error) {
-        // A member checks the token before it sends anything.
+        // Retry once with a new token if the token was rejected. No data is repeated, because a member checks the token
+        // before it sends anything.
         if (!(error instanceof EtcdError)) throw error;
         const { kind } = caller.judge({ code: StatusCode.UNKNOWN, message: error.text }, endpoint);
         if (kind !== 'authenticate') throw error;

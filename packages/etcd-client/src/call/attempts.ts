@@ -38,7 +38,10 @@ export interface Success<Res> {
   readonly startedAt: number;
 }
 
-/** `cutShort` means that the member had less time than `attemptTimeoutMs`. */
+/**
+ * The result of one attempt. `cutShort` means that the member was given less time than `attemptTimeoutMs`, so its
+ * silence does not show that it has failed.
+ */
 export type Outcome<Res> = Success<Res> | { readonly verdict: Verdict; readonly cutShort?: boolean };
 
 export interface AttemptDeps {
@@ -143,7 +146,7 @@ export class Attempts<Req, Res> {
     return new Promise((resolve, reject) => {
       const onSilence = (): void => {
         const cutShort = waitMs < settings.attemptTimeoutMs;
-        // Later calls need not wait for the same member. A write stays where it was sent.
+        // Make later calls prefer other members. A call that is not repeatable keeps waiting for this member.
         if (!cutShort) endpoints.noteUnable(endpoint);
         if (!repeatable) return;
         this.#keepRunning(endpoint, attempt);
@@ -170,7 +173,7 @@ export class Attempts<Req, Res> {
         'response' in outcome || (outcome.verdict.kind === 'refuse' && outcome.verdict.reason.kind !== 'unimplemented');
       if (isFinal) this.onLateOutcome?.(outcome);
     };
-    // It rejects only when the call has been aborted, which the caller sees by itself.
+    // `attempt` rejects only when the call has been aborted, and the caller learns of the abort separately.
     const ended = attempt.then(onOutcome, () => {}).finally(() => overdue.delete(endpoint));
     overdue.set(endpoint, ended);
   }
@@ -214,7 +217,8 @@ export class Attempts<Req, Res> {
           : channel.unary(method.path, request, options, done);
       this.#inFlight.add(cancel);
     });
-    // The transport checks a silent connection when a call on it times out, which a cancelled attempt never does.
+    // The transport pings a silent connection only when a call on it times out. An attempt that is cancelled because
+    // its call has ended never times out, so send a probe that can.
     const isOutrun = this.#isOver && this.#overdue?.has(endpoint) === true;
     if (isOutrun && channel.state === 'ready' && channel.bytesReceived === receivedBefore) caller.probe(channel);
     this.#throwIfAborted();
@@ -226,11 +230,12 @@ export class Attempts<Req, Res> {
           : (failure ?? { code: StatusCode.INTERNAL, message: 'the call returned neither a response nor a status' });
       const verdict = caller.judge(status, endpoint);
       const timedOut = status.code === StatusCode.DEADLINE_EXCEEDED || status.code === StatusCode.CANCELLED;
-      // A short deadline proves nothing about the member.
+      // A timeout after less than `attemptTimeoutMs` does not show that the member has failed.
       const cutShort = (isTooSlow || timedOut) && waitedMs < settings.attemptTimeoutMs;
       const { kind } = verdict.reason;
       if (!cutShort && (kind === 'unavailable' || kind === 'noLeader')) {
-        // Replacing the connection would cancel the other calls on it. Keepalive finds a dead one.
+        // After a timeout, keep the connection: replacing it would cancel the other calls on it. If it is dead,
+        // keepalive will detect that.
         if (timedOut && status.unsent !== true) endpoints.noteUnable(endpoint);
         else caller.noteFailure(endpoint, verdict, channel);
       }

@@ -34,7 +34,9 @@ const betweenRounds: BackoffKind = {
   label: 'etcd',
 };
 
-/** After this many new tokens, the server is rejecting the call for another reason. */
+/**
+ * The maximum number of token renewals for one call. If that many new tokens are rejected, the token is not the cause.
+ */
 const maxRenewals = 3;
 
 /** Sends unary calls to one member after another, until one responds or the deadline passes. */
@@ -174,7 +176,8 @@ export class EtcdCaller {
         responseMs: Math.min(timeouts.responseMs, maxMs),
       });
       if ('response' in outcome) {
-        // Another member responded, so the short deadline was not the only cause.
+        // Another member responded in the time that was left, so make later calls prefer it to the members that were
+        // too slow.
         for (const one of cutShort) if (one !== endpoint) endpoints.noteUnable(one);
         return outcome;
       }
@@ -210,8 +213,10 @@ export class EtcdCaller {
   }
 
   /**
-   * Reads a server stream from the current member, for work that the caller can also finish in another way. It ends without an error
-   * if the call fails, or if no message is passed on for `attemptTimeoutMs`. That also frees the stream of a reader that has gone away.
+   * Reads a server stream from the current member, for work that the caller can also finish in another way.
+   *
+   * The iteration ends without an error if the call fails, or if no message is yielded for `attemptTimeoutMs`. That
+   * timeout also closes the stream if the consumer has abandoned the iterator.
    */
   async *tryStream<Req, Res>(
     method: Method<Req, Res>,

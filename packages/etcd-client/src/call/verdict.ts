@@ -22,7 +22,10 @@ export interface Verdict {
 
 /** Transient errors that etcd returns before it proposes anything to Raft. */
 const transientErrors = ['no leader', 'not capable', 'too many requests', 'raft proposal dropped'];
-/** Clients that connected before authentication was enabled get the second of these errors. */
+/**
+ * Errors for a missing or invalid token. A client that connected before authentication was enabled gets "user name is
+ * empty".
+ */
 const badToken = ['invalid auth token', 'user name is empty'];
 /** Users or roles have changed since the request was authorised. */
 const staleAuthRevision = 'revision of auth store is old';

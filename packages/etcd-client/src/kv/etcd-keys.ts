@@ -113,7 +113,7 @@ export class EtcdKeys {
       }
     };
     for await (const page of scanPages(request, rest.descending === true, read, stream)) {
-      // `scanPages` continues from the stored keys, so they must stay as they are.
+      // Strip the prefix in copies. `scanPages` needs the page's full keys to request the next page.
       const kvs = page.kvs.map((kv) => new KeyValue({ ...kv, key: this.prefix.relative(kv.key) }));
       yield { kvs, revision: revisionOf(page), clusterId: page.header?.clusterId ?? 0n };
     }

@@ -72,7 +72,8 @@ export class KeepAlive {
     const stream = (this.#stream ??= this.#open());
     lease.pendingOn = stream;
     lease.sentAt = this.#deps.clock.monotonic();
-    // An overdue renewal is sent between two ticks, so it is too recent to count as timed out at the next tick.
+    // An overdue renewal is sent between two scheduled renewals, so the next scheduled renewal comes too soon to treat
+    // it as timed out.
     lease.checkedAt = lease.isOverdue ? -Infinity : lease.sentAt;
     lease.isOverdue = false;
     stream.call.send(leaseMethods.LeaseKeepAlive.request.encode({ ID: id }));

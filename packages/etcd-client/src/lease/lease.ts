@@ -69,7 +69,8 @@ export class KeptLease implements Lease {
     this.#deps = deps;
     deps.keepAlive.add(id, (ttl, sentAt, renewedBy) => {
       if (ttl <= 0) this.lose('it has expired or was revoked');
-      // A restored backup can have the lease without the keys that were attached later, or with an earlier holder of a lock.
+      // Another cluster may have been restored from a backup. It can have this lease but lack the keys that were
+      // attached later, or show an earlier holder of a lock, so the lease counts as lost.
       else if (renewedBy !== clusterId) this.lose('the endpoints now lead to a different cluster', { mayLive: true });
       else this.#extend(ttl, sentAt);
     });
@@ -144,7 +145,7 @@ export class KeptLease implements Lease {
   }
 
   #finish(): void {
-    // The same ID may have been adopted again since.
+    // Run only once: another object may have adopted the same ID since, and its renewals must continue.
     if (this.#over) return;
     this.#over = true;
     this.#renewal?.cancel();

@@ -141,8 +141,8 @@ export class Leases {
     const onAnswered = (startedAt: number): void => {
       grantedAt = startedAt;
     };
-    // A grant whose response was lost only leaves a lease that expires unused. With a caller's ID, a retry would be
-    // rejected.
+    // If the server chooses the ID, a retry is safe: a lost response only leaves a lease that expires unused. If the
+    // caller chose the ID, a retry would be rejected because that lease already exists.
     const manner = { operation: 'lease grant', repeatable: id === 0n, onAnswered };
     const response = await this.#caller.call(
       leaseMethods.LeaseGrant,

@@ -75,7 +75,10 @@ export async function waitForTurn(
   if (own.kvs[0]?.createRevision !== createRevision) throw claimLost();
 }
 
-/** Joins an empty queue and takes `etcd3Key`, if given, in one transaction. Returns `undefined` if either is taken. */
+/**
+ * Joins an empty queue and takes `etcd3Key`, if given, in one transaction. Returns `undefined` if the queue is not
+ * empty or `etcd3Key` exists.
+ */
 export async function joinEmptyQueue(
   { keys }: ClaimDeps,
   prefix: Uint8Array,
@@ -104,8 +107,8 @@ export async function joinEmptyQueue(
 }
 
 /**
- * Takes the lock key of `etcd3` for the first claim in the queue. `etcd3` has no queue, so its callers may overtake the
- * claim.
+ * Takes the key with which the npm package `etcd3` locks, on behalf of the first claim in the queue. `etcd3` has no
+ * queue, so its callers may overtake the claim.
  */
 export async function takeEtcd3Key(
   deps: ClaimDeps,

@@ -38,7 +38,10 @@ interface Listing {
 const defaultMaxBytes = 64 * 2 ** 20;
 const firstPauseMs = 100;
 const maxOutagePauseMs = 2_000;
-/** A rejection, such as the size limit, lasts until an operator intervenes, and each retry can read `maxBytes`. */
+/**
+ * The longest pause between retries after a rejection, such as exceeding the size limit. It is long because a rejection
+ * lasts until an operator intervenes, and each retry can read `maxBytes`.
+ */
 const maxRejectionPauseMs = 30_000;
 const firstLoadAttempts = 3;
 
@@ -173,7 +176,7 @@ class Follower<V> {
   async #follow(watch: Watch): Promise<void> {
     for await (const { events, revision } of watch) {
       this.#source.closed.throwIfAborted();
-      // The listing already has the watch's first changes.
+      // The watch was opened before the listing, so skip the changes that the listing already includes.
       const known = this.#contents.revision;
       if (revision <= known) continue;
       const fresh = events.filter(({ kv }) => kv.modRevision > known);

@@ -15,7 +15,7 @@ export interface Suspect {
 }
 
 const manner = { operation: 'watch', repeatable: true };
-/** etcd cancels a watch of compacted history within 100 ms. */
+/** How long to wait for a member to cancel a watch of compacted history. etcd does so within 100 ms. */
 const compactionNoticeMs = 1_000;
 
 /**
@@ -43,7 +43,7 @@ export class HistoryCheck {
     while (this.#waiting.length > 0) {
       const suspects = this.#waiting;
       this.#waiting = [];
-      // Without a response, the next member that the watch moves to is checked.
+      // If this read fails, the revision check is skipped. It runs again when the watch moves to another member.
       const response = await this.#caller
         .call(kvMethods.Range, { key, keysOnly: true }, undefined, manner)
         .catch(() => undefined);
@@ -59,8 +59,10 @@ export class HistoryCheck {
   }
 
   /**
-   * Fails the watches that reached another cluster. A restore with `--mark-compacted` makes clients start again through
-   * a compaction error. The member reports that error itself, and it takes precedence.
+   * Fails the watches that reached another cluster with `clusterChanged`.
+   *
+   * A restore with `--mark-compacted` is meant to make clients start again through a compaction error. If the revision
+   * is compacted, this therefore waits first, so that the member's own compaction error reaches the watches instead.
    */
   async #failForeign(key: Uint8Array, suspects: readonly Suspect[]): Promise<void> {
     if (suspects.length === 0) return;
