@@ -42,8 +42,12 @@ export async function readRows(
 }
 
 /**
- * Rejects unless a range in which a reverse read found nothing is empty. The binding starts a reverse read with a seek to the upper
- * bound. If that fails, it seeks to the last key, which clears the error and lies outside the range. Forward reads report errors.
+ * Checks with a forward read that a range is really empty, after a reverse read found nothing in it. Rejects if it is
+ * not.
+ *
+ * The binding can hide an error in a reverse read. It first seeks to the upper bound. If that fails, it seeks to the
+ * database's last key, which clears the error and lies outside the range, so the range looks empty. Forward reads do
+ * report errors.
  */
 async function confirmEmpty(session: RocksDbSession, range: RocksDbRange): Promise<void> {
   const rows = await readPage(session, { ...range, reverse: false, limit: 1 }, false);

@@ -64,8 +64,8 @@ export interface RaftConfig {
    */
   readonly maxUncommittedEntriesSize?: number | undefined;
   /**
-   * Bytes that each entry with a payload adds to `maxUncommittedEntriesSize`. Set it to an entry's size in memory, so
-   * that the limit also holds for tiny entries.
+   * The extra bytes that each entry with a payload counts towards `maxUncommittedEntriesSize`. Set it to the memory
+   * that an entry takes besides its payload, so that the limit also holds for tiny entries.
    * @default 0
    */
   readonly entryOverheadBytes?: number | undefined;

@@ -46,7 +46,7 @@ export type ReplicationErrorCode =
  */
 export type ReplicationOutcome = 'not-applied' | 'undetermined';
 
-/** The codes whose outcome is undetermined, unless the member knows better. */
+/** The codes whose outcome is undetermined, unless the error is created with an explicit `outcome`. */
 const undeterminedCodes: ReadonlySet<ReplicationErrorCode> = new Set([
   'timeout',
   'timeout-leader-lost',

@@ -2,8 +2,8 @@ import { PackedValues } from './packed-values.js';
 import type { Slot } from './packed-values.js';
 
 /**
- * Sorted keys and their values. Only the table whose `#token` equals `owner` may modify it. Shared chunks have no
- * owner.
+ * Sorted keys and their values. Only the table whose `#token` equals `owner` may modify the chunk. Cloning gives both
+ * tables new tokens, so neither owns the chunks that they share.
  */
 interface Chunk {
   readonly keys: string[];

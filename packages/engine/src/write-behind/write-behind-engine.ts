@@ -161,7 +161,10 @@ export class WriteBehindEngine implements OrderedEngine {
     return found;
   }
 
-  /** Reads the missing keys from a snapshot taken now. A later state could expose part of a later batch. */
+  /**
+   * Reads the keys that no layer has from a snapshot of the underlying engine, taken now. Without the snapshot, the
+   * result could mix the values in `found` with values from a later batch.
+   */
   async #complete(
     found: readonly (PointOperation | undefined)[],
     missing: readonly Uint8Array[],

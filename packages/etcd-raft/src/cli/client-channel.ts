@@ -12,8 +12,8 @@ export interface CertificateFlags {
 /**
  * Opens a channel from a subcommand to a member. `flag` names the source of `url` in errors.
  *
- * As in etcdctl, certificate flags select TLS for an endpoint without a scheme. A password must not be sent in plain
- * text then.
+ * As in etcdctl, an endpoint without a scheme uses TLS if any certificate flag is set. A user who passes certificates
+ * expects encryption, and must not have a password sent in plain text.
  */
 export async function openChannel(url: string, flag: string, files: CertificateFlags): Promise<Channel> {
   const address = parseEndpoint(url, `--${flag}`);

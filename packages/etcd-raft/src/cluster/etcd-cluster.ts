@@ -126,8 +126,9 @@ export class EtcdCluster {
   /**
    * Restarts a stopped member with its data, at its old address, and resolves when it serves.
    *
-   * Serving needs a quorum of running members that are not partitioned. Without one, the call resolves as soon as the
-   * member runs. The call that restores the quorum waits for all of them to serve.
+   * Serving needs a quorum of running members that are not partitioned. Without a quorum, the call resolves as soon as
+   * the member runs. The later call that restores the quorum waits until the members that were started earlier serve
+   * too.
    */
   async startMember(name: string): Promise<void> {
     const slot = this.#slot(name);

@@ -35,9 +35,9 @@ const permanentTlsError =
 /**
  * The source or destination of a migration.
  *
- * Calls are idempotent, and are retried until a member responds. A call whose earlier attempt was applied without a
- * response resolves with an empty response. It rejects with a `StatusError` if the server rejects it, if TLS
- * verification fails, or after a minute without a response.
+ * Calls are idempotent, and are retried until a member responds. If a retry finds that an earlier attempt was applied
+ * and only its response was lost, the call resolves with an empty response. A call rejects with a `StatusError` if the
+ * server rejects it, if TLS verification fails, or after a minute without a response.
  */
 export class EtcdEnd {
   readonly #options: EtcdEndOptions;

@@ -122,7 +122,10 @@ class KeyWriter {
     if (operations.length > 0) await this.#write(operations);
   }
 
-  /** Halves a transaction that exceeds a limit of the destination, until it fits or one key is left to report. */
+  /**
+   * Writes the operations as one transaction. If that exceeds a limit of the destination, each half is written
+   * separately. If a single operation is rejected, the error names its key.
+   */
   async #write(operations: readonly Operation[]): Promise<void> {
     try {
       await this.#to.call(kvMethods.Txn, { success: operations.map(({ request }) => ({ request })) });

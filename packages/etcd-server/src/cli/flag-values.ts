@@ -84,9 +84,11 @@ function readInteger(written: string, isSigned: boolean): ReadValue {
   const size = BigInt(digits);
   const isNegative = written.startsWith('-');
   if (size >= (isSigned ? 2n ** 63n + (isNegative ? 1n : 0n) : 2n ** 64n)) return { problem: 'value out of range' };
-  // Such numbers mean "no limit", and no count or size here reaches 2^53.
+  // Clamp a huge number to the largest safe integer. Users write such numbers to mean "no limit", and no real count or
+  // size reaches 2^53.
   const value = String((isNegative ? -1n : 1n) * (size > largest ? largest : size));
-  // Reading it as octal would change the settings of members that run with such a value.
+  // etcd reads a number with a leading 0 as octal. It stays decimal here, because switching to octal would change the
+  // settings of members that already run with such a value.
   const isOctalInGo = /^0\d/.test(digits) && size > 7n;
   return isOctalInGo ? { value, remark: `it is read as ${value}, but etcd reads a leading 0 as octal` } : { value };
 }

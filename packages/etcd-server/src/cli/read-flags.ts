@@ -4,7 +4,10 @@ import type { FlagTable } from './flag.js';
 import { FlagError, parseFlagsOf, UsageError } from './parse-flags.js';
 import type { GivenFlags } from './parse-flags.js';
 
-/** Parses one of the readings of a configuration file. Returns the `FlagError` of parsing it, or of `validate`. */
+/**
+ * Parses a configuration file in one of the ways that `FileReadings` lists. If parsing or `validate` fails, it returns
+ * the `FlagError` instead of throwing it.
+ */
 export type ParseReading<Name extends string> = (
   reading: keyof FileReadings,
   validate?: (flags: GivenFlags<Name>) => unknown,
@@ -44,7 +47,11 @@ export async function readFlagsOf<Name extends string>(
   return withWarning(flags, `using only ${file}: other flags and environment variables are ignored${names}`);
 }
 
-/** A Unicode space can be part of a path, name or password. It is replaced only if it makes the file invalid or hides a key. */
+/**
+ * Chooses between the file as written (`exact`) and the file with plain spaces in place of Unicode ones (`repaired`). A
+ * Unicode space can be part of a path, name or password, so `repaired` is chosen only if `exact` is invalid or causes
+ * more warnings, for example about an unknown key.
+ */
 export function preferExact<Flags extends GivenFlags<string>>(
   exact: Flags | FlagError,
   repaired: Flags | FlagError,

@@ -49,8 +49,8 @@ export function runProcess(command: (io: CommandProcess) => Promise<number>): vo
 }
 
 /**
- * Exits. After a signal the process exits by that signal, as etcd does, so that the sender can tell. PID 1 of a
- * container cannot.
+ * Exits the process. If it was stopped by a signal, it raises that signal again, as etcd does, so that its exit status
+ * shows the signal. PID 1 of a container cannot be terminated that way, so it exits with `code`.
  */
 function end(code: number, signalled: NodeJS.Signals | undefined): void {
   if (signalled === undefined || process.pid === 1) process.exit(code);

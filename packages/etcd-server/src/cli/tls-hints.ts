@@ -15,7 +15,10 @@ export const discoveryTlsFlags: TlsFlagNames = {
   key: '--discovery-key',
 };
 
-/** An option name in the context of the transport's hints. `tls.key` alone is also a common file name. */
+/**
+ * Matches an option name such as `tls.key` in the transport's hints. It checks the surrounding words too, because
+ * `tls.key` is also a common file name.
+ */
 const optionName = /(?<=^|[ (])tls\.(?:ca|cert|key)(?=:? must | and tls\.key|\))|(?<=tls\.cert and )tls\.key/g;
 
 /** Rewrites the transport's TLS hints, which name library options, so that they name flags. */

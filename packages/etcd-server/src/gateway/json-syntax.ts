@@ -64,7 +64,10 @@ class Parser {
     return { at, text: this.#text.slice(at, this.#at), value };
   }
 
-  /** Returns `undefined` at an object or array, or when a yield is due. `value` must then read it. */
+  /**
+   * Reads a scalar. Returns `undefined` if the next value is an object or array, or if it is time to yield to the event
+   * loop. The caller must then read the value with `value`.
+   */
   #scalar(depth: number): JsonNode | undefined {
     if (depth > maxDepth) throw new JsonSyntaxError('exceeded max depth');
     if (this.#values >= valuesPerStep) return undefined;

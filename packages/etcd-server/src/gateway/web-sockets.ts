@@ -65,7 +65,8 @@ function textsOf(client: WebSocket): AsyncIterable<string> {
   return (async function* () {
     try {
       for await (const [message] of messages) yield String(message);
-      // A disconnect is not the end of the body. Otherwise a call without a request yet would run with an empty one.
+      // Treat a disconnect as an error, not as the end of the body. Otherwise a call whose client has not sent its
+      // request yet would run with an empty request.
       throw new Error('the client disconnected');
     } finally {
       // Keep reading, although messages are now ignored, to detect when the connection closes.

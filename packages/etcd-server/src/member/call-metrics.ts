@@ -26,7 +26,9 @@ export interface CallMetricsDeps {
   readonly times?: CallTimes | undefined;
 }
 
-/** Methods that propose nothing, or mostly wait for other callers. */
+/**
+ * The methods that do not count as pending proposals, because they propose nothing or mostly wait for other callers.
+ */
 const reads =
   /\/(?:Range|Lock|Campaign|Status|Hash|HashKV|MemberList|MoveLeader|Defragment|LeaseTimeToLive|LeaseLeases|AuthStatus|Authenticate|UserGet|UserList|RoleGet|RoleList|Leader|Check|List)$/;
 /** The reasons that count as a failed proposal or read. */
@@ -236,7 +238,10 @@ function labelsOf(path: string, type: string): Record<string, string> {
   return { grpc_method: method, grpc_service: service, grpc_type: type };
 }
 
-/** Whether the client or the server gave up. A client with a short deadline gives up first when there is no leader. */
+/**
+ * Whether the client or the server stopped waiting for the call. Client cancellations count too: when there is no
+ * leader, a client with a short deadline gives up before the server does.
+ */
 function isTimeout(error: unknown, code: number): boolean {
   if (code === StatusCode.CANCELLED || code === StatusCode.DEADLINE_EXCEEDED) return true;
   return error instanceof EtcdServerError && failures.has(error.reason);

@@ -19,7 +19,11 @@ export function withHostCheck(fallback: HttpHandler, access: WebAccess): HttpHan
   return (request) => misdirected(request, access) ?? fallback(request);
 }
 
-/** etcd's gateway calls the services with its own certificate, so a client must not rely on its common name. */
+/**
+ * The response to a gateway request whose client certificate has a common name, while certificates authenticate users.
+ * etcd rejects such a request: its gateway calls the services with the server's certificate, so the client would not be
+ * authenticated as the user that it expects.
+ */
 const ignoredName: HttpResponse = {
   status: 400,
   headers: { 'content-type': 'text/plain; charset=utf-8', 'x-content-type-options': 'nosniff' },

@@ -53,8 +53,9 @@ export class Claims {
    * Creates the lease's claim, or finds its existing one, and sets the claim's value. A lease of 0 grants a new lease.
    *
    * A retrying client may have left an earlier request on a member that is partitioned or has not noticed the
-   * disconnect. That member must not release the claim that the client gets now. The key is therefore rewritten, which
-   * makes the earlier request's `abandon` a no-op, unless no request can still be waiting for it.
+   * disconnect. That member must not release the claim that the client gets now. An existing key is therefore written
+   * again: its mod revision changes, which makes the earlier request's `abandon` a no-op. The write is skipped if the
+   * value is the same and this member has already granted the claim, because then no earlier request is waiting.
    */
   async claim(name: Uint8Array, lease: bigint, value: Uint8Array, call: CallContext): Promise<Claim> {
     const held = lease === 0n ? (await this.#leases.grant({ TTL: defaultTtl, ID: 0n }, call)).ID : lease;
@@ -88,7 +89,8 @@ export class Claims {
    * `undefined` if the claim itself was deleted, because it can then never be granted.
    */
   async waitForTurn(name: Uint8Array, claim: Claim, call: CallContext): Promise<rpc.ResponseHeader | undefined> {
-    // A first claim needs no further read. A failure here would make a holder that repeats its request lose the lock.
+    // The oldest claim needs no further read. If such a read failed, the claim would be abandoned, and a holder that
+    // only repeated its request would lose the lock.
     const header = claim.isFirst ? claim.header : await this.#waitForOlderClaims(name, claim, call);
     if (header !== undefined) this.#remember(claim);
     return header;

@@ -168,7 +168,8 @@ export class Gate {
       return;
     }
     const failure = this.#failure();
-    // These streams would stay silent forever, and their clients could not tell.
+    // After a storage failure this member applies no more changes. End all streams, because their clients could not
+    // distinguish that silence from an idle cluster.
     if (failure !== undefined) for (const end of Array.from(this.#streams)) end(failure);
     if (this.#leaderless !== undefined) return;
     this.#leaderless = this.#member.clock.setTimer(

@@ -25,8 +25,8 @@ const renewalElectionTimeouts = 3;
 /** How long a confirmation of leadership is reused. It is three ticks of etcd's Raft. */
 const confirmationReuseMs = 300;
 /**
- * The number of election timeouts after which a confirmation is too old to trust. Electing a new leader takes one, and
- * that leader extends leases by another.
+ * The number of election timeouts after which a confirmation of leadership is too old to trust. Electing a new leader
+ * takes one election timeout, and the new leader extends all leases by a second one.
  */
 const confirmationElectionTimeouts = 2;
 
@@ -159,7 +159,7 @@ export class LeaseKeeper {
     // yet.
     if (this.#clock.remainingMs(id, this.#leaseTime()) === undefined || kind === 'timeToLive')
       await this.#member.catchUp(call);
-    // Only the leader is guaranteed to have the leases.
+    // Leadership may have been lost during the catch-up, and only the leader is guaranteed to have the leases.
     if (!this.#clock.isPrimary) return undefined;
     const lease = this.#member.store.state.leases.get(id);
     if (lease === undefined) return { known: false, ttl: 0n, granted: 0n };
@@ -251,7 +251,8 @@ export class LeaseKeeper {
   #revokeExpired(): void {
     if (!this.#clock.isPrimary) return;
     const capacity = maxRevocationsInFlight - this.#revoking;
-    // Call it even without capacity, because the clock detects process pauses from the gaps between calls.
+    // Poll the lease clock even if no more revocations may start, because it detects process pauses from the gaps
+    // between polls.
     const expired = this.#clock.expired(this.#leaseTime(), capacity > 0 ? revocationsPerTick : 0);
     if (expired.length === 0) return;
     const { term } = this.#member.backend.status;

@@ -97,7 +97,8 @@ export class LeaseService {
     const found = await this.#keeper.timeToLive(ID, call);
     const { auth } = store.state;
     if (keys && auth.enabled && auth.revision !== authRevision) throw new Refusal('old-auth-revision');
-    // This member may lag behind the leader's response. It must see the lease's keys, or their deletion with the lease.
+    // This member's state may be older than the leader's response. Catch up, so that it has the lease's current keys
+    // or, if the lease is gone, has applied their deletion.
     if (keys || found === undefined) await this.#member.catchUp(call);
     const header = this.#member.header();
     if (found === undefined) return { header, ID, TTL: -1n, grantedTTL: 0n, keys: [] };
@@ -113,7 +114,10 @@ export class LeaseService {
     return { header: this.#member.header(), leases: this.#keeper.byExpiry(ids).map((ID) => ({ ID })) };
   }
 
-  /** Returns the caller if its access to a lease depends on the lease's keys. @throws Refusal without a valid token */
+  /**
+   * Returns the caller if its permissions on a lease's keys must be checked, or `undefined` for an administrator.
+   * @throws Refusal without a valid token
+   */
   async #restrictedCaller(call: ServerCall): Promise<Caller | undefined> {
     await this.#member.requireCaller(call);
     const caller = await this.#member.callerOrAnonymous(call);

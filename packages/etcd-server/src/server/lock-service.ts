@@ -33,8 +33,9 @@ export function lockHandlers(claims: Claims, kv: KvService, gate: Gate): NonNull
 }
 
 /**
- * In etcd, locks and elections are clients inside the server. The server's errors therefore keep their text but lose
- * their code. An exceeded deadline is gRPC's error, and stays unchanged.
+ * Replaces the status code of an etcd error with UNKNOWN, and keeps its text. etcd does the same, because its lock and
+ * election services call the server through an internal client, which drops the code. DEADLINE_EXCEEDED comes from gRPC
+ * itself there, so it stays unchanged.
  */
 export async function withPlainErrors<Value>(result: Promise<Value>): Promise<Value> {
   try {

@@ -29,7 +29,10 @@ export class Quota {
     throw new Refusal('no-space');
   }
 
-  /** Checks the quota after a write. Other members may have larger quotas, or may have admitted many writes at once. */
+  /**
+   * Checks the quota after a write has been applied. The check before proposing is not enough: the write may have come
+   * through a member with a larger quota, or many writes may have passed that check at once.
+   */
   changed(changes: readonly Change[]): void {
     if (!this.#isFull() || this.#isRaising || changes.every(({ deleted }) => deleted)) return;
     this.#isRaising = true;
@@ -49,7 +52,7 @@ export class Quota {
   async #raiseIfFull(): Promise<void> {
     const call = unbounded();
     try {
-      // Later entries may free space, and compactions take time to do so.
+      // Later entries may free space, so apply them and let their compactions complete before checking again.
       await this.#member.catchUp(call);
       await this.#member.store.compacted();
     } catch {

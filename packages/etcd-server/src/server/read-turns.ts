@@ -5,13 +5,14 @@ import type { Clock } from '@tikv-client/runtime';
 const bytesPerTurn = 1024 * 1024;
 
 /**
- * The pause after such an iteration, in milliseconds. A write needs several iterations, and without the pause each
- * would wait for a whole read.
+ * The pause in milliseconds after an iteration that has used up `bytesPerTurn`. A write takes several event-loop
+ * iterations, and without the pause each of them would be delayed by a whole large read.
  */
 const pauseMs = 2;
 
 /**
- * Interleaves large reads with a member's other work, so that writes, peers and watchers wait for at most one of them.
+ * Interleaves large reads with a member's other work, so that writes, peers and watchers wait for at most one large
+ * read.
  */
 export class ReadTurns {
   readonly #clock: Pick<Clock, 'nextTurn' | 'setTimer'>;

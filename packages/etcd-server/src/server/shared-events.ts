@@ -24,14 +24,23 @@ interface PreviousRead {
 
 /** Encodes events, and reads their previous values, once for the watchers of all streams. */
 export class SharedEvents {
-  /** Limits the responses that had to wait for their events, because those of many watchers become ready together. */
+  /**
+   * Limits the bytes per event-loop iteration of responses that had to wait for their events. The responses of many
+   * watchers wait for the same events, and so all become ready at once.
+   */
   readonly lateBudget: SendBudget;
   readonly #store: Pick<ServedStore, 'previousRecords'>;
   readonly #nextTurn: NextTurn;
-  /** Keyed by the array that the hub passes to all watchers of a range, which lives for one delivery. */
+  /**
+   * The encoded events, by array of changes. The hub passes one array to all watchers of a range, and drops it after
+   * that delivery.
+   */
   readonly #plain = new WeakMap<readonly Change[], Awaitable<EncodedEvents>>();
   readonly #withPrevious = new WeakMap<readonly Change[], Awaitable<EncodedEvents>>();
-  /** For watchers of overlapping ranges. It is emptied after the current task, so it is never stale. */
+  /**
+   * The reads of previous values, which watchers of overlapping ranges share. The map is emptied after the current
+   * task, so it is never stale.
+   */
   readonly #reads = new Map<Change, PreviousRead>();
 
   constructor(store: Pick<ServedStore, 'previousRecords'>, clock: Pick<Clock, 'nextTurn'>) {

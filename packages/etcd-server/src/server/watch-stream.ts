@@ -18,12 +18,18 @@ import { allocateResponse, splitAtRevisions, splitIntoFragments } from './watch-
 const { WatchCreateRequest_FilterType: Filter } = rpc;
 /** The watch ID in responses that do not belong to one watcher. */
 const noWatcher = -1n;
-/** Memory of the changes that may wait to be encoded. Beyond it, watchers fall back to reading history. */
+/** The memory limit for changes that wait to be encoded. Above it, watchers pause and later catch up from history. */
 const maxUnwrittenBytes = 2 * 1024 * 1024;
-/** Previous values can make a batch's events larger than this. Many clients accept at most 4 MiB per message. */
+/**
+ * The size at which a batch's events are split into several responses, because many clients accept at most 4 MiB per
+ * message. Previous values can make the events this large.
+ */
 const maxResponseBytes = 3 * 1024 * 1024;
 
-/** Holds no part of the request, whose keys are views that would keep a whole network buffer alive. */
+/**
+ * One watch of the stream. It does not reference its create request, whose keys are views that would keep a whole
+ * network buffer alive.
+ */
 interface Watch extends Readonly<Pick<rpc.WatchCreateRequest, 'fragment' | 'prevKv' | 'progressNotify'>> {
   readonly id: bigint;
   readonly watcher: Watcher;
@@ -112,7 +118,10 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     return 0;
   }
 
-  /** Sends events once they are encoded and all earlier responses have been sent, in as many iterations as it takes. */
+  /**
+   * Sends events once they are encoded and all earlier responses have been sent. It yields to the event loop whenever
+   * the send budget is spent.
+   */
   async #sendLater(
     watch: Watch,
     changes: readonly Change[],
@@ -130,7 +139,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
       : splitAtRevisions(bytes, changes, maxResponseBytes);
     for (const { events, fragment } of parts) {
       let response: Uint8Array | undefined;
-      // One revision may have hundreds of megabytes.
+      // Copy the events in pieces, because one revision may have hundreds of megabytes.
       for (let done = 0; done < events.length; done += maxResponseBytes) {
         while (budget.isSpent) await budget.renewed();
         if (this.#isClosed) return;
@@ -256,7 +265,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     this.#inOrder(() => void this.#stream.send(response));
   }
 
-  /** Sends now, or after the events that are waiting for an engine on disk. */
+  /** Sends a response now, or after any earlier events that are still being read from disk, encoded or sent. */
   #inOrder(send: () => void): void {
     if (this.#reading === undefined) send();
     else this.#queue(this.#reading.then(send));

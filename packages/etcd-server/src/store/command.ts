@@ -110,7 +110,10 @@ export function decodeCommand(data: Uint8Array): Command {
   return { kind, request, caller } as Command;
 }
 
-/** Returns the caller of a command without a user. One shared object serves while authentication has never been on. */
+/**
+ * Returns the caller of a command without a user. If the command's auth revision is 0, it returns the shared
+ * `anonymous` object, to save an allocation.
+ */
 function anonymousAt(data: Uint8Array): Caller {
   for (let at = 2; at < 10; at += 1) if (data[at] !== 0) return callerOf(data, headerBytes);
   return anonymous;

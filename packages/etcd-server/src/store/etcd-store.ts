@@ -50,7 +50,9 @@ export interface StoreDeps {
 
 const leaseBytes = 24;
 const rememberedHashes = 10;
-/** The entries and changed keys that are applied, written and published per event-loop iteration. */
+/**
+ * The number of entries and changed keys that are applied, written and reported to observers per event-loop iteration.
+ */
 const recordsPerSlice = 4_000;
 
 /**
@@ -305,7 +307,8 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     try {
       await this.#engine.close();
     } catch {
-      // Unwritten changes are still in the log, and any later `apply` has already reported the failure.
+      // Ignoring the error loses nothing. Unwritten changes are still in the Raft log, and if `apply` was called after
+      // a failed write, it has already reported the failure.
     }
   }
 
@@ -349,7 +352,8 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
   }
 
   async #persist(index: bigint): Promise<void> {
-    // After a restart, the log is replayed from before the engine's state. Those entries must not be applied twice.
+    // Never lower the applied index. After a restart, the log is replayed from a point before the engine's state, so
+    // `index` can be lower, and the entries in between must not be applied twice.
     if (index > this.#appliedIndex) this.#appliedIndex = index;
     saveStatus(this.#state, this.#appliedIndex);
     await this.#space.write(this.#state.writes.take(), { durable: true });
@@ -370,7 +374,8 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
       await removeCompacted(this.#space, keys, revision, this.#nextTurn, () => epoch !== this.#epoch);
       this.#compacted = revision;
     });
-    // The next start completes the compaction, and the next write reports an engine failure.
+    // A failure can be ignored here: the next start completes the compaction, and the next write reports a failed
+    // engine.
     compaction.catch(() => undefined);
   }
 

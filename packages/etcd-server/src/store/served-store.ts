@@ -42,7 +42,10 @@ export interface ServedState {
   readonly permission: ReadPermissions;
 }
 
-/** The permission checks that services make. Those of writes are made when a command is applied. */
+/**
+ * The permission checks that services make themselves. The permissions for a write are checked when its command is
+ * applied.
+ */
 export type ReadPermissions = Pick<PermissionCheck, 'range' | 'txn' | 'readKeys' | 'writeKeys'>;
 
 /**

@@ -3,9 +3,12 @@ import type { SpaceSnapshot, StoreFamily } from './store-space.js';
 
 /** The first bytes of a snapshot, which identify the format and its version. */
 export const snapshotHead: Buffer = Buffer.from('tikv-client etcd store 1\n');
-/** An engine on disk reads ahead, and discards that at the end of each chunk. */
+/**
+ * The size of a chunk. It is large because an engine on disk reads ahead, and discards the extra data at the end of
+ * each chunk.
+ */
 const chunkBytes = 1024 * 1024;
-/** Bounds a chunk of tiny pairs, whose objects are much larger than their bytes. */
+/** The maximum number of pairs in a chunk. The objects of tiny pairs take much more memory than their bytes. */
 const chunkPairs = 2_000;
 const pairHeadBytes = 9;
 

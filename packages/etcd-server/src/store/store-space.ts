@@ -103,8 +103,9 @@ export class StoreSpace implements SpaceReader {
   }
 
   /**
-   * Like `write`, but splits a large batch and yields to the event loop between the parts. Records are written first,
-   * and everything else last, with the status. Records newer than the status therefore belong to an incomplete batch.
+   * Like `write`, but splits a large batch and yields to the event loop between the parts. Records are written first.
+   * The last part has everything else, including the `StoreStatus`. After a crash, records that are newer than the
+   * stored status's revision therefore belong to an incomplete batch.
    */
   writeInTurns(batch: SpaceBatch, nextTurn: NextTurn): Awaitable<void> {
     const { operations } = batch.operations;

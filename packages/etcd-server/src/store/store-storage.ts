@@ -29,8 +29,8 @@ export function encodeStatus({ appliedIndex, revision, compactRevision }: StoreS
 }
 
 /**
- * Loads an empty state from the engine, and removes the records of an interrupted write. Returns the applied index,
- * which is 0 for an empty engine.
+ * Fills an empty `state` with the engine's contents, and removes the records of an interrupted write. Returns the
+ * applied index, which is 0 for an empty engine.
  */
 export async function loadState(space: StoreSpace, state: StoreState, nextTurn: () => Promise<void>): Promise<bigint> {
   const { keys, leases, auth, alarms } = state;

@@ -9,7 +9,7 @@ import { RecoveredLog } from './recovered-log.js';
 export interface RaftLogOptions {
   /** A new segment starts when the current one reaches this size. @default 64 MiB */
   readonly segmentBytes?: number | undefined;
-  /** Without it, a power failure can lose any write. @default true */
+  /** Whether each append is synced to disk. Without syncing, a power failure can lose any write. @default true */
   readonly fsync?: boolean | undefined;
 }
 
@@ -32,9 +32,9 @@ const folder = logFolder;
 /** Preallocated bytes. Without them, every write would also change the file's length. */
 const zerosAhead = 256 * 1024;
 /**
- * A `plain` segment ends with its last frame, and a `padded` one with preallocated zeros. Zeros make the loss of
- * several frames look like one torn write, which is harmless. A log without fsync can lose several frames, so it is not
- * padded.
+ * A `plain` segment ends with its last frame, and a `padded` one with preallocated zeros. In a padded segment, the loss
+ * of several frames looks like one torn write, which recovery treats as harmless. A log without fsync can lose several
+ * frames, so it is not padded.
  */
 const formats = { plain: 1, padded: 2 } as const;
 const namePattern = /^([0-9a-f]{16})-([0-9a-f]{16})\.log$/;
@@ -134,7 +134,8 @@ export class RaftLog {
     if (this.#failure !== undefined) throw this.#failure;
     try {
       if (this.#size >= this.#segmentBytes) await this.#rotate();
-      // Earlier segments may be removed, so each segment repeats the vote.
+      // Earlier segments may be removed, so each segment starts with a copy of the hard state, which has the term and
+      // vote.
       const isFirst = this.#size === headBytes && this.#hardState !== undefined;
       const frame = encodeBatches(isFirst ? [{ entries: [], hardState: this.#hardState }, ...batches] : batches);
       sealFrame(frame, this.#size, this.#salt);
@@ -154,7 +155,10 @@ export class RaftLog {
     }
   }
 
-  /** Removes the segments that a snapshot at `index` covers. The entry at `index` stays, to match the two. */
+  /**
+   * Removes the segments that a snapshot at `index` covers. The entry at `index` stays, so that recovery can check that
+   * the log matches the snapshot.
+   */
   async release(index: bigint): Promise<void> {
     let removed = false;
     while (this.#segments.length > 1 && this.#segments[1]!.firstIndex <= index) {
@@ -221,7 +225,8 @@ async function readSegment(deps: RaftLogDeps, segment: Segment, isLast: boolean)
       deps.logger.warn('truncated an incomplete write at the end of the log', { file: path, offset: end, bytes: cut });
     }
     if (isLast && end < length) await file.truncate(end);
-    // Everything that was read counts as durable from now on, and later writes sync only themselves.
+    // Sync the file, because everything that was read counts as durable from now on. Later appends sync only their own
+    // bytes.
     await file.sync();
     let offset = headBytes;
     const batches = payloads.map((payload) => {

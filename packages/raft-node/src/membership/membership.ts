@@ -9,7 +9,9 @@ export interface MemberAttributes {
   readonly clientUrls: readonly string[];
 }
 
-/** Enough to deduplicate all changes that can be in flight at once. */
+/**
+ * The number of request IDs that are kept to detect duplicates. It exceeds the changes that can be in flight at once.
+ */
 const rememberedRequests = 64;
 
 /** The members of a cluster according to the log. Every member applies and rejects the same changes. */

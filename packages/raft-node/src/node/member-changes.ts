@@ -69,7 +69,8 @@ export class MemberChanges {
       await read.promise;
     } catch (error) {
       if (!(error instanceof ReplicationError)) throw error;
-      // The read had no effect, but the promotion did.
+      // Only the read after the promotion failed. The leader did promote the learner, so the error must not claim that
+      // the call had no effect.
       const code = error.code === 'timeout-not-proposed' ? 'timeout' : error.code;
       const message = `the leader promoted the learner, but this member has not applied the change: ${error.message}`;
       throw new ReplicationError(code, message, { cause: error, outcome: 'undetermined' });

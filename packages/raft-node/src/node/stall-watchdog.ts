@@ -4,14 +4,14 @@ import type { RaftDriver } from '../replication/raft-driver.js';
 import { chooseTransferee } from './transferee.js';
 
 /**
- * Reacts to a WAL write that does not complete. Heartbeats do not wait for the disk, so the followers would never
- * replace a leader with a stalled disk, although it cannot apply anything.
+ * Logs a WAL write that does not complete and, on a leader, transfers leadership. Heartbeats do not wait for the disk,
+ * so the followers would never replace a leader with a stalled disk, although that leader cannot apply anything.
  */
 export class StallWatchdog {
   readonly #driver: RaftDriver;
   readonly #electionTicks: number;
   readonly #electionMs: number;
-  /** For how many ticks of the write in progress a quorum has been ahead of this leader's disk. */
+  /** The number of consecutive ticks for which the write in progress has kept this leader's disk behind a quorum. */
   #ticksBehind = 0;
 
   constructor(driver: RaftDriver, options: ResolvedNodeOptions) {

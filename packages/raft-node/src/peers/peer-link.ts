@@ -23,12 +23,12 @@ export interface PeerLinkDeps {
 
 /** Messages are dropped while a stream's queue is larger than this. Raft repeats them. */
 const maxQueuedBytes = { control: 4 * 1024 * 1024, data: 32 * 1024 * 1024 };
-/** Proposals wait with their callers while the queue is larger than this. */
+/** While the data stream's queue is larger than this, proposals are not sent, and stay queued in `Proposals`. */
 const maxBytesBeforeProposals = 2 * 1024 * 1024;
 
 /**
- * How long a ping may stay unacknowledged. On a connection with bulk data the ping waits behind that data. Those
- * connections are also closed when the control connection breaks.
+ * How long a ping may stay unacknowledged. The data and snapshot connections get longer timeouts, because their pings
+ * wait behind bulk data. They are also closed when the control connection breaks.
  */
 const pingTimeoutMs = { control: 2_000, data: 5_000, snapshot: 30_000 };
 const pingIntervalMs = 2_000;
@@ -151,8 +151,9 @@ export class PeerLink {
   }
 
   /**
-   * Proposals are held back until the peer accepts the stream. Once they are sent their outcome is unknown, and before
-   * that it is not known whether the peer checks their term.
+   * Sends messages on the data stream, but holds proposals back until the peer has accepted the stream. There are two
+   * reasons. A proposal that is sent on a stream which then fails has an unknown outcome. And only the peer's
+   * acceptance shows whether it supports term-bound proposals (see `receiverMetadata`).
    */
   #sendData(messages: readonly Message[]): boolean {
     const stream = this.#data?.stream;

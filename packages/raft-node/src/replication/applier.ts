@@ -26,7 +26,7 @@ export interface ApplierDriver {
 type Options = Pick<ResolvedNodeOptions, 'electionMs' | 'warningApplyMs'>;
 type Deps = Pick<RaftNodeDeps, 'clock' | 'logger'>;
 
-/** The memory of the entries after which the applier yields to the event loop. */
+/** The applier yields to the event loop after it has applied entries that take this much memory. */
 const bytesPerIteration = 1024 * 1024;
 
 /**
@@ -137,7 +137,10 @@ export class Applier {
     }
   }
 
-  /** The pause counts for one more iteration, in which the callers of the entries after it continue. */
+  /**
+   * Yields to the event loop. `isPacing` stays true for one more iteration, because the callers whose entries are
+   * applied after the pause then make their next proposals, which must not be rejected as overload.
+   */
   async #pause(): Promise<void> {
     this.#pauses += 1;
     await this.#yield();
@@ -149,7 +152,7 @@ export class Applier {
     return new Promise((resolve) => this.#deps.clock.nextTurn(resolve));
   }
 
-  /** Yields to the event loop between chunks. Reads from an in-memory disk do not. */
+  /** Yields to the event loop between chunks, because reads from an in-memory disk never yield by themselves. */
   async *#paced(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     let isFirst = true;
     for await (const chunk of chunks) {

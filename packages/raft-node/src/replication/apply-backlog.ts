@@ -18,7 +18,7 @@ export interface ApplyBacklogDriver {
 export class ApplyBacklog {
   readonly #driver: ApplyBacklogDriver;
   readonly #maxBytes: number;
-  /** The memory of the entries that were appended and not applied since the state machine last had nothing to do. */
+  /** The memory of the entries that are appended but not applied. It is reset once every committed entry is applied. */
   #bytes = 0;
   #isFull = false;
 
@@ -39,7 +39,8 @@ export class ApplyBacklog {
   /** Whether to take entries or a snapshot from the leader now. A full follower resumes at half the limit. */
   admits(): boolean {
     const { applied, committed, rateLimitedLogger: logger } = this.#driver;
-    // Uncommitted entries must not block the append that commits or replaces them. The leader bounds their size.
+    // Only uncommitted entries are left. They must not count, or they could block the append that commits or replaces
+    // them. The leader already limits their size.
     if (applied >= committed) this.#bytes = 0;
     const isFull = this.#bytes > (this.#isFull ? this.#maxBytes / 2 : this.#maxBytes);
     if (isFull === this.#isFull) return !isFull;

@@ -4,7 +4,10 @@ import type { RaftNodeDeps, ResolvedNodeOptions } from '../model/node-options.js
 import { entryOverheadBytes } from './entry-memory.js';
 import type { OpenedMember } from './opened-member.js';
 
-/** Unacknowledged entries per follower. This is below the size at which a link drops appends and Raft resends them. */
+/**
+ * The maximum bytes of unacknowledged entries per follower. It is below the queue size at which a `PeerLink` drops
+ * appends, which Raft would have to resend.
+ */
 const maxInflightBytes = 16 * 1024 * 1024;
 
 /** Configures the Raft core for one member. A tick is one heartbeat interval. */

@@ -9,9 +9,11 @@ interface SentAck {
 }
 
 /**
- * Delays the acknowledgements that repeat the previous one. Raft acknowledges every append, even one that only advances
- * the commit index. With a single client, that is half of all acknowledgements. The next one usually supersedes a
- * delayed one. Otherwise it is sent on the next tick, because a leader that starts probing waits for a response.
+ * Delays acknowledgements that repeat the previous acknowledgement. Raft acknowledges every append, even an append that
+ * only advances the commit index. With a single client, half of all acknowledgements are such repeats.
+ *
+ * A delayed acknowledgement is usually superseded by a newer one, and never sent. Otherwise it is sent on the next
+ * tick, because a leader that starts probing waits for a response.
  */
 export class DelayedAcks {
   readonly #sent = new Map<bigint, SentAck>();

@@ -63,9 +63,9 @@ export class Proposals implements BatchQueue {
   #bytes = 0;
   /** The latest request that was applied, whether or not its caller still waited. */
   #lastApplied = 0;
-  /** No proposal of a term before this one is waiting for `onTermStarted`. */
+  /** Caches the result of `#awaitsEarlierTerm`: no proposal from before this term is waiting for `onTermStarted`. */
   #resolvedTerm = 0n;
-  /** At `at`, the proposals that were submitted before `term` and are not term-bound fail. */
+  /** The time `at` which proposals fail if they were submitted before `term` and are not term-bound. */
   #expiry: { readonly term: bigint; readonly at: number } | undefined;
 
   constructor(driver: ProposalsDriver, { clock, random }: Pick<RaftNodeDeps, 'clock' | 'random'>) {

@@ -33,7 +33,9 @@ import type { SnapshotDriver } from './snapshot-exchange.js';
 import { WalWriter } from './wal-writer.js';
 import type { WalWriterDriver } from './wal-writer.js';
 
-/** How long a removed member keeps running, so that it and the others can exchange the commit of its removal. */
+/**
+ * How long a removed member keeps running, so that it and the other members all learn that its removal is committed.
+ */
 const removalGraceMs = 1_000;
 
 /**
@@ -72,7 +74,7 @@ export class RaftDriver
   #pendingCampaign: { readonly ifAlone: boolean } | undefined;
   #removalTimer: Timer | undefined;
   #isReadyScheduled = false;
-  /** Its `then` costs a fraction of `queueMicrotask`. */
+  /** A resolved promise for scheduling microtasks. Calling its `then` is much cheaper than `queueMicrotask`. */
   readonly #resolved = Promise.resolve();
 
   /** `onRemoved` is called when the member has been removed from the cluster and should stop. */
@@ -132,7 +134,9 @@ export class RaftDriver
     return this.#failure;
   }
 
-  /** The term that `propose` would use. `leader.term` follows it with the next `Ready`. */
+  /**
+   * The term that `propose` would use. It can be ahead of `leader.term`, which is updated only with the next `Ready`.
+   */
   get currentTerm(): bigint {
     return this.#raft.basicStatus().term;
   }

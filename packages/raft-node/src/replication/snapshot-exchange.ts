@@ -92,7 +92,8 @@ export class SnapshotExchange {
     const { peers, rateLimitedLogger } = this.#driver;
     this.#installing.delete(to);
     this.#busy.delete(to);
-    // Raft continues after the snapshot that it knows, even if a newer one is sent.
+    // Raft resumes appending after the snapshot that it named in `message`, even if a newer snapshot is sent. Retain
+    // the log from that index on.
     this.#snapshots.retainLog(to, metadata.index);
     try {
       const snapshot = await this.#snapshotFor(to);

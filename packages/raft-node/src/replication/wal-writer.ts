@@ -17,8 +17,9 @@ interface Work {
 }
 
 /**
- * The queue length from which a message that writes nothing replaces the one before it. A follower acknowledges an empty
- * append after every heartbeat, also while its disk is stalled. Raft tolerates the loss of the earlier responses.
+ * Once the queue is this long, a message that writes nothing replaces the last queued message if that writes nothing
+ * either. Otherwise a stalled disk would let the queue grow without bound, because a follower acknowledges an empty
+ * append after every heartbeat. Raft tolerates the loss of the replaced responses.
  */
 const maxQueuedResponses = 1_024;
 
@@ -64,7 +65,8 @@ export class WalWriter {
       this.#unwritten = needsWrite ? undefined : batch.hardState;
     }
     if (!needsWrite && message.responses.length === 0) return;
-    // For example, the acknowledgement of an append that only advances the commit index.
+    // With nothing to write and no write in progress, the responses can be sent now. An example is the acknowledgement
+    // of an append that only advances the commit index.
     if (!needsWrite && this.#running === undefined && !this.#hasFailed) return this.#driver.route(message.responses);
     if (!needsWrite && this.#queue.length >= maxQueuedResponses && this.#queue.at(-1)!.batch === undefined)
       this.#queue.pop();

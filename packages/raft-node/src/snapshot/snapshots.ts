@@ -27,17 +27,24 @@ export interface SnapshotLimits {
   readonly count: number;
   /** The number of entries before a snapshot that stay in memory. */
   readonly catchUp: number;
-  /** A limit in bytes on the entries of both `count` and `catchUp`. */
+  /**
+   * The size of applied entries at which a snapshot is taken, even before `count` is reached. It also limits the size
+   * of the `catchUp` entries.
+   */
   readonly bytes: number;
-  /** The log retained for members that install a snapshot has at most this many bytes, or the snapshot's size. */
+  /**
+   * The maximum bytes of log that are retained for members that install a snapshot. If the snapshot is larger, its size
+   * is the limit.
+   */
   readonly retainedBytes: number;
   /** The memory of an entry besides its data. @default 0 */
   readonly entryOverheadBytes?: number | undefined;
 }
 
 /**
- * A state larger than this fraction of `bytes` is written only after entries of its own size have been applied.
- * Otherwise snapshots would be most of the work.
+ * A state counts as large if its snapshot exceeds this fraction of `SnapshotLimits.bytes`. A large state is written
+ * again only once the entries applied since add up to the snapshot's size. Otherwise writing snapshots would be most of
+ * the member's work.
  */
 const smallFraction = 1 / 16;
 

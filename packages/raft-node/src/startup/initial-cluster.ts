@@ -23,7 +23,10 @@ export interface InitialCluster {
   readonly token: string;
   /** An error in this configuration, reported only on a first start. A member with data ignores the configuration. */
   readonly mistake?: string | undefined;
-  /** This member's peer URLs, if `members` spells them differently. `mistake` is ignored if both resolve alike. */
+  /**
+   * This member's advertised peer URLs, if they differ from its URLs in `members`. `mistake` is ignored if both lists
+   * resolve to the same addresses.
+   */
   readonly advertised?: readonly string[] | undefined;
 }
 

@@ -5,7 +5,10 @@ import { sortedIds } from '../quorum/majority.js';
 import { EntryType, MessageType, nameOf } from '../raftpb/enums.js';
 import type { Raft } from './raft.js';
 
-/** The kind of election. The leader itself requests a transfer, so voters then ignore its lease. */
+/**
+ * The kind of election. Voters normally ignore candidates while they have a live leader. They do not ignore a
+ * `CampaignTransfer`, because the leader itself requested it.
+ */
 export type CampaignType = 'CampaignPreElection' | 'CampaignElection' | 'CampaignTransfer';
 
 export const transferContext: Uint8Array = new TextEncoder().encode('CampaignTransfer');

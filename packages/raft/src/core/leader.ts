@@ -152,7 +152,7 @@ function handleAcknowledgement(raft: Raft, { from, index }: Message, progress: P
     broadcastAppend(raft);
   } else if (from !== raft.id && progress.canBumpCommit(log.committed)) sendAppend(raft, from, progress);
   if (from === raft.id) return;
-  // The inflights may now have capacity for several messages.
+  // The response may have freed capacity for several more appends in flight.
   while (maybeSendAppend(raft, from, progress, false));
   if (from === raft.leadTransferee && progress.match === log.lastIndex()) {
     logger.info?.(`${name} sent MsgTimeoutNow to ${from.toString(16)} after received MsgAppResp`);
@@ -162,7 +162,7 @@ function handleAcknowledgement(raft: Raft, { from, index }: Message, progress: P
 
 function handleSnapshotStatus(raft: Raft, { from, reject }: Message, progress: Progress): void {
   if (progress.state !== 'StateSnapshot') return;
-  // After a failure, probing must not start after the snapshot's index.
+  // The snapshot did not arrive. Forget its index, so that probing resumes after `match` and not after the snapshot.
   if (reject) progress.pendingSnapshot = 0n;
   progress.becomeProbe();
   raft.logger.debug?.(

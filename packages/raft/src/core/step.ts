@@ -132,8 +132,8 @@ function handleLowerTerm(raft: Raft, message: Message): void {
     );
     raft.send({ type: MessageType.MsgPreVoteResp, to, reject: true });
   } else if (type === MessageType.MsgStorageAppendResp) {
-    // The entries may have been replaced since they were handed to storage. A snapshot is committed state, and stays
-    // valid.
+    // Ignore the written entries, because they may have been replaced since they were handed to storage. A written
+    // snapshot is still accepted, because it is committed state and stays valid in any term.
     if (message.index !== 0n) {
       logger.info?.(
         `${name} [term: ${raft.term}] ignored entry appends from a MsgStorageAppendResp message with lower term [term: ${term}]`,

@@ -104,7 +104,8 @@ export class RaftLog {
     const remaining = maxBytes === Infinity ? Infinity : maxBytes - entriesSize(entries);
     if (remaining <= 0) return entries;
     const more = this.#unstableSlice(unstable.offset, hi, remaining);
-    // A slice has at least one entry even if that is too large. Drop it, because the result is not empty.
+    // `#unstableSlice` returns at least one entry, even if it exceeds the limit. Leave such an entry out, because the
+    // result already has stored entries.
     if (more.length === 1 && entrySize(more[0]!) > remaining) return entries;
     for (const entry of more) entries.push(entry);
     return entries;

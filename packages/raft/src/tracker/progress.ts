@@ -25,7 +25,10 @@ export class Progress {
   appendPaused = false;
   readonly inflights: Inflights;
   isLearner: boolean;
-  /** The highest commit index sent to the member, capped at what it can have used. */
+  /**
+   * The highest commit index sent to the member. It is lowered when `next` moves back, because the member cannot have
+   * committed entries that it never received.
+   */
   #sentCommit = 0n;
 
   constructor(match: bigint, next: bigint, inflights: Inflights, isLearner: boolean) {
@@ -96,7 +99,7 @@ export class Progress {
     this.#sentCommit = commit;
   }
 
-  /** Returns whether sending this commit index can advance the member's own. */
+  /** Returns whether sending this commit index can advance the member's commit index. */
   canBumpCommit(commit: bigint): boolean {
     return commit > this.#sentCommit && this.#sentCommit < this.next - 1n;
   }

@@ -19,7 +19,7 @@ export interface JoinRegistryDeps {
 
 /** The interval between polls for new members. Unlike a watch, polling need not handle disconnects or compaction. */
 const pollIntervalMs = 500;
-/** The first retry delay. It doubles after each consecutive failure, up to the eighth. */
+/** The first retry delay. It doubles after each consecutive failure, and stays constant from the eighth failure on. */
 const firstPauseMs = 2_000;
 const maxBackoffSteps = 8;
 
@@ -147,7 +147,8 @@ function membersIn(entries: readonly Entry[]): InitialCluster['members'] {
   const urls = members.flatMap(({ peerUrls }) => peerUrls);
   const cluster = entries.map((entry) => entry.urls).join();
   if (new Set(urls).size < urls.length) throw new DiscoveryError(`discovery cluster ${cluster} has duplicate url`);
-  // etcd would merge them into one member with several URLs, and each process would assume that identity.
+  // Reject duplicate names. etcd would merge such entries into one member with several URLs, and each of the processes
+  // would assume that member's identity.
   if (new Set(members.map(({ name }) => name)).size < members.length) {
     throw new DiscoveryError(
       `discovery cluster ${cluster} has duplicate member names; give each member a unique --name`,

@@ -14,13 +14,16 @@ export class Footprint {
   readonly keys: KeyString[] = [];
   /** Ranges of keys. `end` is exclusive, and `undefined` is open. */
   readonly spans: { readonly start: KeyString; readonly end: KeyString | undefined }[] = [];
-  /** The keys that it may put, each with its lease or 0. */
+  /** The keys that the command may put, each with its lease or 0. */
   readonly puts: { readonly key: KeyString; readonly lease: bigint }[] = [];
-  /** The leases that it names. */
+  /** The IDs of the leases that the command refers to. */
   readonly leases: bigint[] = [];
-  /** The leases whose keys it needs. */
+  /** The IDs of the leases whose attached keys the command needs too. */
   readonly leasesWithKeys: bigint[] = [];
-  /** Whether it may change users, roles, alarms or the downgrade target. Those can always be read. */
+  /**
+   * Whether the command may change users, roles, alarms or the downgrade target. Any command may read these without
+   * declaring it.
+   */
   changesTables = false;
 
   addPut(request: rpc.PutRequest): void {

@@ -29,7 +29,10 @@ export interface TxnWork {
   readonly readElsewhere?: ExternalRanges | undefined;
 }
 
-/** Serves the ranges that a partly loaded store does not hold. Returns `undefined` for those that it does. */
+/**
+ * Reads a range that a backend has not loaded into the command's state. Returns `undefined` for a range that has been
+ * loaded.
+ */
 export type ExternalRanges = (request: etcdserverpb.RangeRequest) => Promise<StoredRange> | undefined;
 
 /**

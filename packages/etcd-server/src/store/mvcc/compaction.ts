@@ -16,14 +16,17 @@ export async function removeCompacted(
 ): Promise<void> {
   let from: KeyString | undefined;
   do {
-    /** Three numbers for each record. Building its key is left to the loop that yields. */
+    /**
+     * `main`, `sub` and the tombstone flag of each dropped record. The engine keys are built in the loop below, which
+     * yields to the event loop.
+     */
     const dropped: number[] = [];
     let bytes = 0;
     from = store.index.compact(revision, from, keysPerTurn, (main, sub, tombstone, recordBytes) => {
       dropped.push(main, sub, Number(tombstone));
       bytes += recordBytes;
     });
-    // One key may have had a million revisions.
+    // Delete in several batches, because a single key may have had a million revisions.
     for (let at = 0; at < dropped.length;) {
       const batch = space.batch();
       for (const end = Math.min(dropped.length, at + 3 * keysPerTurn); at < end; at += 3) {

@@ -5,7 +5,7 @@ export interface KeyState {
   readonly key: KeyString;
   readonly main: number;
   readonly sub: number;
-  /** `main` of the put that created the key. */
+  /** The main revision of the put that created the key. */
   readonly created: number;
   readonly version: number;
 }
@@ -49,7 +49,7 @@ export class KeyHistory {
     return this.#version > 0;
   }
 
-  /** `main` of the newest revision. */
+  /** The main revision of the key's latest change. */
   get modified(): number {
     return this.#main;
   }
@@ -104,7 +104,10 @@ export class KeyHistory {
   }
 }
 
-/** Returns the offset of the newest revision that is not after `revision`. The first one must qualify. */
+/**
+ * Returns the offset of the newest revision that is not after `revision`. The oldest of `revisions` must not be after
+ * `revision`.
+ */
 function newestUpTo(revisions: readonly number[], revision: number): number {
   let low = 0;
   let high = revisions.length / stride;

@@ -13,7 +13,7 @@ export interface Change {
   readonly main: number;
   readonly sub: number;
   readonly deleted: boolean;
-  /** `main` of the put that created the key; 0 for a delete. */
+  /** The main revision of the put that created the key, or 0 for a delete. */
   readonly created: number;
   /** The record as it is stored. */
   readonly record: Uint8Array;

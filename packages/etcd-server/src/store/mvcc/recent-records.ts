@@ -1,17 +1,17 @@
 import type { Revision } from './revision.js';
 
-/** Both generations together. */
+/** The default size of the cache in bytes, for both generations together. */
 const defaultBytes = 16 * 1024 * 1024;
-/** For a longer record, copying costs more than reading the disk, and a few would fill the cache. */
+/** Longer records are not cached. Copying them costs more than reading the disk, and a few would fill the cache. */
 const maxRecordBytes = 64 * 1024;
-/** Heap bytes of one map entry, with its name and the map's spare capacity. */
+/** Heap bytes of one map entry, including its key and the map's spare capacity. */
 const entryBytes = 96;
 /** The fraction of a generation's budget that is set aside for its map. */
 const mapShare = 1 / 4;
 const lengthBytes = 4;
 
 interface Generation {
-  /** Each record follows its length. */
+  /** The records, each preceded by its length. */
   readonly memory: Buffer;
   readonly offsets: Map<number | string, number>;
   /** Bytes of `memory` that are in use. */
@@ -63,7 +63,10 @@ export class RecentRecords {
   }
 }
 
-/** Returns a unique map key for a revision. Most writes change one key, and get a number. */
+/**
+ * Returns a unique map key for a revision. It is a plain number if `sub` is 0, which is the common case because most
+ * writes change one key.
+ */
 export function revisionName({ main, sub }: Revision): number | string {
   return sub === 0 ? main : `${main}/${sub}`;
 }

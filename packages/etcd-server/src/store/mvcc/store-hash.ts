@@ -27,8 +27,8 @@ export interface HashedHistory {
   /** Up to this revision, only records that are still their key's current state are included. */
   readonly compactRevision: number;
   /**
-   * Whether the store is about to be compacted at `revision`. The store cannot supply this, because members differ in
-   * which later compactions they have applied.
+   * Whether the store is about to be compacted at `revision`. This cannot be derived from the store's compact revision,
+   * because members differ in which later compactions they have applied.
    */
   readonly isCompaction: boolean;
 }
@@ -49,8 +49,8 @@ export async function hashKeys(
   };
   const snapshot = space.snapshot();
   try {
-    // etcd's hash has a quirk: compacted records are included if no key is left at all. At a compaction, keys that were
-    // deleted at exactly that revision count as left.
+    // Reproduce a quirk of etcd's hash: compacted records are included if no key exists at `revision`. For the hash of
+    // a compaction, a key that was deleted at exactly `revision` counts as existing.
     const anyLeft = isAnyAlive(index, revision) || (isCompaction && (await endsInDelete(snapshot, revision, nextTurn)));
     let hash = crc32c(bucketName);
     const range = { start: revisionKey(0, 0, false), end: revisionKey(revision + 1, 0, false) };

@@ -1,7 +1,10 @@
 import type { ChangeHistory } from './change-history.js';
 import type { Watcher } from './watcher.js';
 
-/** The history that a compaction removes, retained for the watchers that were behind. It closes with the last of them. */
+/**
+ * The history that a compaction removes, retained for the watchers that were behind. It is closed once none of them
+ * needs it.
+ */
 export class KeptHistory {
   /** The newest revision in it. */
   readonly revision: number;

@@ -3,7 +3,7 @@ import type { WatcherGroup, Watchers } from './watcher-group.js';
 import { memoryOfChange } from './watcher.js';
 import type { Watcher } from './watcher.js';
 
-/** The watchers of one key or range, and the changes in it. They all share the one array. */
+/** The watchers of one key or range, and the changes within it. All these watchers share the `changes` array. */
 export interface Match {
   readonly watchers: readonly Watcher[];
   readonly changes: Change[];
@@ -11,7 +11,7 @@ export interface Match {
   bytes: number;
 }
 
-/** Sorts changes by the ranges that are watched. The work for a change does not grow with the watchers of a range. */
+/** Groups changes by watched range. The work for a change does not depend on how many watchers a range has. */
 export class Matches {
   /** The memory of the changes, counted once for each of their watchers. */
   fanOutBytes = 0;
@@ -19,7 +19,7 @@ export class Matches {
   readonly #includes: (watcher: Watcher) => boolean;
   readonly #byRange = new Map<Watchers, Match>();
 
-  /** Only the watchers that pass `includes` take part. Others may join the group between two calls of `add`. */
+  /** Only the watchers that pass `includes` are matched. New watchers may join `group` between two calls of `add`. */
   constructor(group: WatcherGroup, includes: (watcher: Watcher) => boolean) {
     this.#group = group;
     this.#includes = includes;
@@ -42,7 +42,8 @@ export class Matches {
 
   #begin(watchers: Watchers): Match {
     const members = watchers instanceof Set ? [...watchers] : [watchers];
-    // A range's only watcher becomes the first of a set when another joins it.
+    // When a second watcher joins a range, the group replaces the single watcher with a set that starts with it. Move
+    // any match that is stored under that watcher to the set.
     const match = this.#byRange.get(members[0]!) ?? { watchers: members.filter(this.#includes), changes: [], bytes: 0 };
     this.#byRange.delete(members[0]!);
     this.#byRange.set(watchers, match);

@@ -1,11 +1,17 @@
 import type { Clock } from '@tikv-client/runtime';
 
-/** About 4,000 small responses, or some tens of milliseconds if each goes to a different connection. */
+/**
+ * The budget of one event-loop iteration. It allows about 4,000 small responses, which take some tens of milliseconds
+ * if each goes to a different connection.
+ */
 const bytesPerTurn = 8 * 1024 * 1024;
 /** Sending a response costs as much as copying this many bytes. */
 const bytesPerResponse = 2048;
 
-/** Limits the watch responses that one sender produces per event-loop iteration. The last one may exceed the limit. */
+/**
+ * Limits the watch responses that one sender produces per event-loop iteration. The last response of an iteration may
+ * exceed the limit.
+ */
 export class SendBudget {
   readonly #clock: Pick<Clock, 'nextTurn'>;
   #used = 0;

@@ -15,7 +15,10 @@ import type { Watcher, WatchOptions, WatchTarget } from './watcher.js';
  */
 const recordsPerPass = 4000;
 const bytesPerPass = 2 * 1024 * 1024;
-/** Memory of the events of one pass for all watchers together. Other watchers wait while they are sent. */
+/**
+ * The memory limit for the events of one pass, summed over all watchers. It bounds how long other watchers wait while
+ * those events are sent.
+ */
 const fanOutBytesPerPass = 64 * 1024 * 1024;
 
 /** The source of an unsynced watcher's events: the cache, history retained at a compaction, or the store. */
@@ -43,7 +46,10 @@ export class WatchHub {
   readonly #synced = new WatcherGroup();
   readonly #unsynced = new WatcherGroup();
   readonly #recent = new RecentChanges();
-  /** Separate, so that watchers which read history cannot displace the synced ones. */
+  /**
+   * Synced and unsynced watchers have separate budgets, so that reading history cannot use up the budget for new
+   * events.
+   */
   readonly #syncedBudget: SendBudget;
   readonly #unsyncedBudget: SendBudget;
   /** The changes of each revision since the last `flush`. */
@@ -217,7 +223,8 @@ export class WatchHub {
     const wanted = wantedBy(watcher, changes);
     this.#sentEvents += wanted.length;
     const previousBytes = wanted.length === 0 ? 0 : watcher.target.sendEvents(watcher, wanted, revision);
-    // Filtering is work too, so all of the range's changes count.
+    // Charge for all changes in the range, including those that the watcher filters out, because filtering takes time
+    // too.
     budget.spend(bytes + (typeof previousBytes === 'number' ? previousBytes : 0));
   }
 
@@ -272,7 +279,10 @@ export class WatchHub {
     }
   }
 
-  /** Serves the watchers that are least behind, if the last read ended before them. Older ones would starve them. */
+  /**
+   * Serves the watchers that are least behind, if their positions are after `upTo`, where the last read ended. Each
+   * read starts at the oldest position, so watchers that are far behind would otherwise starve them.
+   */
   async #catchUpNewest(upTo: number): Promise<void> {
     const ahead = this.#readersOf('stored').filter(({ nextRevision }) => nextRevision > upTo + 1);
     const latest = ahead.reduce((max, { nextRevision }) => Math.max(max, nextRevision), 0);
@@ -310,13 +320,14 @@ export class WatchHub {
     const budget = this.#unsyncedBudget;
     for (const watcher of readers) {
       const match = batches.get(watcher);
-      // The encoded events live as long as their changes.
+      // Drop the reference early: the encoded events are cached for as long as their array of changes is reachable.
       batches.delete(watcher);
       if (match !== undefined && budget.isSpent) await budget.renewed();
       if (!watcher.isActive) continue;
       if (watcher.nextRevision <= upTo) {
         if (match !== undefined) {
-          // Other watchers may have filled the same stream. Do not buffer events for hundreds of them.
+          // Earlier watchers of this loop may have filled the same client stream. Skip the watcher, so that events are
+          // not buffered for hundreds of watchers. A later pass reads its events again.
           if (watcher.target.isBlocked) continue;
           this.#send(watcher, match, newest, budget);
         }
