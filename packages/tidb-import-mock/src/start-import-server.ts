@@ -23,7 +23,7 @@ export interface ImportServerOptions {
   readonly port?: number | undefined;
 }
 
-/** The text has no TiDB version number. The mock behaves like a build from July 2026. */
+/** The result of VERSION(). It has no TiDB version number. The mock behaves like a TiDB build from July 2026. */
 const version = '8.0.11-TiDB-import-jobs-of-the-harness';
 
 /**

@@ -169,7 +169,7 @@ class ModelSpace<State, Input, Output> implements SearchSpace<State> {
 
   move(state: State, index: number): Move<State> {
     const after = this.#after(state, index);
-    // A state may be null.
+    // Compare with undefined instead of using `??`, because null is a valid state.
     return { taken: [index], state: after === undefined ? state : after };
   }
 

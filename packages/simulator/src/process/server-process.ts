@@ -144,9 +144,9 @@ function groupExists(group: number): boolean {
 }
 
 /**
- * Makes a simple command replace its shell. Otherwise killing both would leave no parent to reap the server, and some
- * servers check at startup whether the previous process still exists (MySQL: "Another process with pid … is using unix
- * socket file").
+ * Prefixes a simple command with `exec`, so that the server replaces its shell. Otherwise a kill would end both the
+ * shell and the server, and leave no parent to reap the server's process. Some servers refuse to start while their
+ * previous process still exists (MySQL: "Another process with pid … is using unix socket file").
  */
 function inPlaceOfShell(line: string): string {
   const isProgram = !/[;&|()`\n]/.test(line) && !/^\s*(?:\S*=|(?:[!.]|cd|command|eval|exec|source|time)\s)/.test(line);

@@ -117,7 +117,7 @@ export const hermitage = {
       ['T2', all],
       ['T2', 'COMMIT'],
     ),
-    // Row 2 was the matching row before T1 committed.
+    // T2 read row 2 as the row with value 20. The anomaly is that it deleted row 1, which T1 has since changed to 20.
     seen: ({ waited, committed, final }) => !waited(1) && committed('T2') && !final.some((row) => row.startsWith('1:')),
   },
   P4: {

@@ -89,7 +89,7 @@ export async function runOrder(
       const outcome = await step.outcome();
       const expected = expectedOf(line.variants, server);
       const isExpected = fits(outcome, expected, values, sandbox.shown);
-      // Placeholder values differ between runs.
+      // Captured values differ between runs, so the transcript shows the expectation with its `$name` placeholders.
       const named = expected.some((one) => one.type === 'rows' && describeExpectations([one]).includes('$'));
       const answer = isExpected && named ? describeExpectations(expected) : describeOutcome(outcome, sandbox.shown);
       const isPlain = answer === '0 changed' && !waited;

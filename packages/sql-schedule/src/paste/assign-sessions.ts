@@ -42,8 +42,8 @@ const finalResult =
 const reasons = { comment: 'a comment', remark: 'a remark', prose: 'prose', shell: 'a shell command' };
 
 /**
- * Whether a trailing remark may be the statement's result. Any words may be, except a step number. A bare number may be
- * the result of a query.
+ * Whether the remark after a statement may state its result. That holds for a remark with any word, apart from a step
+ * number such as "step 3". A remark that is only a number counts if the statement is a SELECT.
  */
 function mayBeResult(remark: string, sql: string): boolean {
   const rest = remark.replace(/\bstep\W*\d+/i, '');
@@ -81,7 +81,7 @@ class Assigner {
   #isFenced = false;
   #isBelowHeading = false;
   #step: number | undefined;
-  /** Whether output without a session's name would directly follow the last statement. */
+  /** Whether output that names no session can be attributed to the statement above it. */
   #canTakeOutput = false;
   /** The comments and prose since the last statement. */
   #introduction: string[] = [];
@@ -140,7 +140,8 @@ class Assigner {
     this.#scope = { type: 'heading', session };
     this.#step = step ?? (this.#isBelowStatement() ? undefined : this.#step);
     this.#isBelowHeading = true;
-    // Among the results, output under a label may belong to any step of that session, unless one is waiting.
+    // In a results section, output under a session's label could belong to any step of that session. It can be
+    // attributed only if the session's last statement is waiting.
     const isWaiting = this.#latest.get(session.toLowerCase())?.reported[0]?.type === 'waits';
     this.#canTakeOutput = this.#section === 'steps' || isWaiting;
     if (this.#isFenced) this.#headingsInBlock++;
@@ -237,7 +238,7 @@ class Assigner {
         ? last.block === this.#block
         : this.#introduction.every((text) => finalResult.test(text));
     const isSameEverywhere = this.#inTransaction.size === 0 && !this.#hasConnectionState && readsOnlyTables(sql);
-    // A query that equals an earlier step may only quote it.
+    // A query with the same text as an earlier step may be a quotation of that step, and not a new step.
     if (this.#section !== 'steps' || !isInPlace || !isSameEverywhere || this.#queries.has(fingerprint(sql)))
       return undefined;
     this.warnings.push({ line, text: `names no session; no transaction is open, so it runs in ${last.session}` });

@@ -47,7 +47,7 @@ export function checkLines(steps: readonly Step[], tokens: readonly Token[], all
   );
   const first = tokens.find((token) => token.type === 'heading' && token.line >= span.line);
   const allowsAnyWord = first?.type === 'heading' && first.line === span.line && first.mayBeComment === true;
-  /** The last line before the steps that would be rejected if it were between them. */
+  /** The latest line above the first step that mentions a session. Between the steps, such a line would be rejected. */
   let introduction: { readonly line: number; readonly text: string } | undefined;
   for (const [at, token] of tokens.entries()) {
     const { line } = token;
@@ -82,7 +82,10 @@ export function checkLines(steps: readonly Step[], tokens: readonly Token[], all
   }
 }
 
-/** Whether a line that mentions a session may have been meant to take a statement out of the setup. */
+/**
+ * Whether `text`, a line that mentions a session, may be meant as the label of `sql`, which would otherwise run as
+ * setup.
+ */
 function mayBeLabelOf(sql: string, text: string): boolean {
   const { rest } = undecorated(text);
   if (rest.split(' ').length <= 2) return true;

@@ -23,7 +23,8 @@ export function checkSteps(steps: readonly Step[], tokens: readonly Token[]): No
   rejectMistypedNames(sessions);
   rejectUnmetPrerequisite(sessions);
   rejectStepsInProse(steps, tokens);
-  // With an invariant, the user can search for the order with --interleavings.
+  // Skip this check if the report has an invariant, such as a `finally:` line. The user can then search for the failing
+  // order with --interleavings.
   const serial = sessions.length + setup.length < steps.length ? [] : checkConcurrency(sessions, tokens);
   const unseen = setup
     .filter(({ sql }) => changesConnection(sql))
@@ -140,7 +141,8 @@ export function rejectSecondScenario(steps: readonly Candidate[]): void {
     if (opensTransaction(sql)) inTransaction.add(session);
     else if (endsTransaction(sql)) inTransaction.delete(session);
     if (!isStep(step)) setupTables.add(createdTable(sql) ?? '');
-    // Many reports leave their transactions open.
+    // Many reports leave their transactions open. Recreating a setup table therefore marks a new scenario even inside a
+    // transaction.
     const isReset = inTransaction.has(session) && setupTables.has(createdTable(sql) ?? '');
     const isBetweenTests = above.size > 1 && (inTransaction.size === 0 || isReset) && at < lastSwitch;
     if (/^(?:drop|rename|use|alter\b.*\brename)\b/i.test(sql)) created.clear();

@@ -163,7 +163,8 @@ function placesOf(excerpt: readonly Candidate[], kept: readonly Candidate[]): nu
     .toReversed()
     .map((one) => (place = kept.findLastIndex((step, at) => at < place && isSame(step, one))));
   if (latest.toReversed().join() !== earliest.join()) return 'ambiguous';
-  // An excerpt of only queries may read the final state, which an earlier step with the same text did not see.
+  // An excerpt that has only queries is ambiguous if later steps may change the data. It could quote the earlier steps
+  // with the same text, or be a new read of the final state.
   const later = kept.slice((earliest.at(-1) ?? 0) + 1);
   const isNamed = excerpt.every((one) => one.isNamed);
   const isFinal = later.every(({ sql }) => isPlainRead(sql) || (isNamed && endsTransaction(sql)));

@@ -106,7 +106,10 @@ function isLabel(name: string, written: string, rest: string): boolean {
 }
 
 const leadIn = '(?:(?:and|then|now|next|finally|first|meanwhile|afterwards|back|again)[ ,]+)*';
-/** `Then, back in the`, `Run this on`. Without a preposition, as in "now run session 2", the line is an instruction. */
+/**
+ * The words that may precede the session's name in a label, such as `Then, back in the` or `Run this on`. They need a
+ * preposition: "now run session 2" is an instruction, not a label.
+ */
 const place = `(?:${leadIn}(?:(?=.*:$)(?:run|execute) (?:this |the following )?)?(?:in|on|from|using|back to) )?(?:the |a new |new )?`;
 const runsThis = ',? (?:runs?|executes?|continues|do|does)(?: this| the following)?(?=:)';
 const wholeLabel = new RegExp(
@@ -128,7 +131,10 @@ const unnamedSession =
 const outcome =
   /\b(?:and|then|so|but|not|is|was|gets|got|should|will|would|still|while|after|before|until|when|once|blocks|blocked|unblock\w*|waits?|waiting|hangs|resume\w*|return\w*|sees?|fails|holds|has)\b/i;
 
-/** In "Read the row inserted in session 2", the session belongs to "inserted" and not to the next block. */
+/**
+ * Matches a participle before "in session 2". In "Read the row inserted in session 2", session 2 did the insert, and
+ * need not be the session that runs the next block.
+ */
 const placeOfSomethingElse = / (?:\w+ed|taken|written|made|held|set|done|left|away)$/i;
 
 /** A line without its comment marker, Markdown emphasis, rules and list marker. */
@@ -192,7 +198,10 @@ const trailingName = new RegExp(
 
 export interface TrailingLabel {
   readonly session: string;
-  /** `alone`: `T2`. `remarked`: `T2, blocks here`. `sentence`: `T2 goes on`, which may be about another session. */
+  /**
+   * The form of the comment. `alone` is only the name, as in `T2`. `remarked` adds a remark, as in `T2, blocks here`.
+   * `sentence` continues after the name, as in `T2 goes on`, and may describe a session other than the statement's.
+   */
   readonly form: 'alone' | 'remarked' | 'sentence';
   readonly remark: string;
 }

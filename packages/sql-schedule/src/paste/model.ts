@@ -62,7 +62,10 @@ export type Token = { readonly line: number } & (
   | { readonly type: 'section'; readonly section: Section }
   /** A fenced block or a table starts or ends. */
   | { readonly type: 'boundary'; readonly kind: 'open' | 'close' | 'table' }
-  /** A `remark` is marked as one, or follows a statement. The lines of `skipped` text are not copied into the schedule. */
+  /**
+   * Text that is not SQL. A `remark` starts with `-- remark:`, or follows a statement. The lines of `skipped` text are
+   * not copied into the schedule.
+   */
   | {
       readonly type: 'text';
       readonly kind: 'comment' | 'prose' | 'shell' | 'remark' | 'skipped';

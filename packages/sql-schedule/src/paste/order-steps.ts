@@ -44,8 +44,8 @@ function numberOf(one: Step | undefined): number {
 }
 
 /**
- * Treats remarks such as `-- 3` and `-- (3)` as step numbers if they form the sequence 1, 2, 3, … Numbers that follow
- * only queries are results instead.
+ * Treats remarks such as `-- 3` and `-- (3)` as step numbers if they form the sequence 1, 2, 3, and so on. If every
+ * statement with such a remark is a query, the numbers are taken as query results instead.
  */
 function withBareNumbers(steps: readonly Step[]): readonly Step[] {
   if (steps.some(({ step }) => step !== undefined)) return steps;

@@ -166,7 +166,7 @@ class LineReader {
     else if (directive.type === 'sql') {
       if (directive.sql !== '') this.#begin(splitPrefix(directive.sql), line);
     } else {
-      // An error above `reap` belongs to the statement that the connection has sent.
+      // An `--error` directive above `reap` applies to the statement that this connection started earlier with `send`.
       if (directive.isReap === true) this.#emitAnnounced();
       // Without leading dashes, a command continues until its semicolon.
       const last = text.startsWith('--') ? at : findFrom(this.#lines, at, (next) => next.includes(';'));

@@ -12,8 +12,9 @@ const expectationOnly =
   /^(?!.*(?:[,;(]|[.!] |\b(?:but|and|yet|not|instead|actual\w*|got|however)\b))(?=.*\b(?:should|expect))/i;
 
 /**
- * The lines of prose, comments, skipped blocks and setup output that may state a result. The text is not understood, so
- * from the first step on any line counts. In the description above the steps, a line needs a word such as "returns".
+ * The lines of prose, comments, skipped blocks and setup output that may state a result. The parser cannot interpret
+ * prose, so every line from the first step onwards counts. In the description above the steps, a line counts only if it
+ * has a word such as "returns".
  */
 export function possibleResults(steps: readonly Step[], tokens: readonly Token[], span: Span): number[] {
   // The row counts of the setup describe the starting point, and not the behaviour.

@@ -158,8 +158,8 @@ export class ScheduleRunner {
   }
 
   /**
-   * Returns the statement's lock wait. A timeout alone counts as a wait only if the line expects one or is being
-   * recorded.
+   * Returns the statement's lock wait. A wait of kind `unknown` is inferred only from the lack of a response. It counts
+   * if the line expects a wait, or if the line is being recorded and the statement stays pending for `silenceMs`.
    */
   async #waitOf(step: Step, expected: readonly Expectation[]): Promise<LockWait | undefined> {
     const wait = await step.waitsFor();
@@ -277,7 +277,10 @@ export class ScheduleRunner {
     this.#fail(line, describeExpectations(expected), this.#describe(outcome), explanation);
   }
 
-  /** A missing table or privilege is rarely what a schedule is about. Once recorded, the error would pass forever. */
+  /**
+   * Warns if an error such as a missing table or privilege is recorded as the expected result. Such an error is usually
+   * a mistake in the schedule, and the test would keep passing with it.
+   */
   #warnOfRecordedError(line: ScheduleLine | QueryLine, outcome: StepOutcome): void {
     if (outcome.ok || !(outcome.error instanceof SqlError)) return;
     const { errno, serverMessage } = outcome.error;

@@ -40,7 +40,8 @@ export function analyzeLines({ setup, lines, always, finally: last }: Schedule):
     /no_backslash_escapes/i.test([sql, ...variants.flatMap(({ when }) => when)].join()),
   );
   const executedVariables = new Set<string>();
-  // A variable is assigned before the PREPARE that reveals its value to be SQL, so each new one takes another pass.
+  // A user variable is known to hold SQL only when a later PREPARE uses it. Repeat the analysis until it finds no more
+  // such variables, so that their assignments are analyzed as SQL too.
   for (;;) {
     const analyzed = statements.map((line): AnalyzedLine => {
       const expected = line.variants.flatMap((variant) => variant.expected);
@@ -96,7 +97,9 @@ export function renameSchemas({ sql, effects, embedded }: Analysis, realNames: R
   return result + sql.slice(at);
 }
 
-/** A quoted name stays quoted, because no space may separate it from a keyword. */
+/**
+ * Formats a schema name. A name that was quoted stays quoted, because it may directly follow a keyword without a space.
+ */
 function identifier(name: string, wasBare: boolean): string {
   return wasBare && /^\w+$/.test(name) ? name : `\`${name.replaceAll('`', '``')}\``;
 }

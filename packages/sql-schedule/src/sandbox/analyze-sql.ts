@@ -73,7 +73,8 @@ class Analyzer {
     }
     const verb = keyAt(tokens, 0);
     const kind = kindOf(tokens.slice(0, 3).map(({ key }) => key));
-    // A single word names no object to change. Of such statements, only those that stop the server have any effect.
+    // A statement that is a single keyword, apart from numbers and placeholders, names no object to change. Of these
+    // statements, only SHUTDOWN and RESTART need a permission.
     const isBare = tokens.every((token, at) => at === 0 || token.kind === 'number' || /^\$\w+$/.test(token.key));
     if (this.#special(verb, tokens, kind !== undefined && kind !== 'server')) return;
     this.#effects.locksServer ||= /^(?:FLUSH|BACKUP)$/.test(verb) || (verb === 'LOCK' && kind === 'session');
@@ -190,7 +191,8 @@ class Analyzer {
     if (/^(?:CONFIG|BINDING|SESSION_STATES)$/.test(second) && !isAssigned) return false;
     if (second === 'GLOBAL' && keyAt(tokens, 2) === 'TRANSACTION') {
       const keys = tokens.map(({ key }) => key);
-      // MariaDB before 11.1 knows only the short names, and MySQL 8 only the long ones.
+      // Save both spellings. MariaDB before 11.1 has only the `tx_` variables, and MySQL 8 only the `transaction_`
+      // ones.
       if (keys.includes('ISOLATION')) this.#global('transaction_isolation', 'tx_isolation');
       if (keys.includes('ONLY') || keys.includes('WRITE')) this.#global('transaction_read_only', 'tx_read_only');
       return true;

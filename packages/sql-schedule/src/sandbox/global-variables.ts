@@ -32,8 +32,8 @@ export function isInstanceScoped(name: string): boolean {
 }
 
 /**
- * The variables to save when these are set, to be restored in reverse order. Setting a character set also resets its
- * collation to the default, so the collation is restored after it.
+ * Returns the variables to save before the variables in `names` are set. They are restored in reverse order. Setting a
+ * character set also resets its collation to the default, so the collation is saved too, and restored last.
  */
 export function savedWith(names: readonly string[]): string[] {
   const collations = names.flatMap((name) => {

@@ -53,7 +53,10 @@ export function mapSchemas(lines: readonly AnalyzedLine[], database: string | un
 
   const creates = (schema: string | undefined, name: string | undefined, line: AnalyzedLine): boolean =>
     line.effects.some(({ created }) => created.some((one) => one.schema === schema && one.name === name));
-  /** In a schedule with `CREATE TABLE t`, `test.t` means that table, unless the schedule copies from it. */
+  /**
+   * Whether these uses of a schema refer to a table in the test's own schema. After `CREATE TABLE t`, `test.t` is taken
+   * to mean that table, unless the schedule copies data from `test.t`.
+   */
   const namesHomeTable = (uses: readonly Use[]): boolean => {
     const shared = uses.filter(({ object }) => object !== undefined && homeTables.has(object));
     return shared.length > 0 && !shared.some(({ line, access }) => access === 'read' && isCopy(line));

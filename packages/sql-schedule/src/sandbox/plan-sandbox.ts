@@ -98,7 +98,8 @@ export function planSandbox(schedule: Schedule, options: SandboxOptions = {}): S
 }
 
 function findNeeds(lines: readonly AnalyzedLine[], allow: readonly Permission[]): Rejection[] {
-  // Either permission allows writes to a system schema. A rejection names `server`, because `schemas` also exposes real schemas.
+  // Both `schemas` and `server` allow writes to a system schema. If neither is granted, the rejection suggests
+  // `server`, because `schemas` would also expose the server's real schemas.
   const system = allow.includes('schemas') ? 'schemas' : 'server';
   const all = lines.flatMap(({ effects }) => effects);
   const computed = new Set(all.flatMap(({ computedVariables }) => computedVariables));

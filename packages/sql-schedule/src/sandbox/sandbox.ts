@@ -73,8 +73,8 @@ export class Sandbox {
       const value = await readGlobal(connection, name, signal);
       if (value !== undefined) this.#undoWith(`SET GLOBAL ${name} = ${value}`);
     }
-    // This fails with 1440 if another client uses the id. The schedule could otherwise commit or roll back that
-    // client's transaction.
+    // Check that each XA id is free: XA START fails with error 1440 if another client uses it. The schedule could
+    // otherwise commit or roll back that client's transaction.
     for (const xid of xids)
       for (const verb of ['START', 'END', 'ROLLBACK']) await connection.query(`XA ${verb} ${xid}`, { signal });
     this.#undo.push(...xids.map((xid) => `XA ROLLBACK ${xid}`));

@@ -86,7 +86,10 @@ function isQuote(character: string): boolean {
   return character === "'" || character === '"' || character === '`';
 }
 
-/** Every supported server executes a comment for a version before MySQL 5.7. MariaDB skips those for later versions. */
+/**
+ * Whether every supported server executes a versioned comment with this marker. That holds for versions before MySQL
+ * 5.7. MariaDB skips comments for later MySQL versions.
+ */
 function isAlwaysExecuted(marker: string): boolean {
   return marker.startsWith('/*!') && Number(marker.slice(3)) < 50_700;
 }

@@ -1,7 +1,8 @@
 /** Blanks out quoted text and block comments. Every other character keeps its position. */
 export function hideQuoted(text: string): string {
   const opening = /['"`]|\/\*/g;
-  // Not searching twice for a closing mark that is missing keeps the scan linear.
+  // The opening marks that were found to have no closing mark. Skipping repeated searches for them keeps the scan
+  // linear.
   let unclosed = '';
   let hidden = '';
   for (let found = opening.exec(text); found !== null; found = opening.exec(text)) {

@@ -53,7 +53,7 @@ export function recordServer(
   const resultText = (value: string): string => secrets.maskValues(maskSecrets(neutralize(value), maskOf), maskOf);
   const names = new SessionNames();
   const sessions: Listened[] = [];
-  /** The latest response of each test in the form of `after`, and the test's response count. */
+  /** For each test, the number of responses so far, and the `after` value that identifies the latest response. */
   const newest = new Map<string, { readonly responseCount: number; readonly after: [string, number] }>();
 
   const listen = (session: Listened): QueryInterceptor => {

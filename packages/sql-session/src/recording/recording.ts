@@ -12,7 +12,10 @@ const value: z.ZodType<RecordedValue> = z.union([
 const responseSchema = z.strictObject({
   ask: z.string(),
   parameters: z.array(value).optional(),
-  /** For each mask in `ask` and `parameters`, the number that the same secret has in results. */
+  /**
+   * For each mask in `ask` and `parameters`, the number of its secret. Masks in results identify secrets by these
+   * numbers.
+   */
   masks: z.array(z.number()).optional(),
   /** SHA-256 of the bytes that LOAD DATA read, in hex. */
   infile: z.string().optional(),

@@ -118,7 +118,8 @@ class ReplayServer implements SqlServer {
       each.seenWaiting = true;
       waits.push({ waiter: each.serverId, blockers: [], kind, statement: each.answer.ask });
     }
-    // The caller must see the wait before it ends.
+    // Release responses in the next event-loop iteration, so that the caller sees the wait before the statement
+    // completes.
     this.#clock.nextTurn(() => this.#releaseReady());
     return waits;
   }

@@ -141,7 +141,7 @@ export class SessionPool implements AsyncDisposable {
       await waitWithin(granted, this.#clock, limits, late);
     } catch (error) {
       const place = this.#waiting.indexOf(wake);
-      // This waiter was granted a slot at the same moment. Pass the slot on.
+      // If this waiter is no longer queued, it was granted a slot just as its wait failed. Pass the slot on.
       if (place < 0) this.#free();
       else this.#waiting.splice(place, 1);
       throw error;

@@ -34,7 +34,10 @@ export class Secrets implements Iterable<string> {
     return this.#values.values();
   }
 
-  /** A copy without plain words and numbers. Data may equal such a password by chance, and a recording must keep data. */
+  /**
+   * Returns a copy without the secrets that are plain words or numbers. Ordinary data may equal such a password by
+   * chance, and masking that data would corrupt a recording.
+   */
   distinctive(): Secrets {
     return new Secrets([...this.#values].filter(isDistinctive));
   }

@@ -1,9 +1,13 @@
-/** Time zones differ by up to 14 hours, and a date is up to 12 hours from its noon. */
+/**
+ * How far from `now` a value may be and still count as the current time. A time zone is up to 14 hours from UTC. A date
+ * without a time is read as noon, which adds up to 12 hours.
+ */
 const nearMs = 26 * 60 * 60 * 1000;
 
 /**
- * Removes from a result the dates and times near `now` (milliseconds since the Unix epoch), in any time zone. Returns
- * undefined if there are none. Repeating a run cannot reveal such values, because quick runs fall in the same second.
+ * Replaces with `~` the dates and times in a result that are near `now` (milliseconds since the Unix epoch), in any
+ * time zone. Returns undefined if there are none. Rerunning a test does not reliably show that such values vary,
+ * because quick reruns fall in the same second.
  */
 export function withoutClock(answer: string, now: number): string | undefined {
   const rest = answer.replaceAll(

@@ -165,8 +165,9 @@ function compareAnswers(
 }
 
 /**
- * Whether a result is new in each run, like a random number: no earlier result repeats, and the later ones are not all
- * equal. A race between a few possible results does not qualify. The arguments have no result in common.
+ * Whether a statement returns a new result in each run, like a random number. That requires that no result repeats in
+ * `before`, and that the results in `now` are not all equal. If `now` has only one, `before` must have several. A race
+ * between a few possible results does not qualify. Call it only if `before` and `now` have no result in common.
  */
 function isNewEachRun(before: readonly Execution[], now: readonly Execution[]): boolean {
   const cameTwice = before.some((one, at) => before.slice(at + 1).some((other) => isSame(one, other)));
@@ -213,7 +214,10 @@ function inARow(statements: readonly StatementRecord[], startedAt: number): read
   return executions;
 }
 
-/** A test that polls repeats a statement a varying number of times. In that case only the last result counts. */
+/**
+ * Whether two executions had the same results. A test that polls repeats a statement a varying number of times, so if
+ * the counts differ, only the last results are compared.
+ */
 function isSame({ answers }: Execution, other: Execution | undefined): boolean {
   const others = other?.answers ?? [];
   return answers.length === others.length

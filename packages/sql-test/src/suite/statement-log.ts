@@ -44,7 +44,10 @@ export class StatementLog {
     return this.#leftOut;
   }
 
-  /** The index of the last record of this statement. Undefined if it is not among the records that are kept. */
+  /**
+   * The index of the last record of this statement. Undefined if there is none, or if any statements were left out of
+   * the log.
+   */
   indexOf(statement: string, session?: string): number | undefined {
     const text = shorten(statement, maxStatementLength);
     const index = this.#records.findLastIndex(

@@ -111,7 +111,10 @@ async function dropSchema(server: SqlServer, database: string, options: SessionO
   await s.cleaner.query(`DROP DATABASE IF EXISTS ${database}`);
 }
 
-/** Adds a hint on enabling snapshot isolation, because the server may be providing exactly the level that it claims. */
+/**
+ * Adds to a violated invariant a hint on how to enable snapshot isolation. Without that setting, the violation may be
+ * allowed at the server's isolation level, and need not be a bug.
+ */
 function withSetting(invariant: Invariant, setting: string): Invariant {
   if (invariant.result !== 'violated') return invariant;
   const hint = `the server provides snapshot isolation only with this setting: --prepare "${setting}"`;
@@ -154,7 +157,8 @@ class ClientGroup {
 
   async #work(name: string, random: Random): Promise<void> {
     const { onProgress } = this.#options;
-    // A client whose connection broke continues as a new process, because its last operation may still take effect.
+    // A client whose connection broke continues under a new process name in the history, because its last operation may
+    // still take effect.
     for (let incarnation = 0; this.#shouldContinue(); incarnation++) {
       await using sessions = await this.connect(name);
       let alive = true;

@@ -16,7 +16,7 @@ export async function withCommandIo(
   work: (io: CliIo, logCommand: () => void) => Promise<number>,
 ): Promise<number> {
   const secrets = new Secrets();
-  // The login's password is added when the target is chosen.
+  // Skip the login's password here. `chooseTarget` registers it, once the user name is known.
   for (const [key, { value }] of config.written)
     if (definition.settings[key]?.secret === true && key !== 'server.password') secrets.add(String(value));
   const io: CliIo = {

@@ -3,7 +3,10 @@ import type { TestResult } from '@tikv-client/sql-test';
 import { quoteWord } from '../run/replay.js';
 import type { DemoResult } from '../run/result.js';
 
-/** Fields of results and logs that programs read back. A password that equals a word in them must not change them. */
+/**
+ * Fields of results and logs that programs read back. Known passwords are not masked in these fields, because a
+ * password that happens to equal a test ID or an outcome would corrupt the result.
+ */
 export const identifiers: ReadonlySet<string> = new Set([
   'id',
   'suite',

@@ -14,7 +14,9 @@ export function describeConfig<Rows extends Settings>(rows: Rows, { written }: R
   return lines.map(([setting, source]) => `${setting.padEnd(width)}  # ${source}`);
 }
 
-/** The value of a setting, with `instead` in place of an address's password and the colon before it. */
+/**
+ * Returns a setting's value without secrets. In an address, `instead` replaces the password and the colon before it.
+ */
 export function withPassword(key: string, value: unknown, instead: string): unknown {
   if (typeof value !== 'string') return value;
   if (key === 'target' || key === 'server.host') return maskAddress(value, instead);

@@ -26,7 +26,10 @@ export interface MinimalTarget extends Omit<Target, 'connect'>, Partial<DemoTarg
   connect(options: Parameters<Target['connect']>[0]): Promise<MinimalClient>;
 }
 
-/** Adapts a target to `Target`. Where it has both forms of a member, the current form is used. */
+/**
+ * Adapts a target to `Target`. If it has both a current member and its deprecated equivalent, the current member is
+ * used.
+ */
 export function toTarget(target: MinimalTarget): Target {
   const { description, prefix, mostKeys, hasChangeFeed } = target;
   return {
@@ -46,7 +49,7 @@ export function toTarget(target: MinimalTarget): Target {
   };
 }
 
-/** A workload's keys start with the target's prefix and `MODE/NAME/`. */
+/** Returns the prefix of the workload that `key` belongs to: the target's prefix, followed by `MODE/NAME/`. */
 function workloadPrefix(prefix: Uint8Array, key: Uint8Array): Uint8Array {
   const slash = 0x2f;
   return key.subarray(0, key.indexOf(slash, key.indexOf(slash, prefix.length) + 1) + 1);

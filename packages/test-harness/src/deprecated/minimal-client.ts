@@ -12,7 +12,10 @@ type WithOptional<T, Names extends keyof T> = Omit<T, Names> & Partial<Pick<T, N
 
 type MinimalBody = WithOptional<TransactionBody, 'batchGetForUpdate' | 'rollback'>;
 
-/** A `RawTarget` that may lack `delete` and `reverseScan`. `runDemo` counts deletes as failed calls, and scans forwards instead. */
+/**
+ * A `RawTarget` that may lack `delete` and `reverseScan`. Without `delete`, `runDemo` counts each delete as a failed
+ * call. Without `reverseScan`, it scans forwards and reverses the result.
+ */
 export type MinimalRawTarget = WithOptional<RawTarget, 'delete' | 'reverseScan'>;
 
 /** A `TxnTarget` whose transactions may lack `batchGetForUpdate` and, inside `runTransaction`, `rollback`. */
@@ -67,7 +70,9 @@ function completeRaw(raw: MinimalRawTarget): RawTarget {
     batchGet: (keys) => raw.batchGet(keys),
     batchPut: (pairs) => raw.batchPut(pairs),
     deleteRange: (start, end) => raw.deleteRange(start, end),
-    // `deleteRange` is not a substitute: histories do not record it, so its effect would be reported as a lost write.
+    // Do not emulate `delete` with `deleteRange`. The history has only the calls that a target passes through its
+    // interceptors. No workload calls `deleteRange`, so a custom target may bypass the interceptors there, and the
+    // checker would report the unrecorded deletion as a lost write.
     delete: (key) => raw.delete?.(key) ?? Promise.reject(new Error('this target does not implement delete')),
     reverseScan: (start, end, limit) => raw.reverseScan?.(start, end, limit) ?? scanBackwards(raw, start, end, limit),
   };

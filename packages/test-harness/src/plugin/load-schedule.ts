@@ -85,7 +85,7 @@ export function loadSchedule(path: string): ScheduleModule {
     tests(values) {
       const allow = permissionsIn(values['run.allow']);
       const isReplay = typeof values['target'] === 'string' && values['target'].startsWith('replay:');
-      // `list` has no such setting, and runs nothing.
+      // Only commands that run tests have the setting `run.writeAnswers`. `list` lacks it, and needs no sandbox check.
       const isRun = 'run.writeAnswers' in values;
       if (isRun && !isReplay) loading(path, () => assertAllowed(planSandbox(schedule, { allow })));
       const origin = { allow, file: path, lineOf, parsed };

@@ -136,7 +136,9 @@ export function resultOf(
   };
 }
 
-/** If no call succeeds, every other invariant holds trivially. */
+/**
+ * The inconclusive invariant of a run in which no call succeeded. All other invariants hold trivially in such a run.
+ */
 const idle: Invariant = {
   name: 'something was done',
   title: 'at least one call succeeded',

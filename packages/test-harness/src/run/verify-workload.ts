@@ -4,7 +4,7 @@ import { codeOf } from '@tikv-client/workloads';
 import type { Invariant, KeyMode, OpenedClient, WorkloadJob } from '@tikv-client/workloads';
 import { describeError } from '../config/error-text.js';
 
-/** Twice as long as the clock fault sets PD's clock back. */
+/** How long to wait for usable timestamps. The fault `tso-step-back` sets PD's clock back by up to half of this. */
 const maxWaitMs = 10_000;
 
 /**

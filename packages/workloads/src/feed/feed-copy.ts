@@ -65,7 +65,8 @@ export class FeedCopy {
     let before: FeedChange | undefined;
     for (const change of changes) {
       const name = nameOf({ ...change, kind: change.value === undefined ? 'delete' : 'put' });
-      // A transaction has one commit timestamp, so it cannot be split if every change lies within its batch.
+      // Every change must have a commit timestamp within its batch's interval. That also proves that no transaction is
+      // split across batches, because all of its changes have the same commit timestamp.
       if (change.commitTs <= this.#timestamp || change.commitTs > timestamp) {
         note(this.#disorder, `${name} is in the batch from ${this.#timestamp} to ${timestamp}`);
       }

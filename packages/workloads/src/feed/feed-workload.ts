@@ -81,7 +81,7 @@ function open({ clock, settings, target, prefix, random, signal }: WorkloadEnvir
       const end = await txn.snapshot();
       // The scan resolves locks that faults left behind. The feed would do that itself, but only after some seconds.
       await scanAll(end);
-      // A one-phase commit can be one above the newest timestamp that PD has issued.
+      // The timestamp of a one-phase commit can exceed the newest timestamp that PD has issued by 1.
       await follower.finish(end.timestamp + 1n, catchUpTimeoutMs);
       const { timestamp } = copy;
       const snapshots = [{ timestamp, copy: copy.state(), pairs: await scanAll(await txn.snapshot(timestamp)) }];
@@ -113,7 +113,10 @@ function randomWrites(random: Random, keys: readonly Uint8Array[], id: string): 
   });
 }
 
-/** Every second writer is pessimistic. Resolves to the attempt that committed. */
+/**
+ * Commits the writes in a transaction, which is pessimistic for every second writer. Resolves to the attempt that
+ * committed.
+ */
 function commit(
   { txn }: OpenedClient,
   writes: readonly PlannedWrite[],

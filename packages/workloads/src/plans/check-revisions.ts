@@ -146,7 +146,8 @@ function* sharedRevisions(calls: readonly RevisionedCall[]): Iterable<string> {
 }
 
 /**
- * Finds stale revisions. A change must be newer than every response before its call began, and a read at least as new.
+ * Finds stale revisions. A change must have a higher revision than every response that arrived before its call began. A
+ * read must have at least the same revision.
  */
 function* tooOld(calls: readonly RevisionedCall[], changes: Changes): Iterable<string> {
   const known: { readonly ended: number; readonly revision: number }[] = [];

@@ -5,8 +5,8 @@ import type { Invariant } from '../workload/invariant.js';
 export type CounterCall = number | 'read';
 
 /**
- * Checks that every read is within the possible range. Amounts are positive, and one with unknown outcome may or may
- * not count.
+ * Checks that every read of the counter is within the possible range. Added amounts are positive. An addition with an
+ * unknown outcome may or may not be included in the sum.
  */
 export function checkCounter(operations: readonly Operation<CounterCall, number>[]): Invariant {
   const findings: string[] = [];

@@ -2,9 +2,9 @@ import type { Transaction } from '@tikv-client/checkers';
 import type { Invariant } from '../workload/invariant.js';
 
 /**
- * Checks that reads of growing lists or counters are totally ordered. If each of two reads is ahead in a different
- * list, they saw two writes in opposite orders. That is a long fork, which no cycle with a single anti-dependency
- * reveals.
+ * Checks that reads of growing lists or counters are totally ordered. If one read saw more of list A and another saw
+ * more of list B, they saw two writes in opposite orders. That anomaly is a long fork. It has two anti-dependencies, so
+ * a search for cycles with only one does not find it.
  */
 export function checkGrowth(history: readonly Transaction[]): Invariant {
   const groups = new Map<string, { readonly id: string; readonly lengths: readonly number[] }[]>();

@@ -1,6 +1,9 @@
 import type { Transaction } from '@tikv-client/checkers';
 
-/** Drops repeated reads of a timestamp that was already read, because they imply nothing about real-time order. */
+/**
+ * Keeps only the first read-only transaction at each timestamp. A later one reads an old snapshot on purpose, so it
+ * need not see the writes that completed before it began.
+ */
 export function newReads(history: readonly Transaction[]): Transaction[] {
   const seen = new Set<bigint>();
   return history.filter(({ outcome, startTs, commitTs }) => {

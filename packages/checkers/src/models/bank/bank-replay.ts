@@ -57,8 +57,8 @@ export class BankReplay {
     let compared = 0;
     for (const step of transaction.steps) {
       if ((step.op !== 'balance' && step.op !== 'add') || step.found === undefined) continue;
-      // A transfer holds the accounts that it changes until it commits, so it must have read the preceding transfer's
-      // result.
+      // No other transfer can change an account between this transfer's read and its commit. So an `add` step must have
+      // found the balance just before the commit timestamp. A plain read sees the balance at the start timestamp.
       const at = step.op === 'add' ? commitTs : transaction.startTs;
       if (at === undefined) continue;
       compared += 1;

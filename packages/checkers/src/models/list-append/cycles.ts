@@ -44,12 +44,13 @@ export function findCycles(
 }
 
 /**
- * Returns a graph whose paths never have two adjacent anti-dependencies. Its node 2n is node n, and its node 2n + 1 is
- * node n reached by an anti-dependency.
+ * Returns a graph whose paths never have two adjacent anti-dependencies. Each node `n` of `graph` becomes two nodes:
+ * `2n + 1` when it is reached by an anti-dependency, and `2n` otherwise. No anti-dependency leaves `2n + 1`.
  *
- * An anti-dependency shows only that the reader started before the writer committed. Any other dependency orders that
- * commit before a later start, which extends the chain. A second anti-dependency does not, because it constrains the
- * writer's start, which may be much earlier than its commit.
+ * Snapshot isolation forbids every cycle of this graph. An anti-dependency shows only that the reader started before
+ * the writer committed. If any other dependency follows, it orders that commit before the start of the next
+ * transaction, so time advances along the path and a cycle is impossible. If a second anti-dependency follows, it
+ * constrains only the writer's start, which may be much earlier than its commit.
  */
 function withoutPairs(graph: Graph): Graph {
   const { of, sizes } = graph.components(withReads | rw);
@@ -59,7 +60,8 @@ function withoutPairs(graph: Graph): Graph {
     const component = of[from] ?? -1;
     if (component !== of[to] || (sizes[component] ?? 0) < 2) continue;
     result.edge(2 * from, kind === rw ? 2 * to + 1 : 2 * to, kind, text);
-    // A path through helper nodes still counts as reached by the anti-dependency.
+    // Leaving a helper node is not a dependency, so after an `order` edge the last dependency is still the
+    // anti-dependency.
     if (kind !== rw) result.edge(2 * from + 1, kind === order ? 2 * to + 1 : 2 * to, kind, text);
   }
   result.freeze();
@@ -85,7 +87,10 @@ function shortestCycles(graph: Graph, kinds: number, through: number): Iterable<
   return best.values();
 }
 
-/** Finds cycles with exactly one anti-dependency, by searching from each one for a return path that has none. */
+/**
+ * Finds cycles with exactly one anti-dependency. For each anti-dependency, it searches for a path from the writer back
+ * to the reader that has no anti-dependency.
+ */
 function singleAntiDependencies(
   dependencies: DependencyGraph,
   anomalies: Anomalies,

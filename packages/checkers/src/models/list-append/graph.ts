@@ -1,4 +1,8 @@
-/** Kinds of edges. `order` and `own` lead through helper nodes; they are allowed in every cycle. */
+/**
+ * The kinds of edge, as bit flags. `time`, `ww`, `wr` and `rw` are dependencies. `order` edges leave helper nodes,
+ * which belong to no transaction and only reduce the number of edges. An `own` edge links the two nodes of a split
+ * transaction (see `DependencyGraph`). Any cycle may contain `order` and `own` edges.
+ */
 export const edgeKinds = { order: 1, own: 2, time: 4, ww: 8, wr: 16, rw: 32 } as const;
 
 export interface Edge {

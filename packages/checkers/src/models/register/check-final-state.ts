@@ -58,8 +58,8 @@ function mayWrite(attempt: Attempt): boolean {
 }
 
 /**
- * Whether a write certainly took effect. A compare-and-swap without a reported result may explain a value, but does not
- * require one.
+ * Whether a write certainly took effect. A compare-and-swap without a reported result may have written the final value,
+ * but its absence from the final state is not a lost write.
  */
 function isAcknowledged({ outcome, op, output }: Attempt): boolean {
   return outcome === 'ok' && (op !== 'compareAndSwap' || output?.swapped === true);

@@ -97,7 +97,8 @@ class ReadChecker {
       if (step.op === 'scan') this.#scan(transaction, step, own);
       if (step.op !== 'get' || step.value === undefined) continue;
       const { key, value, current = false } = step;
-      // A key that is locked but not written is released at a time that the history does not record.
+      // A locking read of a key that the transaction does not write cannot be checked, because the history does not
+      // record when its lock was released.
       const at = current ? (written.has(key) ? commitTs : undefined) : startTs;
       if (own.has(key)) this.#own(transaction, key, value, own.get(key) ?? null);
       else if (at !== undefined) this.#committed(transaction, key, value, at, current);

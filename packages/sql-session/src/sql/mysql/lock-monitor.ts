@@ -11,8 +11,9 @@ import { blockedJobsQuery, isDdl, readTidbWaits, runningQuery } from './tidb-wai
 /** InnoDB serves its lock views from a cache, which it refreshes only when no client has read it for 100 ms. */
 const viewRestMs = 110;
 /**
- * Two processes that poll in alternation would keep that cache stale forever. After this many polls in a row, a process polls
- * only at multiples of `sharedTickMs` on the wall clock, which leaves a common gap.
+ * Two processes that poll in alternation would keep InnoDB's cache stale forever. After this many polls in a row, a
+ * process therefore polls only at multiples of `sharedTickMs` on the wall clock. All processes then pause at the same
+ * time, which lets the cache refresh.
  */
 const eagerPolls = 10;
 const sharedTickMs = 250;

@@ -99,7 +99,8 @@ export class MysqlServer implements SqlServer {
   }
 
   /**
-   * The handshake carries 32 bits of the id. TiDB's ids may have 64, and a proxy in front of TiDB sends a different id.
+   * Returns a connection's `serverId`. On TiDB it queries CONNECTION_ID(), because the id in the handshake is
+   * unreliable: it has only 32 of up to 64 bits, and a proxy in front of TiDB sends a different id.
    */
   async #serverIdOf(
     { driver, socket }: Awaited<ReturnType<typeof dial>>,

@@ -28,11 +28,13 @@ export function readTidbWaits(
     const wait = (kind: LockWait['kind'], blockers: readonly number[] = []): LockWait[] => [
       { waiter: serverIdOf(row['id']), blockers, kind, statement },
     ];
-    // An internal session takes the lock, so no view connects the wait to its caller.
+    // TiDB runs GET_LOCK in an internal session, so no view links the wait to the caller. Assume a wait after one
+    // second.
     if (/^\s*(?:SELECT|DO)\s+GET_LOCK\s*\([^()]*\)[^(]*$/i.test(statement)) return seconds >= 1 ? wait('named') : [];
     if (!isDdl(statement)) return [];
     if (blockedJobs === undefined) return seconds >= silentDdlSeconds ? wait('unknown') : [];
-    // Tests in different schemas run the same text. A later job on the same table queues behind the blocked one.
+    // Match the schema, because concurrent tests run the same SQL in different schemas. Also match jobs by table name,
+    // because this statement may be queued behind a blocked job on the same table.
     const words = new Set(statement.toLowerCase().split(/[^\p{L}\p{N}_$]+/u));
     const lower = (value: SqlValue | undefined): string => String(value).toLowerCase();
     const jobs = blockedJobs.filter(

@@ -29,7 +29,10 @@ export class ScheduleReporter {
     this.#source = source;
   }
 
-  /** The teardown repeats every undo statement, so that it also covers a run that timed out, and reports those that fail. */
+  /**
+   * The options for running the schedule. Each undo statement is also registered with the test's teardown, which runs
+   * even after a timeout. The teardown reports the undo statements that fail, so `onCleanupFailure` skips them.
+   */
   get options(): Pick<RunScheduleOptions, 'allow' | 'onUndo' | 'onCleanupFailure'> &
     Pick<TestContext, 'clock' | 'signal'> {
     const t = this.#t;

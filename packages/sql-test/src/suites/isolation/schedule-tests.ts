@@ -51,13 +51,16 @@ export function scheduleTests(
     );
 }
 
-/** About thirty runs detect a result that differs one time in ten. */
+/**
+ * The limit on reruns. It takes about 30 runs to detect, with 95% probability, a result that differs in one run of ten.
+ */
 const maxReruns = 40;
 const playingMs = 10_000;
 
 /**
- * Reruns a schedule that was just recorded, to detect results that depend on a race. A race needs two sessions, one of
- * which waits. Any other schedule is rerun once. Each run has the test's whole timeout.
+ * Reruns a schedule that was just recorded, to detect results that depend on a race. A race is possible only if a
+ * session waits for a lock, so a schedule with a wait is rerun many times, and any other schedule once. The test's
+ * timeout restarts for each run.
  */
 async function rerun(t: TestContext, reporter: ScheduleReporter, written: Schedule): Promise<void> {
   const waits = written.lines.some(({ variants }) =>

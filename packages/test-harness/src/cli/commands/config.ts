@@ -44,7 +44,7 @@ export const configCommand: CommandDefinition<typeof allSettings> = {
 };
 
 function printConfig({ config, io }: ConfigInvocation): number {
-  // Rejects settings that contradict each other.
+  // Called only for its validation: it throws if the server settings contradict each other.
   chooseServer(config);
   for (const line of describeConfig(allSettings, config)) io.print(line);
   return 0;
@@ -57,7 +57,7 @@ function generate(file: string | undefined, { config, io }: ConfigInvocation): n
     io.print(content.trimEnd());
     return 0;
   }
-  // Rejects an extension that could not be read back.
+  // Called only for its validation: it throws if the harness cannot read a configuration file with this extension.
   parseConfig(file, content);
   try {
     writeFileSync(file, content, { flag: 'wx' });

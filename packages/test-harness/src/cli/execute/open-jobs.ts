@@ -72,7 +72,8 @@ export async function openSqlJobs(source: SqlTests, io: CliIo): Promise<OpenedJo
 export async function openPythonJobs(source: PythonTests, io: CliIo): Promise<OpenedJobs> {
   const { target, timeoutMs, keepFailedSchemas } = source;
   const { host, port, user, password, database, tls, ca, cert, key, serverName } = source.login;
-  // A plugin may log in as another user or at another host. That login needs TLS as much as the first one.
+  // A plugin may open a connection as another user or to another host. That connection inherits the TLS mode and the
+  // CA. It inherits the client certificate and the server name only if the host is the same.
   const openServer = (other: SqlServerOptions): Promise<SqlServer> => {
     addPassword(io, other.user, other.password);
     return openSqlServer({ ...(other.host === host ? { tls, ca, cert, key, serverName } : { tls, ca }), ...other });

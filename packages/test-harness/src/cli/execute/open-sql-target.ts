@@ -10,7 +10,7 @@ import { logIn } from './log-in.js';
 
 /** An open SQL server. Disposing it also stops its proxy, and the server itself if the harness started it. */
 export interface OpenedSqlTarget extends AsyncDisposable {
-  /** A direct route, which network faults do not affect. */
+  /** The server, reached without the proxy, so that network faults do not affect its connections. */
   readonly server: SqlServer;
   readonly injection: FaultInjection;
 }

@@ -25,7 +25,7 @@ export function blameStrayErrors(job: Job): Job {
       const results = await current.run(strays, async () => {
         const found: TestResult[] = [];
         for await (const result of job.run(...how)) found.push(result);
-        // Node reports the rejections that the test's end caused in the next event-loop iteration.
+        // Ending the test can cause unhandled rejections. Node reports them only in the next event-loop iteration.
         await new Promise<void>((resolve) => systemClock.nextTurn(resolve));
         return found;
       });

@@ -21,7 +21,8 @@ export async function loadPositionals<Loaded extends { readonly settings: Settin
     const waiting = wordsOf(args, [builtIn, ...[...loaded.values()].map(({ settings }) => settings)]).filter(
       ({ index, isFlag }) => !isFlag && isFile(args[index]!) && !loaded.has(index),
     );
-    // Only a module can define the flag in front of it, as in `run --my-switch tests.js`.
+    // If every remaining file follows an unknown flag, load the first test module among them. It may define that flag,
+    // as in `run --my-switch tests.js`. Other kinds of file cannot define flags.
     const next = waiting.find(({ isCertain }) => isCertain) ?? waiting.find(({ index }) => isModulePath(args[index]!));
     if (next === undefined) return [...loaded].toSorted(([a], [b]) => a - b).map(([, file]) => file);
     loaded.set(next.index, await load(args[next.index]!));

@@ -125,7 +125,10 @@ function withoutShortPassword(text: string): string {
   );
 }
 
-/** The command line that repeats a run. Each value stays in its source, so that it keeps its precedence. */
+/**
+ * Builds the command line that repeats a run. A value from a flag is written as a flag, and a value from the
+ * environment as a variable assignment, so that each keeps its precedence.
+ */
 function replayOf(
   { name, settings }: CommandDefinition,
   { written }: ResolvedConfig<Settings>,

@@ -4,8 +4,9 @@ import type { Settings } from '../../config/setting.js';
 import { UsageError } from '../usage-error.js';
 
 /**
- * Rejects flags that would have no effect. Throws UsageError for the first one that was given and has a reason. Values
- * from the environment or a file are ignored, because they may be meant for other commands.
+ * Rejects flags that would have no effect. `reasons` maps the key of each such setting to the explanation for the user.
+ * Throws UsageError for the first of these flags that is on the command line. Values from the environment or a file are
+ * ignored, because they may be meant for other commands.
  */
 export function rejectFlags<Rows extends Settings>(
   { written }: Pick<ResolvedConfig<Settings>, 'written'>,

@@ -48,7 +48,8 @@ export function planWorkloadSuite(
     seed: values['run.seed'],
     durationMs: durationMs ?? values['run.timeout'] / 2,
     operations: durationMs === undefined ? Math.max(minOperations, Math.round(nominalOperations * scale)) : undefined,
-    // A real cluster may belong to TiDB, whose data raw keys would corrupt.
+    // Default to transactional keys on a real cluster. TiDB may use that cluster, and raw writes would corrupt its
+    // data.
     mode: values['workload.mode'] ?? (target.kind === 'tikv' && target.addresses !== undefined ? 'txn' : undefined),
   });
   const modes = modesOf(options);

@@ -18,7 +18,10 @@ export async function reportOutcome(outcome: CommandOutcome, outputs: Outputs | 
   return exitCodeOf(outcome);
 }
 
-/** The results of single tests were masked as they arrived. */
+/**
+ * Masks the secrets in an outcome. A test run needs only its command line masked, because each test's result was masked
+ * when the test finished.
+ */
 function maskOutcome(outcome: ResultOutcome, { secrets }: CliIo): ResultOutcome {
   if (outcome.kind === 'comparison') return outcome;
   if (outcome.kind === 'workloads') return { ...outcome, result: maskWorkloads(outcome.result, secrets) };

@@ -3,8 +3,8 @@ import type { Value } from '@tikv-client/checkers';
 import { textOf } from '@tikv-client/workloads';
 
 /**
- * A sample of a file's records, which is halved whenever it grows too large. Membership depends only on the key, so a
- * repeated key keeps its last value.
+ * A sample of a file's records, which is halved whenever it grows too large. A key's hash alone decides whether it is
+ * in the sample. If a sampled key occurs again in the file, the sample therefore has its last value.
  */
 export class KeySample {
   readonly #maxSize: number;

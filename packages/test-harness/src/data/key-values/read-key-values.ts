@@ -63,8 +63,9 @@ async function readerFor(file: string, source: DataSource): Promise<RecordReader
 }
 
 /**
- * TSV has two dialects, and the choice must hold for the whole file. It is the quoted one if a field starts with a quote
- * and the file is not valid in the escaped one.
+ * Detects which of the two TSV dialects a file uses: quoted fields, as spreadsheets write them, or backslash escapes.
+ * One dialect applies to the whole file. A file counts as quoted if a field starts with a quote and parsing the file
+ * with backslash escapes fails.
  */
 async function isQuotedTsv(file: string, open: () => AsyncIterable<Uint8Array>): Promise<boolean> {
   if (!(await hasOpeningQuote(open()))) return false;

@@ -107,8 +107,8 @@ export class PythonProcess {
 
   /** Returns the process's output since the last call. */
   async takeOutput(): Promise<string> {
-    // Output written before a response or an exit is already in the pipes. One notification is read per event-loop
-    // iteration, and a handler sends five.
+    // Output written before a response or an exit is already in the pipes, but may not have been read yet. Yield to the
+    // event loop eight times: each iteration reads one JSON-RPC notification, and a handler sends five.
     for (let turn = 0; turn < 8; turn++) await new Promise<void>((resolve) => this.#clock.nextTurn(resolve));
     const output = this.#output;
     this.#output = '';
@@ -156,7 +156,8 @@ function messageOf(error: unknown): string {
 }
 
 function errorData(error: unknown): unknown {
-  // Treated like a mock connection with no stubbed result, not as a server error that a plugin might expect.
+  // A statement that the recording lacks is reported like a mock statement with no stubbed result. If it were reported
+  // as a server error, a plugin that expects an error could pass by mistake.
   if (error instanceof NotRecordedError) return { unanswered: true };
   if (error instanceof RangeError) return { wrongCall: true };
   return error instanceof SqlError

@@ -24,7 +24,7 @@ export interface PythonRunOptions {
   readonly python?: string | undefined;
   /** The server that handlers connect to. Without it, they get mock connections. */
   readonly server?: SqlServer | undefined;
-  /** The route for handlers that declare faults. Without it, they are skipped. */
+  /** The server for handlers that declare faults, with the faults to inject. Without it, those handlers are skipped. */
   readonly injection?: FaultInjection | undefined;
   /** Names a temporary schema for each handler. By default, all handlers use the schema of the context. */
   readonly schemaOf?: ((handler: string) => string) | undefined;

@@ -91,8 +91,9 @@ function sectionOf(test: TestResult, change: TestChange | undefined): TimelineSe
 }
 
 /**
- * The index of the statement at which a test failed, or -1. A test in code does not name one, so this is then the last
- * statement that completed before the failure.
+ * The index of the statement at which a test failed, or -1. The failure of a test written in code does not identify a
+ * statement. In that case this returns the statement in flight for a timeout, and otherwise the last statement that
+ * completed before the failure.
  */
 function failedStatement({ failure, statements, statementsLeftOut }: TestResult): number {
   if (failure?.statement !== undefined) return failure.statement;

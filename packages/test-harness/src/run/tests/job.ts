@@ -5,8 +5,8 @@ export interface Job {
   /** Unique within a run. */
   readonly id: string;
   /**
-   * Whether the job must run alone. A `partly` exclusive job runs twice: with the others, then alone for its exclusive
-   * part.
+   * Whether the job must run alone. A `partly` exclusive job is run twice: first concurrently with the other jobs, then
+   * alone. A Python file uses the second run for its handlers that inject faults.
    */
   readonly exclusive: boolean | 'partly';
   /** `round` counts the repetitions from 0. */

@@ -113,7 +113,7 @@ class EtcdTransaction implements TransactionHandle {
     const [from, to] = [textOf(start), textOf(end)];
     const own = [...this.#writes.keys()].filter((key) => key >= from && key < to);
     const found = await this.#reads.scan(start, end, limit + own.length);
-    // A full page may be followed by keys that were not read.
+    // If the page is full, etcd may hold more keys after its last one. Merge only the buffered writes up to that key.
     const last = found.length === limit + own.length ? found.at(-1) : undefined;
     const seen = own.filter((key) => last === undefined || key <= textOf(last.key));
     return this.#merged(found, new Set([...found.map(({ key }) => textOf(key)), ...seen])).slice(0, limit);

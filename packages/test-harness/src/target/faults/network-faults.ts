@@ -36,7 +36,8 @@ const catalogue: Readonly<Record<string, NetworkFault>> = {
 };
 
 /**
- * `lost-answers` drops the response to requests that contain `commit`, or by default to each connection's next request.
+ * Returns the faults that a proxy can inject. `lost-answers` drops the response to a request that contains the text
+ * `commit`. If `commit` is undefined, it drops the next response on each connection.
  */
 export function networkFaults(connections: ConnectionFaults, commit?: string): TargetFaults {
   const active = new Set<ProxyMode>();

@@ -2,7 +2,7 @@ import type { SqlServer } from '@tikv-client/sql-session';
 import type { TargetFaults } from '@tikv-client/workloads';
 import { networkFaultNames, processFaultNames } from '@tikv-client/workloads/internal';
 
-/** A route to a SQL server, and the faults that can be injected into it. */
+/** A SQL server, reached through a proxy if network faults need one, and the faults that can be injected into it. */
 export interface FaultInjection {
   readonly server: SqlServer;
   readonly faults: TargetFaults;

@@ -29,7 +29,7 @@ export async function openClient(
 ): Promise<OpenedClient> {
   const { createTikvClient } = await import('tikv-client');
   const { interceptors, atomic, timeoutMs } = options;
-  // With version 1 the client detects the version, so that stores with TTL work too.
+  // For API version 1, let the client detect the version, so that stores with TTL enabled work too.
   const version = apiVersion === 2 ? { apiVersion: 'v2' as const, keyspace } : {};
   const client = await createTikvClient(
     { pd: [...pd], timeoutMs, raw: { atomic }, tls, ...version },
