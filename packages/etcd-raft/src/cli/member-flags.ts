@@ -10,8 +10,8 @@ export function readFlags(io: Pick<CommandProcess, 'args' | 'environment'>): Pro
 }
 
 /**
- * Release 0.2 ignored some keys that take effect here, so a member may be running without them. Applying them must neither keep
- * it from starting nor separate it from its data.
+ * Reads the flags of a configuration file. Release 0.2 ignored some keys that now take effect. Such a key must not keep
+ * an existing member from starting, or make it use another data directory.
  */
 async function flagsInFile(parse: ParseReading<FlagName>, file: string): Promise<GivenFlags> {
   const all = preferExact(parse('exact', serverConfig), parse('repaired', serverConfig));

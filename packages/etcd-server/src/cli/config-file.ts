@@ -14,7 +14,7 @@ export interface FileFlags {
 export interface FileReadings {
   /** With the file's own spaces, as etcd reads it. */
   readonly exact: () => FileFlags;
-  /** With plain spaces for the Unicode ones that copying from a web page leaves. */
+  /** The file with Unicode spaces, which copying from a web page leaves, replaced by plain ones. */
   readonly repaired: () => FileFlags;
   /** As release 0.2 read it: UTF-8 with invalid bytes replaced, only lower-case keys, and no `socket-options`. */
   readonly earlier: () => FileFlags;
@@ -30,7 +30,10 @@ const sections = new Map<string, (key: string) => string>([
   ['socket-options', (key) => `socket-${key}`],
 ]);
 
-/** A member that has been running without one of these would lose its peers or its keys if the key took effect. */
+/**
+ * Keys that count only in lower case. Release 0.2 ignored other spellings, and applying them now could make a member
+ * lose its peers or its data.
+ */
 const lowerCaseOnly: ReadonlySet<string> = new Set(['force-new-cluster', 'engine']);
 
 /** etcd applies or rejects an empty string for these keys. It treats other empty strings as unset. */
@@ -136,7 +139,7 @@ export function flagsOfFile(text: string, keys: KeySet = 'all keys', table: Flag
 function asFlag(value: unknown, kind: FlagKind): string {
   const text = String(value);
   if (kind === 'boolean') return olderBooleans.get(text.toLowerCase()) ?? text;
-  // The source keeps the digits that a double would round.
+  // Use the number's source text, because parsing it to a double would round large integers.
   const number = (value instanceof Unquoted && /^-?[\d_]+$/.test(value.source) ? value.source : text).replaceAll(
     '_',
     '',

@@ -93,7 +93,7 @@ function logOf(values: GivenFlags['values'], io: CommandProcess, command: string
   const { logger } = values;
   if (logger === 'capnslog') throw new FlagError('--logger=capnslog is removed in v3.5');
   if (logger !== 'zap') throw new FlagError(`unknown logger option ${JSON.stringify(logger)}`);
-  // systemd units and scripts can leave them empty: --log-level=${LEVEL}.
+  // An empty value means the default, because systemd units and scripts pass --log-level=${LEVEL} with LEVEL unset.
   const level = serverLogLevel(values['log-level'] || 'info');
   const format = values['log-format'] || 'json';
   if (level === undefined) throw new FlagError(`unrecognized level: ${JSON.stringify(values['log-level'])}`);

@@ -57,7 +57,7 @@ export function healthEndpoints(deps: HealthEndpointsDeps): HttpHandler {
       }
     }
     metrics.recordHealth(reason === '');
-    // etcd sets no content type here, so Go sends that of plain text.
+    // etcd sets no content type here, so Go defaults to text/plain.
     const type = { 'content-type': 'text/plain; charset=utf-8' };
     return { ...json(reason === '' ? 200 : 503, { health: String(reason === ''), reason }), headers: type };
   };

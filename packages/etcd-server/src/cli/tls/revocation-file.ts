@@ -14,7 +14,7 @@ export class RevocationFile {
     this.#path = path;
   }
 
-  /** Rejects if the client's certificate, which comes first, or an issuer is revoked, or any list cannot be read. */
+  /** Rejects if a certificate of the chain is revoked, or if a list cannot be read. The client's comes first. */
   async check(certificates: readonly X509Certificate[]): Promise<void> {
     const bytes = await readFile(this.#path);
     if (this.#bytes?.equals(bytes) !== true) {
@@ -45,7 +45,7 @@ const sequenceTag = 0x30;
 function splitLists(bytes: Buffer): Buffer[] {
   const lists: Buffer[] = [];
   let rest = bytes;
-  // DER is a sequence with a binary length. Text can start with the same byte, which is the digit 0.
+  // A text file can also start with the sequence tag, which is the digit 0. The next bytes tell the two apart.
   while (rest[0] === sequenceTag && rest.length > 2 && (rest[1]! > 0x80 || rest[2] === sequenceTag)) {
     const { end } = elementBounds(rest, 0);
     if (end > rest.length) throw new Error('a certificate revocation list is incomplete');
@@ -58,7 +58,8 @@ function splitLists(bytes: Buffer): Buffer[] {
   if (boundaries.length !== 2 * blocks.length) throw new Error('a certificate revocation list is incomplete');
   // The library also reads hex and bare base64, and throws for anything else.
   if (blocks.length === 0 && lists.length === 0) return [Buffer.from(new X509Crl(bytes).rawData)];
-  // Text between PEM blocks is a comment. Every list in DER has a zero byte, at the start of its signature.
+  // Text between PEM blocks is ignored, so a list in DER must not hide there. Such a list always contains a zero byte,
+  // at the start of its signature.
   if (rest.includes(0)) throw new Error('a certificate revocation list in DER follows other data');
   return [...lists, ...blocks.map(([, base64]) => Buffer.from(base64!, 'base64'))];
 }

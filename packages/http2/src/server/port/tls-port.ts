@@ -47,7 +47,7 @@ export class TlsPort {
   /** Runs the handshake. Calls `onSecured` if the client is admitted, and otherwise reports why it is not. */
   accept(raw: Socket, onSecured: (socket: TLSSocket) => void): void {
     const { clock, logger, handshakeTimeoutMs } = this.#deps;
-    // A closed socket has no address.
+    // Read the peer's address now, because it is no longer available once the socket has closed.
     const host = hostOf(raw);
     const peer = formatAddress(host, raw.remotePort ?? 0);
     const context = this.#context.current();
@@ -115,7 +115,7 @@ function untrusted(certificate: X509Certificate | undefined, cause: Error): Erro
   return 'code' in cause ? Object.assign(error, { code: cause.code }) : error;
 }
 
-/** Node returns undefined for an empty name. */
+/** Quotes a certificate's subject or issuer. Node returns undefined for an empty one. */
 function quoted(name: string | undefined = ''): string {
   return JSON.stringify(name.slice(0, 200).replaceAll('\n', ','));
 }
