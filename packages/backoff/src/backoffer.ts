@@ -87,7 +87,7 @@ export class Backoffer {
    * 1. A `ClusterMismatchError` that is, or caused, the reason.
    * 2. `signal.reason`, if the signal is aborted.
    * 3. The reason itself, in a no-op backoffer.
-   * 4. `RetriesExhaustedError` if the budget is spent, or the reason itself if no kind can be blamed.
+   * 4. `RetriesExhaustedError` if the budget is spent, or the reason itself if `longestSleepKind` is undefined.
    * 5. `DeadlineExceededError`, without sleeping, if the sleep would reach the deadline.
    * 6. `signal.reason`, if the signal is aborted during the sleep, which is then not charged.
    * 7. `InterruptedError`, after the sleep.
@@ -152,8 +152,8 @@ export class Backoffer {
   }
 
   /**
-   * Creates a child for one part of the operation. It has the same totals, restarted curves, and its own cancellation
-   * below this one's.
+   * Creates a child for one part of the operation. It starts with the same totals and with restarted curves. It can be
+   * cancelled on its own, and is also cancelled with this backoffer.
    */
   fork(): Backoffer {
     const controller = new AbortController();
@@ -170,8 +170,9 @@ export class Backoffer {
   }
 
   /**
-   * Charges this backoffer with what a descendant has slept, so that parallel parts cost the time of one and not the sum. Does
-   * nothing unless `child` descends from this one. Kinds used only by the child are charged but cannot be blamed.
+   * Charges this backoffer with what a descendant has slept, so that parallel parts cost the time of one part instead
+   * of their sum. Does nothing unless `child` descends from this backoffer. Kinds that only the child used count
+   * against the budget, but are never the reason of a `RetriesExhaustedError`.
    */
   updateUsingForked(child: Backoffer): void {
     for (let ancestor = child.#parent; ancestor !== undefined; ancestor = ancestor.#parent) {
