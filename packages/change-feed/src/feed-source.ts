@@ -120,7 +120,8 @@ async function watch<K, V>(
         return await start(after, protection);
       } catch (error) {
         if (!isFirst || !(error instanceof TooLargeError) || locks === undefined) throw error;
-        // The locks of a large transaction whose client has crashed would overflow every scan.
+        // A crashed client's large transaction leaves locks that would overflow the buffer in every scan. Resolve such
+        // locks, and try once more.
         if (!(await locks.resolveAbandoned(bounds, limits))) throw error;
       }
     }

@@ -19,7 +19,7 @@ export function errorVerdict(error: cdcpb.Error, address: string): Error | FeedR
   if (error.serverIsBusy !== undefined) return 'serverIsBusy';
   if (error.congested !== undefined) return 'congested';
   if (error.duplicateRequest !== undefined) return 'duplicateRequest';
-  // Stores also use this one for every error that has no field.
+  // Stores also report `regionNotFound` for every error that has no dedicated field.
   return 'regionNotFound';
 }
 

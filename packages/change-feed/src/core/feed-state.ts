@@ -44,8 +44,10 @@ export function isLateChange(error: unknown): boolean {
 /**
  * What a feed has received, and what it may deliver. It does no I/O.
  *
- * When memory runs out, it drops the newest changes and sets a ceiling below them. Once all parts have reached the
- * ceiling, the feed is full: it needs no registrations until the buffer is empty, and then continues from the ceiling.
+ * When the buffer limit is exceeded, it drops the newest changes and sets a *ceiling*: a timestamp just below them,
+ * above which changes are discarded. Once every part of the range (see `RangeTable`) is resolved up to the ceiling, the
+ * feed is *full*. It then needs no registrations until the consumer has emptied the buffer, and continues from the
+ * ceiling.
  */
 export class FeedState {
   readonly table: RangeTable;

@@ -122,14 +122,18 @@ export class Matcher {
     this.#held = this.#held.filter(({ startTs }) => startTs < ceiling);
   }
 
-  /** The prewrites without an outcome whose transactions started up to `maxTs`. Rows may be accepted between two steps. */
+  /**
+   * Yields the prewrites without an outcome whose transactions started at or before `maxTs`. The matcher may accept
+   * more rows while the iteration is suspended.
+   */
   *openPrewrites(maxTs: bigint): Generator<{ readonly key: string; readonly startTs: bigint }, void> {
     for (const prewrite of this.#prewrites.values()) if (prewrite.startTs <= maxTs) yield prewrite;
   }
 
   /**
-   * After the scan, rows arrive in order and a key has one lock at a time. A new prewrite then replaces one whose rollback
-   * the store has not reported.
+   * The key of a prewrite in `#prewrites`. During the scan, one key can have prewrites of several transactions, so the
+   * id includes the start timestamp. After the scan, rows arrive in order and a key has one lock at a time. The id is
+   * then the key alone, so that a new prewrite replaces an older one whose rollback the store has not reported.
    */
   #idOf(startTs: bigint, key: string): string {
     return this.#isInitialized ? key : `${startTs.toString(16)}:${key}`;
@@ -157,7 +161,7 @@ export class Matcher {
     let isAmbiguous = false;
     if (known !== undefined) {
       if (generation < known.generation) return;
-      // An empty value counts like any other. Stores send no row for a lock that is rewritten without its value.
+      // An empty value is a real value here, because stores send no row for a lock that is rewritten without its value.
       const conflicts = known.isAmbiguous || known.value !== value;
       isAmbiguous = !this.#isInitialized && generation === known.generation && conflicts;
     }
@@ -173,8 +177,8 @@ export class Matcher {
       if (prewrite !== undefined) this.#forget(id);
       if (commit !== undefined) this.#commit(outcome, commit, prewrite);
     } else if (commit !== undefined && prewrite !== undefined) {
-      // Live rows are in order, so the scan cannot bring a newer value. Matching now keeps a long scan from piling up
-      // values that the buffer cannot evict.
+      // Live rows are in order, so the scan cannot bring a newer value and the commit can be matched now. Waiting for
+      // the end of a long scan would accumulate prewrite values, which cannot be evicted.
       this.#forget(id);
       this.#commit(outcome, commit, prewrite);
       this.#hold({ startTs, key, commit: undefined });
@@ -214,7 +218,8 @@ export class Matcher {
     const open = [...this.#prewrites.values()];
     this.#prewrites.clear();
     this.#bytes = 0;
-    // If the wrong one of a key's prewrites is kept, the other's commit causes a new registration.
+    // From now on a key has one prewrite, so keep the newest. If a dropped one commits after all, its value is missing,
+    // and the region is registered again.
     for (const prewrite of open) {
       if (prewrite.startTs > (this.#prewrites.get(prewrite.key)?.startTs ?? -1n)) this.#keep(prewrite.key, prewrite);
     }

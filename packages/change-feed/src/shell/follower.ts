@@ -34,7 +34,10 @@ class CallbackFailure extends Error {}
 /** How long the hold of a consumer without `protect` outlives a crash. */
 const temporaryTtlSeconds = 300n;
 const removalTimeoutMs = 5000;
-/** A collector that ignores holds overtakes every copy that takes longer than its retention. */
+/**
+ * Give up after this many consecutive copies were lost to garbage collection. A collector that ignores holds destroys
+ * the snapshot of every copy that takes longer than its retention.
+ */
 const maxLostCopies = 3;
 const outageCodes: ReadonlySet<string> = new Set([
   'DEADLINE_EXCEEDED',
@@ -50,7 +53,10 @@ export class Follower<C> {
   readonly #deps: FeedDeps;
   /** The timestamp that the copy has reached, or the reason why a new copy is needed. */
   #next: bigint | CopyReason;
-  /** An earlier process may have applied changes that it did not save. They were all committed before this timestamp. */
+  /**
+   * The timestamp from which the copy equals a snapshot, so that `onSynced` may be called. An earlier process may have
+   * applied changes beyond its saved position, and all of them were committed before this timestamp.
+   */
   #exactFrom: bigint | undefined;
   #protection: Protection | undefined;
   /** Failures since the feed last delivered a batch. */
@@ -78,7 +84,8 @@ export class Follower<C> {
     const next = this.#next;
     const now = await this.#deps.getTimestamp(this.#limits());
     const after = typeof next === 'bigint' ? next : now;
-    // `watch` rejects this too, but by then the hold would have left the last valid position.
+    // `watch` also rejects a future timestamp, but by then the hold would already have moved there, and would no longer
+    // protect the last valid position.
     if (after > now) throw new FutureTimestampError(after, now);
     this.#exactFrom ??= now;
     const protection = await this.#protect(after);
@@ -195,7 +202,10 @@ export class Follower<C> {
     if (earlier > 0) await clock.sleep(retryDelayMs('serverIsBusy', earlier, random.next()), this.#parts.signal);
   }
 
-  /** The consumer owns the hold, and not its feed, because a copy needs it even after the feed has failed. */
+  /**
+   * Sets the hold. It belongs to the consumer instead of the feed, because a copy needs it even after the feed has
+   * failed.
+   */
   async #protect(timestamp: bigint): Promise<Protection> {
     if (this.#protection === undefined) {
       const options = this.#parts.protect ?? {

@@ -2,7 +2,10 @@ import type { FeedDeps, FeedLocks } from '../api/feed-deps.js';
 import { toBytes } from '../core/stored-change.js';
 import type { StoreStream, Subscription } from './store-stream.js';
 
-/** Longer than the 3 s TTL of a small transaction's locks. */
+/**
+ * A region counts as stalled once its resolved timestamp has not advanced for this long. It exceeds the 3 s TTL of a
+ * small transaction's locks.
+ */
 const stalledMs = 4000;
 /** How often the open prewrites of a region that advances are checked. */
 const checkIntervalMs = 30_000;
@@ -25,8 +28,8 @@ export class LockSweeper {
   readonly #locks: FeedLocks;
   readonly #reopen: (stream: StoreStream, error: Error) => void;
   /**
-   * When a lock or a failed request last explained a stall. Stores report regions in groups, so one in any region
-   * counts.
+   * When a sweep last found a possible cause of a stall: a lock, or a failed request. Stores report one resolved
+   * timestamp for a group of regions, so a cause in any region can explain a stall in the others.
    */
   #explainedAt = -Infinity;
   #isRunning = false;
@@ -68,7 +71,8 @@ export class LockSweeper {
       if (now - this.#explainedAt < stuckMs) {
         logger.warn('change feed is held back', { regionId: region.id, resolvedTs: registration.reportedTs });
       } else {
-        // The key may be outside the range. The store reads its locks again once the region has no subscriber.
+        // The store's CDC service probably tracks a lock that no longer exists, perhaps on a key outside the watched
+        // range. Reopen the stream, because the store reloads a region's locks once the region has no subscriber.
         this.#reopen(stream, new Error(`region ${region.id} has stood still for ${stuckMs} ms without a lock`));
       }
     }
@@ -82,7 +86,7 @@ export class LockSweeper {
     try {
       if (isStalled) {
         logger.debug('change feed resolves the locks of a region that stands still', { regionId, resolvedTs });
-        // The whole region: up to TiKV 7.5, locks outside the watched range hold the timestamp back too.
+        // Cover the whole region: up to TiKV 7.5, locks outside the watched range hold the resolved timestamp back too.
         if (await this.#locks.resolveAbandoned({ start, end }, limits)) this.#explainedAt = clock.monotonic();
       }
       const open = new Set<bigint>();

@@ -189,7 +189,8 @@ export class Puller {
     const hasMoved = reason === 'epochNotMatch' || reason === 'notLeader';
     if (hasMoved && registration.matcher.isInitialized) registration.part.retry = noRetry;
     const retry = this.#registrar.retryOf([registration.part], reason);
-    // A registration names no store, so another store that has taken over the address rejects it like any follower.
+    // After repeated failures, look up the store's address again. A registration carries no store id, so if another
+    // store has taken over the address, it only responds with a region error, as a follower would.
     if (kind !== 'unknown' && retry.failures > 1) void cache.stores.resolve(stream.store);
     const level = kind === 'unknown' || retry.failures % warnAfterFailures === 0 ? 'warn' : 'debug';
     logger[level]('change feed registers a region again', { reason, failures: retry.failures, ...place });

@@ -12,9 +12,9 @@ export interface VerifierListener {
 const lookupTimeoutMs = 10_000;
 
 /**
- * Checks finished scans against the GC safe point. A store never does, and silently omits what has been collected. The
- * safe point only rises, so a scan was complete if a lookup that began after it finds the safe point at or below its
- * checkpoint. Scans that end during one lookup share the next.
+ * Checks finished scans against the GC safe point. A store does not check that, and silently omits versions that have
+ * been collected. The safe point only rises, so a scan was complete if a lookup that began after the scan ended finds
+ * the safe point at or below the scan's checkpoint. Scans that end during one lookup share the next lookup.
  */
 export class ScanVerifier {
   readonly #deps: FeedDeps;

@@ -23,7 +23,10 @@ export interface StreamListener {
   onEnd(stream: StoreStream, status: Status): void;
 }
 
-/** It enables batched resolved timestamps and the check of the cluster id, and every supported store accepts it. */
+/**
+ * The TiCDC version that the feed reports to stores. It enables batched resolved timestamps and the check of the
+ * cluster id, and every supported store accepts it.
+ */
 const ticdcVersion = '6.5.0';
 /** A store runs six scans at a time. More requests than this would only fill a queue that other feeds share. */
 const maxScans = 32;
