@@ -313,7 +313,10 @@ function isValueCodec(codec: unknown): boolean {
   return typeof encode === 'function' && typeof decode === 'function';
 }
 
-/** A custom value codec may have a member called `key`, as one that encrypts does. */
+/**
+ * Whether the argument is a `TupleLayout`. A member called `key` is not enough, because a custom value codec, such as
+ * an encrypting one, may have it too.
+ */
 function isLayout<V>(codec: ViewCodec<V>): codec is TupleLayout<TupleKey, V> {
   return typeof codec === 'object' && codec !== null && 'key' in codec && !isValueCodec(codec);
 }

@@ -126,6 +126,7 @@ function decodeTyped(types: readonly TupleType[], bytes: Uint8Array): TupleKey {
 
 function valueOf(type: TupleType, element: TupleElement | undefined): unknown {
   if (type === 'integer') return typeof element === 'bigint' ? Number(element) : undefined;
-  // Other languages can store these. They would not encode to the same key, so pagination would skip or repeat entries.
+  // Reject -0 and NaN, which clients in other languages can store. They would not encode back to the same key, so
+  // pagination would skip or repeat entries.
   return Object.is(element, -0) || Number.isNaN(element) ? undefined : element;
 }
