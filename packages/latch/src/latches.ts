@@ -201,7 +201,7 @@ function findNode(slot: Slot, key: Uint8Array): LatchNode | undefined {
   return slot.nodes.find((node) => compareKeys(node.key, key) === 0);
 }
 
-/** A remembered key must not keep the buffer of a finished transaction alive. */
+/** Replaces a node's key with a copy, so that a remembered key does not keep a finished transaction's buffer alive. */
 function replaceKey(slot: Slot, node: LatchNode): void {
   slot.nodes[slot.nodes.indexOf(node)] = { ...node, key: new Uint8Array(node.key) };
 }
