@@ -12,7 +12,8 @@ interface RegionResponse {
 }
 
 /**
- * Prepares itself for `JSON.stringify` only on demand, because the region cache loads hundreds of thousands of these.
+ * A region from PD. It converts itself for `JSON.stringify` only when that is called, because the region cache loads
+ * hundreds of thousands of regions.
  */
 class KnownRegion implements RegionInfo {
   readonly meta: metapb.Region;

@@ -60,7 +60,7 @@ export function checkServicePoint(args: UpdateServiceGcSafePointArgs): void {
   checkNames('args', args, servicePoint);
   if (typeof args.serviceId !== 'string') throw InvalidArgumentError.of('serviceId', 'a string', args.serviceId);
   checkPathName('serviceId', args.serviceId);
-  // PD would store it under the collector's key, without the checks for that service.
+  // PD would strip the slashes and overwrite the safe point of `gc_worker`, bypassing the checks for that service.
   if (args.serviceId.includes('/') && /^\/*gc_worker\/*$/.test(args.serviceId))
     throw InvalidArgumentError.of('serviceId', "a name that PD does not resolve to 'gc_worker'", args.serviceId);
   checkTimestamp('safePoint', args.safePoint, 0n);

@@ -33,7 +33,8 @@ export class GcSafePointCalls {
     checkServicePoint(args);
     const { serviceId, ttlSeconds, safePoint } = args;
     const fields = { serviceId: new TextEncoder().encode(serviceId), TTL: ttlSeconds, safePoint };
-    // The collector's entry is the transaction safe point. Those of other services only hold it back.
+    // Only the collector's service safe point must not lie in the future, because it acts as the transaction safe
+    // point. The safe points of other services can only hold it back.
     const { minSafePoint } = await this.#ifPast(serviceId === collectorServiceId ? safePoint : 0n, options, (limits) =>
       this.#caller.callWithin(pdMethods.UpdateServiceGCSafePoint, fields, limits),
     );

@@ -13,7 +13,10 @@ const statuses: ReadonlyMap<number, OperatorStatus> = new Map([
   [pdpb.OperatorStatus.RUNNING, 'running'],
 ]);
 
-/** PD rounds its percentage up: in a larger request, one failure would still count as 100. */
+/**
+ * Regions per scatter request. PD rounds the percentage of accepted regions up, so a larger request with one failure
+ * would still be reported as 100%.
+ */
 const regionsPerScatter = 100;
 
 /** What a split key must be, for error messages. */

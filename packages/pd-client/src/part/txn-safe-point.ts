@@ -38,8 +38,9 @@ export async function advanceTxnSafePoint(
   const { minSafePoint, serviceId } = await moveCollector(target);
   if (minSafePoint >= target) return jsonReady({ oldTxnSafePoint, newTxnSafePoint: target, blockerDescription: '' });
   const newTxnSafePoint = minSafePoint > oldTxnSafePoint ? minSafePoint : oldTxnSafePoint;
-  // PD ignores a service safe point below the minimum. Left at the target, the collector would become that minimum when the blocking
-  // service goes away, and history that still exists could no longer be protected.
+  // Move the collector's service safe point back from the target. Otherwise it would become the minimum once the
+  // blocking service goes away. PD ignores a service safe point below the minimum, so history that still exists could
+  // no longer be protected.
   await moveCollector(newTxnSafePoint);
   const blockerDescription = `service ${new TextDecoder().decode(serviceId)}`;
   return jsonReady({ oldTxnSafePoint, newTxnSafePoint, blockerDescription });

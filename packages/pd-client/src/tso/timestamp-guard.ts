@@ -32,8 +32,8 @@ export class TimestampGuard {
   }
 
   /**
-   * Validates a response. Throws `TimestampFallbackError`, or `PdError` for a malformed one, and leaves the guard
-   * unchanged.
+   * Validates and accepts a response. Throws `TimestampFallbackError`, or `PdError` for a malformed response, and in
+   * that case leaves the guard unchanged.
    * @param floor The highest timestamp from any stream when the request was sent. The response must also exceed that.
    */
   accept(result: TsoResult, floor = 0n): TimestampRange {
