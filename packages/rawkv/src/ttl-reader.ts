@@ -4,7 +4,10 @@ import type { RegionRequester } from '@tikv-client/region-request';
 import type { CallLimits } from '@tikv-client/runtime';
 import { throwIfFailed } from './raw-error.js';
 
-/** Two TTLs for no pairs. A store rejects it before it writes anything, and the error shows whether TTL is enabled. */
+/**
+ * An invalid `RawBatchPut`, with two TTLs and no pairs. A store rejects it before it writes anything, and the error
+ * shows whether TTL is enabled.
+ */
 const probe = { context: undefined, pairs: [], cf: '', ttl: 0n, forCas: false, ttls: [1n, 1n] };
 const ttlDisabled = /ttl is not enabled/i;
 const ttlEnabled = /length of ttls/i;

@@ -4,8 +4,9 @@ import { InvalidArgumentError } from '@tikv-client/errors';
 export type RawWrite = 'put' | 'delete';
 
 /**
- * A store decodes these writes as transaction records when it applies them, and panics on raw keys and values (TiKV's
- * `resolved_ts` component). It ignores deletes in `write`.
+ * The column families in which each kind of write can crash a store. TiKV's `resolved_ts` component decodes these
+ * writes as transaction records when they are applied, and panics on raw keys and values. It ignores deletes in
+ * `write`.
  */
 const fatalFamilies: Readonly<Record<RawWrite, readonly string[]>> = { put: ['lock', 'write'], delete: ['lock'] };
 

@@ -8,7 +8,7 @@ export type RawRoute = Required<Pick<SendOptions, 'replicaRead' | 'matchLabels'>
 const toLeader: RawRoute = { replicaRead: undefined, matchLabels: undefined };
 const kinds: ReadonlySet<unknown> = new Set(['leader', 'follower', 'mixed', 'learner', 'preferLeader']);
 
-/** Throws `InvalidArgumentError`. */
+/** Validates the replica options of a read. Throws `InvalidArgumentError`. */
 export function toRoute(options: RawReadOptions | undefined): RawRoute {
   const replicaRead = options?.replicaRead;
   const labels: unknown = options?.matchLabels;

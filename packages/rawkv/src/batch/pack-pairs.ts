@@ -44,7 +44,7 @@ export function packPairs(pairs: readonly RawPutPair[], commonTtl: bigint, limit
   };
 }
 
-/** Throws `InvalidArgumentError`. */
+/** Validates and copies the keys. Throws `InvalidArgumentError`. */
 export function packKeys(keys: readonly Bytes[], maxKeyBytes: number): ByteList {
   const given = toList(keys, 'keys');
   const copies = new ByteList(given.length);
