@@ -131,7 +131,8 @@ export class Lookups {
   }
 
   /**
-   * Queries the store of a region's leader. The result is not cached, because stores may have reported a newer leader.
+   * Queries PD for the id of the store that leads a region. The result is not cached, because stores may have reported
+   * a newer leader than PD knows.
    */
   leaderOf(id: bigint): Promise<bigint | undefined> {
     let load = this.#leaderFlights.get(id);

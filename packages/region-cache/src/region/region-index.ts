@@ -29,8 +29,9 @@ export type InsertResult =
 /**
  * Indexes regions by key and by id. It is pure: callers pass the monotonic time as `now`, and randomness as `Random`.
  *
- * An invalid entry stays until a newer one replaces it. Its boundaries show which keys one reload will cover, and its
- * invalidation reason shows where the successor starts.
+ * An invalid entry stays until a newer one replaces it or an eviction round drops it. Its boundaries show which keys
+ * one reload will cover. If it was invalidated for having no leader, its replacement starts with the next replica as
+ * the presumed leader.
  */
 export class RegionIndex {
   readonly #options: RegionIndexOptions;

@@ -24,9 +24,9 @@ export interface SyncFlags {
   reloadOnAccess: boolean;
   /** Accesses do not extend the entry's TTL. */
   expireAfterTtl: boolean;
-  /** The next round of the collector turns this into `reloadReady`. */
+  /** The next eviction round (`RegionIndex.collect`) turns this into `reloadReady`. */
   delayedReload: boolean;
-  /** The next access reloads the region (set by the collector). */
+  /** The next access reloads the region. An eviction round sets it. */
   reloadReady: boolean;
 }
 
@@ -125,7 +125,7 @@ export class Region {
     return key > this.start && (this.end === '' || key <= this.end);
   }
 
-  /** Whether the key ranges of this region and the other overlap. */
+  /** Whether this region overlaps the range from `start` to `end` (latin1). */
   overlaps(start: string, end: string): boolean {
     return (this.end === '' || start < this.end) && (end === '' || this.start < end);
   }

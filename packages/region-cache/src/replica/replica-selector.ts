@@ -142,9 +142,9 @@ export class ReplicaSelector {
   /** @deprecated Pass `estimated` instead of the time. */
   canFastRetry(index: number, now: number): boolean;
   /**
-   * Whether to retry without a backoff after a busy response from `index`. That is not so if the leader is required and
-   * must be retried anyway. `estimated` means that the store reported its wait, which a request with a busy threshold
-   * does not wait out.
+   * Whether to retry without a backoff after a busy response from `index`. It is false if the request needs the leader
+   * and the leader is still a candidate, because the retry would go straight back to it. `estimated` means that the
+   * store reported an estimated wait. A request with a busy threshold then moves to another replica instead of waiting.
    */
   canFastRetry(index: number, estimated: boolean): boolean;
   canFastRetry(index: number, estimated: boolean | number): boolean {
@@ -240,8 +240,8 @@ export class ReplicaSelector {
       return this.#idleReplica(now) ?? { index: leader, replica, replicaRead: false };
     }
     const probe = this.#best({ replicaRead: 'leader', preferences: noPreferences });
-    // A probe is not a replica read, so a follower responds with a leader hint. After a short timeout, any replica may
-    // serve the read.
+    // The attempt on a follower is not a replica read, so the follower responds with a leader hint. The exception is a
+    // read for which the leader exceeded the caller's short timeout: any replica may then serve it.
     if (probe !== undefined) return { ...probe, replicaRead: this.#options.read && trial.has('deadline') };
     // No other replica can confirm whether the busy leader still leads, so retry it instead of dropping the region.
     if (!trial.remove('suspect') || !this.#leads(leader)) return undefined;

@@ -19,7 +19,7 @@ export interface StoreCacheOptions {
   readonly recoveryIntervalMs: number;
   /** Longest interval between lookups of a down store's address. The first intervals are shorter. */
   readonly resolveIntervalMs: number;
-  /** How often stores marked for a check are looked up, and slow marks fade. */
+  /** Interval at which stores marked for a check are looked up, and at which the scores of slow stores decay. */
   readonly checkIntervalMs: number;
   /** Timeout of one store lookup. */
   readonly loadTimeoutMs: number;
@@ -262,7 +262,10 @@ export class StoreCache {
     this.#checker.unref();
   }
 
-  /** Queries the score of a slow store that has not reported since. Without a response, its score decays. */
+  /**
+   * Updates a store's slow score. If the store has not reported one recently, it is queried. Without a response, the
+   * old score decays.
+   */
   async #followHealth(store: Store): Promise<void> {
     const { health, address } = store;
     if (

@@ -20,12 +20,15 @@ export class Store {
   labels: readonly metapb.StoreLabel[] = [];
   state: StoreState = 'unresolved';
   liveness: Liveness = 'reachable';
-  /** Raised by each failure: every cached region that was built before is looked up again when it is used next. */
+  /** Incremented by each failure. A region that was cached before the failure is looked up again on its next use. */
   failEpoch = 0;
   readonly health = new StoreHealth();
   /** When PD last reported that the store does not exist. */
   buriedAt = -Infinity;
-  /** When the most recent request that got a response was sent. Only silence after that indicates a problem. */
+  /**
+   * The send time of the most recent request that got a response. A timeout suggests a dead connection only if the
+   * request that timed out was sent after this time.
+   */
   answeredSentAt = -Infinity;
   readonly patience = new Patience();
   #estimatedWaitMs = 0;
