@@ -85,7 +85,7 @@ export class Contexts {
       regionEpoch: region.epoch,
       peer: replica.peer,
       maxExecutionDurationMs: BigInt(Math.ceil(attempt.maxExecutionDurationMs)),
-      // The caller also marks a retry, if it has sent the same data in an earlier call.
+      // The caller can mark the request as a retry too, if it has sent the same data in an earlier call.
       isRetryRequest: attempt.retry || attempt.fields?.isRetryRequest === true,
       replicaRead: attempt.replicaRead,
       staleRead: attempt.staleRead,

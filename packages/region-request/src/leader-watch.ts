@@ -10,8 +10,8 @@ export interface WatchedAttempt {
   /** Whether this is a retry. PD is then queried immediately. */
   readonly isRetry: boolean;
   /**
-   * The store to which this call last switched. The call has since come back, so PD is out of date if it names that
-   * one.
+   * The store that PD last named as the new leader, and to which this call switched. The call has since been sent back
+   * from there, so PD is out of date if it names that store again.
    */
   readonly leftFor: bigint | undefined;
   /** The caller's signal. */
@@ -19,9 +19,9 @@ export interface WatchedAttempt {
 }
 
 /**
- * Cancels an attempt once another store leads its region. To the client, a busy store looks like one that hangs or is
- * partitioned, but only the latter loses its leadership. So this queries PD for the leader after each normal attempt
- * timeout.
+ * Cancels an attempt once another store leads its region. To the client, a busy store looks the same as a hung or
+ * partitioned one, but a busy store keeps its leadership and the others lose it. So this queries PD for the leader each
+ * time the normal attempt timeout has passed.
  */
 export class LeaderWatch {
   /** The attempt's signal. It is aborted with the caller's, and when there is a `successor`. */

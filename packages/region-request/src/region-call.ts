@@ -363,7 +363,10 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     return new ReplicaSelector(region, wanted, random);
   }
 
-  /** The selector of the current region, which also counts an attempt made without one. */
+  /**
+   * Returns the selector of the current region. If the attempt on `target` was made without a selector, it creates the
+   * selector and counts that attempt.
+   */
   #selectorFor(region: Region, target: Target): ReplicaSelector {
     if (this.#selector === undefined) {
       this.#selector = this.#newSelector(region);
@@ -388,8 +391,8 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   }
 
   /**
-   * Retries on the new leader's store. A batch is not regrouped for that, because the next call would not know which
-   * leader this one found.
+   * Retries on the new leader's store. A batch whose region is unchanged is retried within this call instead of being
+   * regrouped, because a new call would not know which leader this call has found (`#leftFor`).
    */
   async #follow(): Promise<void> {
     const { region: given } = this.#options;

@@ -32,7 +32,10 @@ export interface SendFacts {
   readonly callerGaveUp: boolean;
 }
 
-/** A caller's timeout shorter than this does not show that the connection is dead, and slower calls still use it. */
+/**
+ * A caller's timeout shorter than this does not show that the connection is dead. A working connection stays open,
+ * because calls with longer timeouts may still be using it.
+ */
 const minSilenceMs = 1000;
 
 export function sendVerdict(error: Pick<RpcError, 'status' | 'sent'>, facts: SendFacts): SendVerdict {

@@ -40,9 +40,12 @@ export class ValueRequestPlan {
   }
 
   /**
-   * Handles a response that exceeded its connection's receive limit, as an identical retry would too. Returns a higher
-   * value size estimate, so that fewer values are requested. Returns `elsewhere` to retry on the other connection, and
-   * `never` if both have rejected the response.
+   * Handles a response that exceeded its connection's receive limit, which an identical retry would do again. Returns
+   * one of:
+   *
+   * - A higher value size estimate, so that the retry requests fewer values.
+   * - `elsewhere`, to retry on the other connection: the shared one, or the one for large responses.
+   * - `never`, if both connections have rejected the response.
    */
   refused(valueBytes: number): number | 'elsewhere' | 'never' {
     const wasLarge = this.#responseSize === 'large';

@@ -72,7 +72,7 @@ async function sendThrough(
         return;
       }
       const before = wait.outcomeUnknown;
-      // An interceptor's own read cannot apply the call.
+      // An interceptor may send a read of its own, which cannot make the outcome of the caller's write unknown.
       const canApply = one.command === call.command || one.command.access !== 'read';
       wait.outcomeUnknown ||= canApply;
       rpc.send(one.target.address, one.command, one.request, options, (error, response) => {
