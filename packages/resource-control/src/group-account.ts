@@ -135,7 +135,8 @@ export class GroupAccount {
     this.#isLimited = grant?.isLimited ?? false;
     const { units: granted, overMs } = grant ?? { units: 0, overMs: 0 };
     this.#wasGrantedInFull = granted >= this.#requestedUnits - roundingUnits;
-    // PD has charged the group for the rest of the previous grant too.
+    // Keep the part of the previous grant that has not become available yet, because PD has already charged the group
+    // for it.
     const units = granted + this.#outstanding(now);
     this.#trickles = overMs > 0;
     this.#endsAt = this.#trickles ? now + overMs : Infinity;

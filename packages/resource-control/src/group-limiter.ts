@@ -41,7 +41,7 @@ export class GroupLimiter {
   readonly #holders = new LockHolders();
   #timer: Timer | undefined;
   #reviewedAt = -Infinity;
-  /** Claims that were made up to this time have passed their check. */
+  /** Claims that were made up to this time have already been checked by `#review`, and are not rejected later. */
   #checkedUntil = -Infinity;
 
   /** @param requestTokens Called when the account is due to contact PD. */

@@ -113,7 +113,7 @@ export class ResourceControl implements RpcInterceptor, Admission {
       if (wasNotSent(error)) payment.cancel();
       throw error;
     }
-    // A finishing request is sent before its group is loaded.
+    // A request that finishes a transaction does not wait for its group to load, so the group may be known only now.
     group ??= paidGroup();
     if (group === undefined || payment.paid === undefined) return response;
     const after = costAfter(call, response, this.#costs);
