@@ -72,7 +72,8 @@ export function createProgram(
     .showHelpAfterError('Run the command with --help for its usage.')
     .exitOverride()
     .addHelpText('after', epilogue);
-  // Shared flags are also accepted before the command's name. A flag there is parsed wherever it appears.
+  // Shared flags are also accepted before the command's name. Commander then parses them at the top level, wherever
+  // they appear.
   for (const option of commonFlags()) program.addOption(option.hideHelp());
   for (const definition of [...keyCommands(), ...clusterCommands(), ...dumpCommands()]) {
     const { name, alias, group, summary, details, args = {}, flags, examples } = definition;

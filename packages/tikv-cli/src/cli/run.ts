@@ -32,7 +32,8 @@ export async function runTikvCommand(args: readonly string[], io: CommandIo): Pr
     await context.print.flush();
     return exitCodes.ok;
   } catch (error) {
-    // A reader such as `head` has seen enough. Ctrl-C also ends the reader, and is still an interruption.
+    // A closed stdout is a success: a reader such as `head` has seen enough. After Ctrl-C, which also ends the reader,
+    // the command counts as interrupted instead.
     if (error instanceof StdoutClosedError && !context.signal.aborted) return exitCodes.ok;
     const { kind, message, code } = describeFailure(error, context.signal.aborted);
     // The results before the failure are valid. If they cannot be written, the first failure is still the one to report.

@@ -77,7 +77,8 @@ async function findDestination(context: Context, name: string, flags: DumpFlags)
     throw new CommandError('usage', 'stdout is a terminal: redirect it, or name a file');
   }
   const resume = flags.resume === true ? await findResumePoint(context, path) : undefined;
-  // With --at, the dump in the file can have the same hold, which a later failure would remove.
+  // Reject an existing file before setting the hold. With --at, the dump in that file can have the same hold id, and
+  // failing later would remove its hold.
   if (!isPipe && resume === undefined) await assertAbsent(context, path);
   return { path, isPipe, resume };
 }

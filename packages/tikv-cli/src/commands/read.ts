@@ -94,7 +94,7 @@ async function read<T>(context: Context, { raw, at }: ReadFlags, use: (reader: R
     await client.admin.checkHistory(timestamp, call);
     return result;
   } catch (error) {
-    // A closed pipe counts as success, so the part that its reader took must have no gaps either.
+    // A closed pipe counts as success, so check that garbage collection has not affected the output written so far.
     if (error instanceof StdoutClosedError) await client.admin.checkHistory(timestamp, call);
     throw error;
   } finally {

@@ -38,7 +38,8 @@ export async function restore(context: Context, name: string, flags: RestoreFlag
   const present = position.keys - written - expired;
   const place = placeOf(await context.connect());
   const { clusterId, keyspace } = position.header!;
-  // The range was emptied since the dump. Nothing shows how, and a feed's position stays valid in the same keyspace.
+  // A restore to the dump's own cluster and keyspace means that the range was emptied after the dump. The command
+  // cannot tell how. Saved feed positions are still valid here, so their consumers would not notice a range deletion.
   if (flags.overwrite !== true && clusterId === place.clusterId && keyspace === place.keyspace) {
     print.note(
       'If deleteRange or unsafeDestroyRange emptied this range, change feeds have missed the deletions. Make their consumers copy it again',

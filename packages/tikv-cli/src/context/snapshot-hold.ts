@@ -52,7 +52,8 @@ export class SnapshotHold {
     const { clock, print, signal } = this.#context;
     if (this.#isStopped || clock.monotonic() >= this.#renewUntil) return;
     this.#timer = clock.setTimer(delayMs, () => {
-      // No signal cancels it: a request that is still in flight could set the hold again after its release.
+      // The request gets no signal. If it were cancelled, it could still reach PD after `release` and set the hold
+      // again.
       this.#renewal = this.#set(this.#settings.ttlMs, { timeoutMs: pdTimeoutMs }).then(
         () => this.#renewLater(),
         (error: unknown) => {

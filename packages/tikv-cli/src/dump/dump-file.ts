@@ -61,14 +61,14 @@ export async function openDumpFile(
 ): Promise<DumpSink> {
   const file = resume === undefined ? await create(files, path) : await files.open(path, 'r+');
   let offset = resume?.offset ?? 0;
-  // Node has no file locks. A second dump into the file shows as a size that this one did not cause.
+  // Node has no file locks. A second process that writes to the file is detected by an unexpected file size.
   const assertSize = async (expected: number): Promise<void> => {
     if ((await file.stat()).size === expected) return;
     throw new CommandError('failed', `another process is writing ${path}. Run only one dump per file at a time`);
   };
   try {
     await assertSize(offset + (resume?.discardedBytes ?? 0));
-    // A file to resume may come from `touch` or from a copy.
+    // A file that is resumed may come from `touch` or from a copy, and so may be readable by others.
     if (((await file.stat()).mode & 0o077) !== 0) await file.chmod(ownerOnly);
     await file.truncate(offset);
   } catch (error) {

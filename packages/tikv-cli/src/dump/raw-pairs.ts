@@ -26,7 +26,8 @@ export async function* scanRaw(context: Context, { start, end }: Range): AsyncGe
     const replies = await Promise.all(
       block.map(async (pair) => ({ pair, ttl: await client.raw.getKeyTtl(pair.key, call), at: clock.monotonic() })),
     );
-    // The time is read last and counted back to each reply. A delay can then make an expiry late, but never early.
+    // Read PD's time after all replies, and subtract the time since each reply arrived. A delay can then make an expiry
+    // late, but never early.
     const requestedAt = clock.monotonic();
     const now = await nowSeconds(client, context);
     for (const { pair, ttl, at } of replies) {

@@ -16,7 +16,8 @@ export class RemainingPairs {
   /**
    * Returns the pairs of the dump's next block that the target lacks. Call `assertNoMore` before writing them.
    *
-   * Transactions leave exactly the beginning of a dump. Raw keys can have gaps, because they expire and their batches are not atomic.
+   * An interrupted transactional restore leaves exactly the first keys of the dump. An interrupted raw restore can
+   * leave gaps, because raw keys expire and their batches are not atomic.
    */
   async of(block: readonly DumpPair[], { allowGaps }: { readonly allowGaps: boolean }): Promise<readonly DumpPair[]> {
     const missing: DumpPair[] = [];
@@ -41,7 +42,10 @@ export class RemainingPairs {
   }
 }
 
-/** The moments of expiry are not compared, because a restored one is late by as long as its write took. */
+/**
+ * Whether an existing pair is a restored copy of a dump's pair. Both or neither must expire. The expiry times are not
+ * compared, because a restored key expires later by the time that its write took.
+ */
 function isCopy(found: DumpPair, pair: DumpPair): boolean {
   const expiresAlike = (found.expiresAtSeconds === undefined) === (pair.expiresAtSeconds === undefined);
   return expiresAlike && equalBytes(found.key, pair.key) && equalBytes(found.value, pair.value);

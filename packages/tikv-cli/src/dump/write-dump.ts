@@ -37,7 +37,8 @@ export async function writeDump(
     onOpen();
     if (resume?.position.header === undefined) {
       await append({ kind: 'header', header });
-      // After a power failure, a file with a damaged header would be indistinguishable from another program's file.
+      // Sync the header now. After a power failure, a file with a damaged header would be indistinguishable from
+      // another program's file.
       await sink.sync();
     } else {
       const { discardedBytes } = resume;

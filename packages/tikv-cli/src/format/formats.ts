@@ -35,7 +35,8 @@ export class Formats {
 
   parsePrefix(text: string): Range {
     const { key, isTuple } = this.#parseKey(text, '--prefix');
-    // No element starts with 0xff. After a string, that byte would continue the string.
+    // A tuple prefix ends at 0xff, because no element starts with that byte. After a string, 0xff is an escape that
+    // continues the string, so such keys do not have the prefix.
     return isTuple ? { start: key, end: concatBytes(key, Uint8Array.of(0xff)) } : rangeOfPrefix(key);
   }
 
@@ -60,7 +61,10 @@ export class Formats {
     return renderBytes(asBuffer(value), (piece) => toText(piece, format), format === 'text' ? textBoundary : undefined);
   }
 
-  /** A key in JSON can be passed back as an argument. If that takes an escape, its exact bytes are added in base64. */
+  /**
+   * The JSON fields of a key. Its text can be passed back as an argument. If the text needs escaped backslashes for
+   * that, a second field has the exact bytes in base64.
+   */
   keyJson(field: string, key: Uint8Array): Record<string, LongText> {
     if (this.#key === 'tuple') return { [field]: formatTupleKey(key) };
     const fields = toField(field, key, this.#key);
@@ -116,7 +120,10 @@ function toText(bytes: Uint8Array, format: ValueFormat): string {
   return format === 'text' ? escapeBytes(bytes) : asBuffer(bytes).toString(format);
 }
 
-/** JSON cannot hold bytes that are not UTF-8. In the text format they get a field with another name. */
+/**
+ * The JSON field for some bytes. JSON cannot hold bytes that are not UTF-8, so the text format writes those in base64,
+ * in a field whose name ends in `Base64`.
+ */
 function toField(field: string, bytes: Uint8Array, format: ValueFormat): Record<string, LongText> {
   const buffer = asBuffer(bytes);
   if (format !== 'text') return { [field]: renderBytes(buffer, (piece) => piece.toString(format)) };

@@ -1,4 +1,6 @@
-/** One long key does not push the other rows' columns off the screen. */
+/**
+ * Columns are padded to at most this width, so that one long key does not push the other rows' columns off the screen.
+ */
 const maxPadding = 48;
 
 /** Aligns rows in columns, and returns one line per row. */
