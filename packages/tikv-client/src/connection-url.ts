@@ -79,7 +79,8 @@ export function expandConnectionUrl(given: unknown): unknown {
   if (isConnectionUrl(given) || given instanceof URL) return parseConnectionUrl(given);
   if (!isRecord(given)) return given;
   const { pd, ...others } = given as Record<string, unknown>;
-  // `process.env.PD.split(',')` is a common way to fill this option, and the error for a bad endpoint would quote the parameters.
+  // Look for a URL inside an array too, because `process.env.PD.split(',')` is a common way to fill this option.
+  // Otherwise the error for an invalid endpoint would quote the URL's parameters.
   const parts: unknown[] = Array.isArray(pd) ? pd : [pd];
   const texts = parts.map((part) => (part instanceof URL ? part.href : part));
   if (!texts.some((text) => typeof text === 'string' && /tikv:\/\//i.test(text))) return given;

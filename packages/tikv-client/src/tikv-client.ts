@@ -499,7 +499,8 @@ export async function createTikvClient(
         deadline: Math.min(deadline, clock.monotonic() + versionCheckTimeoutMs),
         signal,
       });
-      // With a custom transport, a client connects even if PD's leader is unreachable. The guard then checks the version.
+      // With a custom transport, a client connects even if PD's leader is unreachable. `apiV1Guard` then checks the
+      // version later.
       const stores = await (http === undefined
         ? pd.getAllStores(checkLimits()).catch(noStoresIfLate)
         : pd.getAllStores({ deadline, signal }));

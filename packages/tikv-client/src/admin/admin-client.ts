@@ -424,7 +424,7 @@ export class AdminClient {
       const limits = this.#limits(options, findTimeoutMs);
       const found = await findTransaction(this.#parts.modeOf('txn'), startTs, keys, limits);
       if (found?.lock === undefined) return found;
-      // The search returns an incomplete lock.
+      // The lock that the search returns lacks some fields, such as its TTL. `history` fills them in.
       return jsonReady({ key: found.key, ...(await this.#parts.txn().history(found.key, this.#remaining(limits))) });
     });
   }

@@ -32,7 +32,7 @@ export function checkProtection(protection: HistoryProtection): void {
 
 /** @throws InvalidArgumentError */
 export function checkProtectionId(id: unknown): void {
-  // Moving the service safe point `gc_worker` would move the collector's own.
+  // `gc_worker` is the collector's own service safe point, which a protection must not move.
   if (typeof id !== 'string' || !/^[\w.-]+$/.test(id) || id === 'gc_worker') {
     throw InvalidArgumentError.of('id', "a name of letters, digits, '.', '_' and '-', other than 'gc_worker'", id);
   }
@@ -43,10 +43,12 @@ export function checkProtectionId(id: unknown): void {
 export type HistoryPd = Pick<PdClient, 'gcBarriers' | 'updateServiceGcSafePoint' | 'getGcState' | 'getGcSafePoint'>;
 
 /**
- * Sets a service safe point of the cluster, which every PD has. A keyspace with its own safe point gets a GC barrier as well.
+ * Sets a service safe point of the cluster, which every version of PD supports. A keyspace with its own safe point gets
+ * a GC barrier as well.
  *
- * PD up to 8.5 accepts a service safe point below the GC safe point, so this checks the safe point itself. The first check keeps a useless
- * hold from blocking collectors or replacing a valid one, and the second catches a collection in between.
+ * PD up to 8.5 accepts a service safe point below the GC safe point, so this function checks the GC safe point before
+ * and after it sets the hold. The first check keeps a useless hold from blocking collectors or replacing a valid hold.
+ * The second detects a collection that ran in between.
  */
 export async function protectHistory(
   pd: HistoryPd,

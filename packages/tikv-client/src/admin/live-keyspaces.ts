@@ -7,7 +7,7 @@ export async function* liveKeyspaces(
   pd: Pick<PdClient, 'keyspaces'>,
   options: PdCallOptions | undefined,
 ): AsyncGenerator<Keyspace> {
-  // Pages overlap by one keyspace: the id after the last one may be out of range.
+  // Each page starts at the last id of the previous page, because that id plus one may be outside the valid range.
   for (let lastId: number | undefined; ;) {
     const page = await pd.keyspaces.list(lastId, keyspacesPerPage, options);
     for (const keyspace of page) {

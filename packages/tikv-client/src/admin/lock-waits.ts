@@ -29,7 +29,10 @@ export function lockWaitsOf(entries: readonly deadlock.WaitForEntry[], codec: Ke
     }));
 }
 
-/** A store reports the holder 0 for a wait behind shared locks. This replaces such a wait by one for each current holder. */
+/**
+ * For a transaction that waits for a shared lock, a store reports 0 as the holder. This replaces each such entry with
+ * one entry per current holder of the lock.
+ */
 export async function withSharedHolders(
   waits: readonly LockWait[],
   locksOf: (range: TxnRange) => Promise<readonly { readonly startTs: bigint }[]>,

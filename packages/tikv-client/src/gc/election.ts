@@ -17,7 +17,10 @@ const formatVersion = 1;
 export const leaseMs = 120_000;
 const maxRetryDelayMs = 60_000;
 
-/** One election covers the cluster. Each keyspace with its own safe point has another, because only its collectors advance it. */
+/**
+ * The etcd key of an election. The cluster has one election. Each keyspace with its own safe point has a separate one,
+ * because only that keyspace's collectors advance its safe point.
+ */
 export function electionKey(ownKeyspaceId: number | undefined): string {
   return `/tikv-client/gc/${ownKeyspaceId === undefined ? 'cluster' : `keyspace/${ownKeyspaceId}`}`;
 }
@@ -51,12 +54,12 @@ export function isRoundDue(record: RoundRecord | undefined, id: string, nowMs: n
   const isOwn = record.owner === id;
   switch (record.state) {
     case 'collecting':
-      // Its own record is a claim whose response was lost.
+      // This collector is not in a round, so a record with its id comes from a claim whose response was lost.
       return isOwn || ageMs >= leaseMs;
     case 'done':
       return ageMs >= intervalMs;
     case 'failed':
-      // The fault may be local to that process, so the others go first.
+      // The fault may be local to the collector that failed, so it waits three times as long and the others go first.
       return ageMs >= Math.min(intervalMs, maxRetryDelayMs) * (isOwn ? 3 : 1);
     case 'abandoned':
       return true;

@@ -7,14 +7,15 @@ interface Group {
   open: number;
 }
 
-/** 18 logical bits, and 1,024 ms. */
+/** Shifting out these bits maps a timestamp to its span: 18 logical bits, and 10 physical bits for 1,024 ms. */
 const spanBits = 28n;
 
 /**
  * The timestamps that a client's transactions and snapshots read at.
  *
- * A snapshot need not be released, so one that is unreachable must stop counting. A weak reference per snapshot would be expensive.
- * Instead, the reads of one second share a group, which only they keep alive.
+ * An application need not release a snapshot, so a snapshot that has become unreachable must stop holding back the safe
+ * point. A weak reference per snapshot would be expensive. Instead, the reads of one second share a group. They
+ * reference it strongly and this class only weakly, so the group disappears with the last of them.
  */
 export class OpenReads {
   readonly #groups = new Map<bigint, WeakRef<Group>>();
@@ -36,7 +37,11 @@ export class OpenReads {
     return new GroupHold(group);
   }
 
-  /** The highest timestamp up to `limit` that is known to keep every open read from `floor` on. It is never below `floor`. */
+  /**
+   * Returns the timestamp to hold: that of the oldest open read, clamped to the range from `floor` to `limit`. A group
+   * whose reads are all below `floor` is ignored. Reads are tracked by group, so the result may be up to a second too
+   * low.
+   */
   oldestBetween(floor: bigint, limit: bigint): bigint {
     let oldest = limit;
     for (const reference of this.#groups.values()) {

@@ -6,7 +6,9 @@ import { gcSafePoint } from '../txn/gc-safe-point.js';
 /** Chooses the timestamp to hold, given the lowest one that can still be protected. */
 type ChooseHold = (floor: bigint) => bigint;
 
-/** Each further attempt means that a collector moved the safe point between two requests. */
+/**
+ * Attempts to set the hold. Another attempt is needed only if a collector moved the safe point between two requests.
+ */
 const maxAttempts = 3;
 
 /**

@@ -179,7 +179,10 @@ class RunningCollector implements GarbageCollector {
     return Math.max(0, extractPhysical(safePoint) - extractPhysical(limit));
   }
 
-  /** This is not an error: it also happens when `retentionMs` is raised, and ends as the history grows. */
+  /**
+   * Warns when the held history becomes shorter than `retentionMs`. That is not an error: it also happens when
+   * `retentionMs` is raised, and ends as new history accumulates.
+   */
   #noteMissingHistory(missingHistoryMs: number): void {
     if (missingHistoryMs > 0 && this.#missingHistoryMs === 0) {
       const fields = { id: this.#id, retentionMs: this.#settings.retentionMs, missingHistoryMs };
@@ -248,7 +251,8 @@ class RunningCollector implements GarbageCollector {
     this.#round = round;
     this.#state = 'collecting';
     this.#extendLease(round, claimedAt);
-    // The holds of idle processes lag by a tick. Staying behind them keeps them out of `blockedBy`.
+    // Other processes move their holds only once per tick. The target stays two ticks behind the retention, so that the
+    // hold of an idle process does not appear in `blockedBy`.
     round.finished = this.#runRound(round, before(now, retentionMs + 2 * tickMs));
   }
 

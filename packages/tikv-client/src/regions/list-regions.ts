@@ -22,8 +22,9 @@ const regionsPerPage = 1024;
 const maxPauseMs = 1000;
 
 /**
- * The regions that a range touches, in key order and without a gap. PD has a gap for a moment after each split, and for up to a minute
- * after a crash. The listing continues from there once it is filled, and rejects with `PdError` if it is not by the deadline.
+ * Lists the regions that overlap a range, in key order and without a gap. PD's list has a gap for a moment after each
+ * split, and for up to a minute after a crash. The listing waits at a gap until PD has filled it, and rejects with
+ * `PdError` if the gap is still there at the deadline.
  */
 export async function listRegions(
   loader: Pick<RegionLoader, 'scanRegions'>,

@@ -10,13 +10,16 @@ import { callStore } from '../stores/call-stores.js';
 
 const command = commands.RawChecksum;
 
-/** No store accepts `V1TTL` in a request. It rejects this one before it looks for a region, and names its own version in the error. */
+/**
+ * Builds a request with the API version `V1TTL`, which no store accepts in a request. A store rejects it before it
+ * looks for the region, and names its own API version in the error.
+ */
 function probeRequest(): kvrpcpb.RawChecksumRequest {
   return command.request.fromPartial({ context: { apiVersion: kvrpcpb.APIVersion.V1TTL } });
 }
 
 function versionIn({ error, regionError }: kvrpcpb.RawChecksumResponse): ApiVersion | undefined {
-  // A store that gets as far as the region predates API versions.
+  // A store that looked for the region has skipped the version check, so it predates API versions.
   if (regionError?.regionNotFound !== undefined) return 'v1';
   return /\bstorage: (v1|v1ttl|v2),/.exec(error.toLowerCase())?.[1] as ApiVersion | undefined;
 }

@@ -16,10 +16,11 @@ export function gcSafePoint(
   const fromState: SafePointSource['txnSafePoint'] = async (options) => {
     const state = await pd.getGcState(keyspaceId, options);
     if (state === undefined) return undefined;
-    // After an upgrade from 8.5, the GC safe point is the higher one if the last collector did not announce it.
+    // Use the higher of the two. After an upgrade from PD 8.5, that is the GC safe point if the last collector advanced
+    // it without announcing it in PD's etcd.
     const own = state.gcSafePoint > state.txnSafePoint ? state.gcSafePoint : state.txnSafePoint;
     if (keyspaceId === undefined || !state.isKeyspaceLevelGc) return own;
-    // Stores apply the cluster's safe point to every keyspace, and its collector may ignore the safe point of this one.
+    // Stores apply the cluster's safe point to every keyspace, and the cluster's collector may ignore this keyspace's.
     const ofCluster = await pd.getGcSafePoint(options);
     return ofCluster > own ? ofCluster : own;
   };

@@ -24,7 +24,8 @@ const readMs = 30_000;
 
 /**
  * Detects the features that all stores of a cluster support. PD admits no store below the cluster's version, so a
- * supported feature is never checked again. A missing one is, so that a client picks it up after a rolling upgrade.
+ * supported feature is never checked again. A missing feature is checked again, so that a client picks it up after a
+ * rolling upgrade.
  */
 export class ClusterFeatures {
   readonly #deps: ClusterFeaturesDeps;
