@@ -9,7 +9,7 @@ interface Owner {
   abandon(): void;
 }
 
-/** The object that users hold. */
+/** The transaction object that the application holds, and whose garbage collection reveals a leak. */
 interface Held {
   rollback(options: CallOptions): Promise<void>;
 }

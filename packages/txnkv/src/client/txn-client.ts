@@ -469,7 +469,7 @@ export class TxnClient {
     return transaction;
   }
 
-  /** The client's components, set up to record each retry's cause in `retryCause` if there is one. */
+  /** Returns the client's components. If `retryCause` is given, they record the cause of each retry in it. */
   #withRetryCause(retryCause: RetryCause | undefined): CommitComponents {
     const shared = this.#components;
     if (retryCause === undefined) return shared;

@@ -42,7 +42,8 @@ export function allowedProtocols(
   let leavesAllLocks = true;
   for (const mutation of mutations) {
     if (mutation.op === kvrpcpb.Op.SharedLock) return neither;
-    // A check leaves no lock. A resolver that found the other locks would commit them even if the check had failed.
+    // An existence check (`CheckNotExists`) leaves no lock. Under async commit, a resolver that found the locks of the
+    // other keys would commit them even if the check had failed.
     if (!leavesLock(mutation)) leavesAllLocks = false;
     keyBytes += mutation.key.length;
   }
@@ -81,9 +82,11 @@ export async function chooseCommitMode(
 }
 
 /**
- * Returns a function that moves the commit window of a mode forward by the time that has passed since this call. A prewrite that
- * waited for request units uses it, because a store falls back to 2PC once the window is over. Returns undefined if the
- * window is the validity of a schema check: then the fallback is needed, as it checks the schema again.
+ * Returns a function that raises a mode's `maxCommitTs` by the time that has passed since this call. A prewrite that
+ * waited for request units needs that, because a store falls back to 2PC once `maxCommitTs` has passed.
+ *
+ * Returns undefined if the caller set `checkSchema`. `maxCommitTs` is then the time until which the schema check is
+ * valid, and the fallback is wanted, because 2PC checks the schema again.
  */
 export function windowRenewal(
   core: TransactionCore,

@@ -31,8 +31,9 @@ const secondariesMs = 41_000;
 const cleanupMs = 20_000;
 
 /**
- * A transaction older than this checks the safe point before it writes. Garbage collection may have removed every trace
- * of a key that was deleted since it began, and with it the conflict. Younger versions are never collected.
+ * A transaction older than this checks the safe point before it writes. If another transaction has deleted a key since
+ * this one began, garbage collection may have removed all versions of that key, and the prewrite would miss the
+ * conflict. Versions younger than this are never collected.
  */
 const youngMs = 10_000;
 
@@ -242,7 +243,8 @@ export class Committer {
     } finally {
       if (prewrite.leavesLocks) this.#keys = keysWithLocks(plan);
     }
-    // Thrown after the prewrite, because a lost lock or a conflict would explain the failed assertion.
+    // Thrown only after the prewrite. If a lost lock or a conflict caused the failed assertion, the prewrite has
+    // reported that cause instead.
     if (failed !== undefined) throw failed;
     core.buffer.discardValues();
     if (primaryKey === undefined) return nothingCommitted;

@@ -7,10 +7,12 @@ import type { ReadComponents } from '../snapshot/components.js';
 import type { TransactionCore } from '../state/transaction-core.js';
 
 /**
- * Handles other transactions' locks that block a write. It resolves those of finished transactions and waits for the
- * rest. An optimistic transaction fails instead of waiting for a newer one, because that would end in a conflict
- * anyway. With `isOpen`, a store may already have committed this transaction, so it waits regardless: once the key is
- * free, the store reports the outcome.
+ * Handles other transactions' locks that block a write. It resolves the locks of finished transactions and waits for
+ * the rest. An optimistic transaction fails instead of waiting for a newer transaction, because the wait would end in a
+ * conflict anyway.
+ *
+ * `isOpen` means that an earlier attempt got no response, so a store may already have committed this transaction. It
+ * then always waits: once the key is free, the store reports the outcome.
  */
 export async function passForeignLocks(
   { resolver, settings }: ReadComponents,

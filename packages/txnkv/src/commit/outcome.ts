@@ -23,7 +23,9 @@ export interface TransactionId {
 
 /** The deadline of the call is the only limit. */
 const noBudget = { maxSleepMs: 0, weighted: false };
-/** Minimum pause between two status checks, when the first has changed the state that the second reads. */
+/**
+ * Maximum pause before the status is checked again when the primary lock is not live, as after resolving an async commit.
+ */
 const minPauseMs = 20;
 
 /**

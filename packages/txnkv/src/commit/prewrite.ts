@@ -186,13 +186,14 @@ export class Prewrite {
   }
 
   /**
-   * Falls back from 1PC when the keys span several regions. A store may have committed them all before its region
-   * split. It would not report that to a two-phase prewrite, but it returns the commit timestamp to an async one.
+   * Falls back from 1PC when the keys turn out to span several regions. If an earlier 1PC attempt got no response, the
+   * store may have committed all keys before the region split. The fallback is then async commit, because a store
+   * returns the existing commit timestamp to an async-commit prewrite but not to a two-phase one.
    */
   #leaveOnePhase(mode: Exclude<CommitMode, { kind: '2pc' }>): void {
     const mayBeCommitted = this.#outcomeUnknown !== undefined;
-    // Async commit cannot cover keys that are only checked (see `allowedProtocols`), so the primary key must give the
-    // outcome.
+    // Async commit cannot cover keys that are only checked for absence (see `allowedProtocols`). So the prewrite fails,
+    // and the outcome has to be read from the primary key.
     if (mayBeCommitted && !this.#plan.mutations.every(leavesLock)) {
       throw new Error('the region was split before it reported whether the transaction committed');
     }

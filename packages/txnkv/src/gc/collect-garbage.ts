@@ -47,8 +47,8 @@ export interface CollectedGarbage extends ResolvedLocks {
   /** The GC safe point in force: in a keyspace, that of the keyspace. */
   readonly safePoint: bigint;
   /**
-   * Only in a keyspace: the cluster's GC safe point. Stores read no other, so versions above it stay on disk until
-   * `admin.collectGarbage` has moved it.
+   * The cluster's GC safe point, reported only in a keyspace. Stores ignore the safe points of keyspaces, so versions
+   * above this one stay on disk until `admin.collectGarbage` advances it.
    */
   readonly clusterSafePoint?: bigint | undefined;
 }

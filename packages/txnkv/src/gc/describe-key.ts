@@ -13,12 +13,12 @@ import { readHistory } from '../snapshot/read-history.js';
 import type { ReadComponents } from '../snapshot/components.js';
 import { scanRegionLocks } from './scan-locks.js';
 
-/** More transactions than share one key in practice. */
+/** The limit of the lock scan. In practice, fewer transactions than this hold a shared lock on one key. */
 const maxHolders = 1024;
 
 /**
- * The history of a key with a complete lock. `MvccGetByKey` omits the lock's TTL, `for_update_ts` and async-commit flag, so a second
- * request reads them. If the lock is released in between, the history is read again.
+ * Reads the history of a key, with all fields of its lock. `MvccGetByKey` omits the lock's TTL, `for_update_ts` and
+ * async-commit flag, so a second request reads them. If the lock is released in between, the history is read again.
  */
 export async function describeKey(
   components: ReadComponents,
@@ -53,8 +53,9 @@ function completed(lock: KeyLock, { lockType, lockForUpdateTs, lockTtl, useAsync
 }
 
 /**
- * Reads a lock that `KvScanLock` misses: TiKV up to 7.5 does not scan in-memory pessimistic locks. At time 0 no lock has expired and
- * none is pushed, so this status check changes nothing. Undefined: the lock is gone.
+ * Reads a lock that `KvScanLock` misses: TiKV up to 7.5 does not scan in-memory pessimistic locks. It sends a status
+ * check whose current and caller timestamps are 0, so the check can neither expire the lock nor raise its
+ * `min_commit_ts`. Resolves to undefined if the lock is gone.
  */
 function readMemoryLock(
   { requester }: RequestComponents,

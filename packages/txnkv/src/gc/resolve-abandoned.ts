@@ -12,7 +12,7 @@ import type { ReadComponents } from '../snapshot/components.js';
 import { scanRegionLocks } from './scan-locks.js';
 
 const pageLimit = 1024;
-/** Younger transactions have not outlived the default TTL of a lock. */
+/** Only transactions at least this old are examined. The locks of younger ones are still within the default TTL. */
 const minAge = composeTimestamp(3000, 0);
 
 /**
@@ -39,7 +39,8 @@ export async function resolveAbandonedLocks(
     hasFound ||= prewritten.length > 0;
     const { ttlMs } = await components.resolver.resolveForWrite(prewritten, 0n, context);
     const last = locks.length >= pageLimit ? locks.at(-1) : undefined;
-    // A large live transaction holds the region back anyway, and paging through its locks would only load the store.
+    // If a lock is live, skip the rest of the region. A live transaction holds back the region's resolved timestamp
+    // anyway, and paging through its locks would only load the store.
     cursor = last === undefined || ttlMs > 0 ? afterRegion(end, region) : nextKey(last.key);
   }
   return hasFound;

@@ -96,7 +96,10 @@ export async function heldLocks(
   return jsonReady(found);
 }
 
-/** The locks of a full page, and where the next page starts. A shared last key may lack holders, so it is left to that page. */
+/**
+ * Returns the locks of a full page, and the key at which the next page starts. If the last key has a shared lock, the
+ * page may omit some of its holders. That key is then left to the next page, unless it is the only key of this one.
+ */
 function wholeKeysOf({ locks, isLastShared }: FoundLocks): { locks: FoundLocks['locks']; next: Uint8Array } {
   const lastKey = locks.at(-1)?.key ?? new Uint8Array(0);
   const before = isLastShared ? locks.filter(({ key }) => !equalBytes(key, lastKey)) : [];

@@ -92,8 +92,9 @@ export class LockCleaner {
   }
 
   /**
-   * Rolls back the lock, and the other pessimistic locks of its transaction in its region that are not newer than it. The lock is named
-   * in a request of its own: TiKV before 7.6 reports success for a request without keys and does nothing.
+   * Rolls back the lock, and the other pessimistic locks of its transaction in its region that are not newer than it.
+   * The given lock is rolled back first, by a separate request that names its key. The region-wide request has no keys,
+   * and TiKV before 7.6 reports success for such a request without doing anything.
    */
   async rollbackPessimisticRegion(lock: kvrpcpb.LockInfo, clean: CleanRegions, context: ResolveContext): Promise<void> {
     await this.rollbackPessimistic(lock, context);
@@ -116,7 +117,10 @@ export class LockCleaner {
     );
   }
 
-  /** Does the work unless this call did it in the region before, or another call is doing it. */
+  /**
+   * Runs `work` for the region of `key`, unless `clean` shows that this call has already cleaned that region for the
+   * transaction. If another call is doing the same work, it waits for that call instead.
+   */
   async #region(
     startTs: bigint,
     key: Uint8Array,

@@ -12,9 +12,9 @@ export interface HeldTarget extends LockTarget {
 }
 
 /**
- * Reads keys that the transaction holds, by repeating each lock request at the lock's own `for_update_ts`. A later timestamp would
- * silently replace a lock that was lost and hide what others have committed since; this way that is a `WriteConflictError`.
- * `targets` are in ascending order of keys.
+ * Reads keys that the transaction has locked, by repeating each lock request at the lock's own `for_update_ts`. If a
+ * lock was lost and another transaction has committed the key since, the request fails with `WriteConflictError`. A
+ * later timestamp would silently take the lock again and hide that commit. `targets` are in ascending key order.
  */
 export async function inspectHeld(
   components: ReadComponents,

@@ -69,7 +69,8 @@ export async function lockBatch(
         ...target,
         pessimisticRegionResolve: true,
       }));
-      // A dead transaction may have left more locks. A TTL of 0 makes the store report them without waiting.
+      // The TTL limits the store's wait in the next request. It is 0 if the holder was dead, so the store reports any
+      // further locks of that transaction without waiting.
       holderTtlMs = ttlMs;
     }
     if (ttlMs <= 0) continue;

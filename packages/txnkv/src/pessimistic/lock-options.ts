@@ -88,12 +88,15 @@ export function resolveLockSettings(options: LockKeysOptions | undefined, nowMs:
   };
 }
 
-/** Maximum wait in a store, after which the request is sent again. It keeps a missing response distinct from a wait. */
+/**
+ * Maximum lock wait in a store, after which the store responds and the request is sent again. Without this limit, the
+ * client could not distinguish a long wait from a lost response.
+ */
 export const maxStoreWaitMs = 2000;
 
 /**
- * With at most this much time left, an attempt may use all of it, and otherwise half (see the requester's
- * `attemptTimeout`).
+ * With at most this much time left in the call, one attempt may use all of it. With more, an attempt may use half (see
+ * the requester's `attemptTimeout`).
  */
 const undividedMs = 1000;
 /** Time reserved for the response to arrive before the deadline. */

@@ -31,7 +31,10 @@ export class PessimisticLocks {
   readonly #failed = new Set<string>();
   /** Keys that had to be absent, but exist. */
   readonly #existing = new Set<string>();
-  /** A delayed copy of a fair request can replace a lost lock despite a conflict, so the prewrite checks these locks' timestamps. */
+  /**
+   * Keys for which a fair lock was requested. If such a lock is lost, a delayed copy of the request can take it again
+   * despite a write conflict. The prewrite detects that by checking the locks' timestamps.
+   */
   readonly #requestedFairly = new Set<string>();
   readonly #releases: LockReleases;
   /** Set after a release has started, which could also remove new locks taken at the current `for_update_ts`. */
@@ -98,8 +101,9 @@ export class PessimisticLocks {
   }
 
   /**
-   * Marks the keys that the caller asked about and that exist, so that `insert` throws for them. A fair lock can also reveal that
-   * a key exists, but only after a conflict. Marking that key would let a race decide whether `insert` or `commit` fails.
+   * Marks the keys whose existence the caller requested and that exist, so that `insert` throws for them. Other keys
+   * are not marked, although a fair lock reveals a key's existence after a write conflict. Otherwise a race would
+   * decide whether `insert` or `commit` fails.
    */
   #noteSeen(targets: readonly LockTarget[]): void {
     for (const { key } of targets) {

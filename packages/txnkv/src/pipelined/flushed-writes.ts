@@ -22,7 +22,10 @@ export class FlushedWrites {
   readonly #deleted = new KeySpan();
   /** The keys that were given an empty value. */
   readonly #emptied = new KeySpan();
-  /** Reads in flight that may take two requests per key. A flush in between would mix up two writes. */
+  /**
+   * Reads in flight that may need a second request for a key (see `#read`). The next flush waits for them, because it
+   * could otherwise overwrite the key between the two requests.
+   */
   readonly #reads = new Set<Promise<unknown>>();
   readonly #components: RequestComponents;
   readonly #startTs: bigint;
@@ -62,12 +65,16 @@ export class FlushedWrites {
     if (flushed === undefined) return mutations;
     return mutations.flatMap((mutation) => {
       if (flushed.get(textOf(mutation.key)) !== tombstone) return [mutation];
-      // A check represents an insert that was deleted again, and the flushed delete covers that.
+      // The key's flushed write is a delete, so an insert becomes a plain put. An existence check stands for an insert
+      // that was deleted again, and is dropped because the flushed delete already has that effect.
       return mutation.op === Op.Insert ? [{ ...mutation, op: Op.Put }] : [];
     });
   }
 
-  /** A store returns a delete and an empty value alike. Where the key could have either, the type of its lock decides. */
+  /**
+   * A store returns an empty value for both a flushed delete and a flushed empty value. If the key could have either, a
+   * second request reads the type of its lock.
+   */
   async #read(keys: readonly Uint8Array[], limits: CallLimits): Promise<Values> {
     const found: Values = new Map();
     for (const { key, value } of await this.#readLocks(keys, limits)) {

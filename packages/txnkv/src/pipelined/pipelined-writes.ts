@@ -347,7 +347,8 @@ export class PipelinedWrites {
     await this.#broadcast({ state: commitTs === 0n ? 'rolledBack' : 'committed', commitTs }, signal);
     const limits = { deadline: deadlineAfter(this.#components.clock, resolveMs), signal };
     await resolveFlushed(this.#components, this.core.startTs, commitTs, range, limits);
-    // That pass finds only existing locks. Rollback records make the stores reject a flush that arrives after it.
+    // `resolveFlushed` finds only existing locks, and an unconfirmed flush may still arrive. Rollback records on its
+    // keys make the stores reject it.
     await rollbackKeys(this.#components, this.core, this.#unconfirmed.splice(0), limits);
     // Stores cache the outcome until they receive this.
     await this.#broadcast({ state: 'completed', commitTs }, signal);

@@ -9,7 +9,7 @@ import type { kvrpcpb } from '@tikv-client/kvproto';
 export function debugTextOf({ debugInfo }: kvrpcpb.KeyError, redact: RedactMode): string | undefined {
   if (debugInfo === undefined) return undefined;
   return JSON.stringify(debugInfo, function (this: Readonly<Record<string, unknown>>, name, shown: unknown) {
-    // Not `shown`, to which `Buffer.toJSON` has already been applied.
+    // Read the original value. `shown` is the result of `toJSON`, which turns a `Buffer` into a plain object.
     const value = this[name];
     if (types.isUint8Array(value)) return value.length === 0 ? undefined : redactKey(value, redact);
     if (value === 0n || value === false) return undefined;

@@ -12,7 +12,10 @@ export interface KeyVersion {
   readonly startTs: bigint;
   /** The commit timestamp. For a rollback it equals `startTs`. */
   readonly commitTs: bigint;
-  /** The value of a `put`, or `undefined` if it has been garbage-collected. So is an empty one without `allowEmptyValues`. */
+  /**
+   * The value of a `put`. It is `undefined` if it has been garbage-collected, or if it is empty and `allowEmptyValues`
+   * is off.
+   */
   readonly value: Uint8Array | undefined;
 }
 

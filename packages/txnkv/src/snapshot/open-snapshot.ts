@@ -84,8 +84,8 @@ function guarded({ staleReadGuard }: ReadComponents, options: SnapshotOptions): 
 }
 
 /**
- * The options without those that lead to other replicas. A follower can apply a one-phase commit before its leader does, so reads of
- * the newest value that alternate between the two could go back in time.
+ * Removes the options that can route a read to a replica other than the leader. A follower can apply a one-phase commit
+ * before its leader does, so reads of the latest value that alternate between the two could go back in time.
  */
 function atLeaders(options: SnapshotOptions): SnapshotOptions {
   return {
@@ -121,8 +121,8 @@ async function timestampOf(
 }
 
 /**
- * Rejects an unusable timestamp. Options that exist to save requests to PD use the cached safe point, as all reads of
- * open snapshots do.
+ * Rejects an unusable timestamp. An explicit `timestamp` is checked against PD's current safe point, unless `staleRead`
+ * or `cachedSafePoint` is set. All other cases are meant to save requests to PD, and use the cached safe point.
  */
 async function checkChosen(
   components: ReadComponents,

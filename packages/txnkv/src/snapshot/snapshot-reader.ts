@@ -164,7 +164,10 @@ export class SnapshotReader {
     return this.timestamp === maxTs ? undefined : this.#components.safePoint.check(this.timestamp, limits);
   }
 
-  /** Returns a cached value after checking the safe point. A batch get caches its values before that check. */
+  /**
+   * Returns a cached value after checking the safe point. The check is needed because a batch get caches its values
+   * before its own check, which may then have failed.
+   */
   async #checked(value: Uint8Array | undefined, limits: CallLimits): Promise<Uint8Array | undefined> {
     await this.check(limits);
     return value;

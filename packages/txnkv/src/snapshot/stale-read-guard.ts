@@ -23,7 +23,8 @@ export function staleReadGuard(timestamps: { readonly latest: bigint }): RpcInte
       const version = timestamps.latest;
       const request = { ...read, version, context: { ...read.context, staleRead: false, regionId: 0n } };
       const response = (await next({ ...call, request })) as ReadResponse;
-      // A busy store, for example, has not looked at the timestamp.
+      // Only `regionNotFound` shows that `max_ts` was raised. With another error, such as a busy store, the store has
+      // not looked at the timestamp.
       if (response.regionError !== undefined && response.regionError.regionNotFound === undefined) return response;
       raised.set(storeId, version);
       return next(call);

@@ -7,12 +7,15 @@ type Commands = typeof commands;
 type RequestOf<Name extends keyof Commands> = ReturnType<Commands[Name]['request']['decode']>;
 type Rules = { readonly [Name in keyof Commands]?: (request: RequestOf<Name>) => bigint };
 
-/** A stale read leaves `max_ts` alone. Its retry on the leader is a request without that flag. */
+/** A stale read does not raise `max_ts`. If it is retried on the leader, the retry has no `staleRead` flag and does. */
 function ofRead({ context, version }: { context: kvrpcpb.Context | undefined; version: bigint }): bigint {
   return context?.staleRead === true ? 0n : bounded(version);
 }
 
-/** The fields that TiKV 6.5 to 9.0 feeds into `max_ts`, or that an async or one-phase commit must exceed just the same. */
+/**
+ * The timestamp of each command that TiKV 6.5 to 9.0 feeds into `max_ts`. Timestamps that have the same effect, because
+ * a later async or one-phase commit must exceed them, count too.
+ */
 const rules: Rules = {
   KvGet: ofRead,
   KvBatchGet: ofRead,

@@ -109,5 +109,5 @@ async function release(txn: Transaction, { background, clock }: LockComponents, 
 const releaseMs = 2000;
 
 function ignore(): void {
-  // See above.
+  // Locks that could not be released expire.
 }

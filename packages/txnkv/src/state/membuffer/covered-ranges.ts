@@ -35,7 +35,8 @@ export class CoveredRanges {
         : compareBytes(start, cursor) <= 0 && (end.length === 0 || compareBytes(cursor, end) < 0),
     );
     if (part !== undefined) return reverse ? part.start : part.end;
-    // The key that the last scan stopped at may have been written since. The key just below `k\0` is `k`.
+    // The transaction may have written the key at which the last scan stopped, which then is covered too. A reverse
+    // cursor is exclusive, and the key just below `k\0` is `k`.
     const key = reverse ? (cursor.at(-1) === 0 ? cursor.subarray(0, -1) : nothing) : cursor;
     if (this.#buffer.get(key)?.value === undefined) return undefined;
     this.#add(key, nextKey(key));

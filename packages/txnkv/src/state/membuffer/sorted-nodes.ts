@@ -47,7 +47,7 @@ export class SortedNodes<T extends Keyed> {
     const node = make();
     this.#size += 1;
     this.#version += 1;
-    // Keys that arrive in order leave full chunks behind.
+    // When appending, start a new chunk instead of splitting the last, so that keys in ascending order fill each chunk.
     if (nodes.length >= chunkNodes && slot === nodes.length && chunk === this.#chunks.length - 1) {
       this.#chunks.push([node]);
       return node;
