@@ -39,10 +39,14 @@ export async function inSpan<T>(
       span.end();
     }
   };
-  // A custom tracer needs only `startSpan`.
-  return 'startActiveSpan' in (tracer as Pick<Tracer, 'startSpan'>)
-    ? tracer.startActiveSpan(name, { attributes }, run)
-    : run(tracer.startSpan(name, { attributes }));
+  let running: Promise<T> | undefined;
+  try {
+    void tracer.startActiveSpan(name, { attributes }, (span) => (running ??= run(span)));
+  } catch {
+    // A custom tracer needs only `startSpan`, so this method may be missing or a stub. The work must still run.
+  }
+  running ??= run(tracer.startSpan(name, { attributes }));
+  return running;
 }
 
 /** Traces commits, flushes and lock resolution, if `categories` includes them. */
