@@ -197,6 +197,8 @@ export class Attempts<Req, Res> {
     const receivedBefore = channel.bytesReceived;
     let isTooSlow = false;
     const [failure, bytes] = await new Promise<[Status | undefined, Uint8Array | undefined]>((resolve) => {
+      // A test double of a channel may call `done` before it has returned the real function.
+      let cancel = (): void => {};
       // A request that waits for a connection has not been sent, so it can still go to another member.
       const connecting =
         this.hasOthers && channel.state !== 'ready'
@@ -211,7 +213,7 @@ export class Attempts<Req, Res> {
         this.#inFlight.delete(cancel);
         resolve(outcome);
       };
-      const cancel =
+      cancel =
         manner.isStream === true
           ? firstResponse(channel, method.path, request, options, done)
           : channel.unary(method.path, request, options, done);
