@@ -27,6 +27,8 @@ metadata:
   name: etcd-tikv
 spec:
   maxUnavailable: 1
+  # No pod is ready while TiKV is down, which must not block a drain.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: { app.kubernetes.io/name: etcd-tikv }
 ---

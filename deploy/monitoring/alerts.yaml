@@ -22,8 +22,8 @@ groups:
           description: >-
             Read the server's log, and check whether it ran out of memory. Postpone maintenance of the other servers,
             because three members of etcd-raft tolerate only one failure. If a member reports a StorageError or has lost
-            its disk, replace it with "etcdctl member remove" and "etcdctl member add". A front end of etcd-tikv has no
-            data, so start another anywhere.
+            its disk, run "etcdctl member remove", delete its data, and only then run "etcdctl member add". A front end
+            of etcd-tikv has no data, so start another anywhere.
 
       - alert: EtcdNoLeader
         expr: etcd_server_has_leader{job=~"etcd-(raft|tikv).*"} == 0
@@ -35,7 +35,8 @@ groups:
             If only this server is affected, search its log for "cannot connect to a peer" or "cannot reach the
             sequencer", and check the peer port and the certificates. Its /health also reports a failed disk. If all
             servers are affected, etcd-raft has lost its quorum, so bring a majority back. Restore a backup only if their
-            data is gone. For etcd-tikv, check PD and TiKV. It resumes by itself when they do.
+            data is gone. For etcd-tikv, check PD and TiKV. It resumes by itself when they do, unless it logs
+            ClusterMismatchError: its PD addresses then lead to another cluster.
 
       - alert: EtcdLeaderUnstable
         # A rolling restart of three servers stays below this.
