@@ -10,7 +10,7 @@ import type { RawPrefix, TikvClient } from 'tikv-client';
 export class KeyvTikv extends EventEmitter implements KeyvStoreAdapter {
   /** Keyv offers `iterator()` only for the dialects that it knows. */
   readonly opts = { dialect: 'etcd' };
-  /** Set by Keyv, which starts each key with it and a colon. */
+  /** Set by Keyv, which starts each key with it and a colon. Two `Keyv`s must therefore not share an adapter. */
   namespace?: string;
   readonly #entries: RawPrefix<string>;
 

@@ -161,3 +161,8 @@ test('comments and certificates between lists are skipped, but a list in DER is 
   await expect(checkFile([leaf], ...before, pemOf(revoking))).rejects.toThrow('serial 1001 revoked');
   await expect(checkFile([leaf], ...before, revoking)).rejects.toThrow('follows other data');
 });
+
+test('a second list inside one PEM block admits no client', async () => {
+  const both = Buffer.concat([await listOf(root, '77'), await listOf(issuing, '1001')]);
+  await expect(checkFile([leaf], pemOf(both))).rejects.toThrow('damaged');
+});

@@ -14,7 +14,9 @@ const timeTags = [tags.utcTime, tags.generalizedTime];
  * blocks the event loop for about a millisecond per entry, and rejects lists of more than about a thousand.
  */
 export function parseRevocationList(der: Buffer): RevocationList {
-  const signed = new DerReader(der).enter();
+  const whole = new DerReader(der);
+  const signed = whole.enter();
+  whole.end();
   const fields = signed.enter();
   signed.take(tags.sequence); // signatureAlgorithm
   signed.take(tags.bitString); // signatureValue
