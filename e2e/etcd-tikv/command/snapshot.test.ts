@@ -1,6 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { runServer } from '../../../packages/etcd-raft/src/cli/run-server.js';
 import { runSnapshot as raftSnapshot } from '../../../packages/etcd-raft/src/cli/run-snapshot.js';
@@ -67,4 +68,12 @@ test.each([
   ['restore file --pd 127.0.0.1:1 --cluster-id cdf818194e3a8c32', 'hexadecimal after 0x'],
 ])('snapshot %s is a usage error', async (line, message) => {
   expect(await run(runSnapshot, ...line.split(' '))).toEqual([2, expect.stringContaining(message)]);
+});
+
+test.each([
+  ['a text file', import.meta.url, 'not an etcd database'],
+  ['a directory', new URL('.', import.meta.url).href, 'member/snap/db'],
+])('%s is not mistaken for a corrupt snapshot', async (_, url, message) => {
+  const outcome = await run(runSnapshot, 'restore', fileURLToPath(url), '--pd', '127.0.0.1:1');
+  expect(outcome).toEqual([1, expect.stringContaining(message)]);
 });

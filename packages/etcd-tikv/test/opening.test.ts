@@ -74,5 +74,5 @@ test('a dump that was written over an unfinished snapshot restore is not served'
   World.run(async (world) => {
     await (await world.start('a')).frontEnd.close();
     await (await world.tikv()).runTransaction(async (txn) => txn.put('etcd/default/R', 'id'));
-    await expect(world.open('b')).rejects.toMatchObject({ code: 'incomplete' });
+    await expect(world.open('b')).rejects.toThrow(/is incomplete.*repeat `etcd-tikv snapshot restore`/);
   }));

@@ -46,15 +46,22 @@ export async function openSnapshotFile(
 ): Promise<SnapshotFile> {
   const file = await open(path);
   try {
-    const { size } = await file.stat();
-    const isDatabase = isBbolt(await readAt(file, 0, headBytes));
-    if (isDatabase && size % sectorBytes === 0 && !isTrusted) {
+    const stats = await file.stat();
+    if (stats.isDirectory()) {
+      throw new SnapshotFileError(
+        `${path} is a directory. If it is the data directory of a stopped etcd, use its file member/snap/db`,
+      );
+    }
+    if (!isBbolt(await readAt(file, 0, headBytes))) {
+      throw new SnapshotFileError('the file is not an etcd database. If it is a compressed snapshot, unpack it first');
+    }
+    const { size } = stats;
+    if (size % sectorBytes === 0 && !isTrusted) {
       throw new SnapshotFileError(
         'the file has no checksum. If it is the member/snap/db of a stopped etcd, pass --skip-hash-check',
       );
     }
     if (!isTrusted) await checkDigest(file, path, size);
-    if (!isDatabase) throw new SnapshotFileError('the file is not an etcd database');
     const database = await databaseIn(file);
     const log = await newestLogBeside(path);
     const missing = log === undefined ? 0n : await database.missingEntries(endOfLog(log));

@@ -19,6 +19,7 @@ import { Layout } from '../format/layout.js';
 import type { EtcdStoreError } from '../format/store-error.js';
 import { followPath, maxMessageBytes } from '../peers/messages.js';
 import { isUnreachable } from '../read/tikv-access.js';
+import type { TikvAccess } from '../read/tikv-access.js';
 import { LeaseTime } from '../sequencer/lease-time.js';
 import { missing, randomId, readOwnership } from '../sequencer/takeover.js';
 import { openScratchFile } from '../snapshot/scratch-file.js';
@@ -58,13 +59,18 @@ export class EtcdFrontEnd {
   #onStopped!: (error: Error) => void;
   #stopping: Promise<void> | undefined;
 
-  private constructor(client: TikvClient, layout: Layout, settings: FrontEndSettings, deps: FilledDeps) {
+  private constructor(
+    client: TikvClient,
+    tikv: TikvAccess,
+    layout: Layout,
+    settings: FrontEndSettings,
+    deps: FilledDeps,
+  ) {
     const { clock, random, metrics: registry = new Registry() } = deps;
     const { maxCommandBytes, maxReadBytes, retention, services: limits, timing } = settings;
     const logger = rateLimitedLogger(deps.logger, clock);
     const { peers = { transport: createGrpcTransport({ clock }), listener: createGrpcListener({ clock, logger }) } } =
       deps;
-    const tikv = deps.seams?.tikv?.(client.txn) ?? client.txn;
     const base = { tikv, layout, clock, random, logger };
     const slackMs = 2 * timing.probeMs;
     const store = new TikvStore({ ...base, timing, maxReadBytes, renewalReadMs: slackMs });
@@ -140,16 +146,17 @@ export class EtcdFrontEnd {
     let frontEnd: EtcdFrontEnd | undefined;
     try {
       const layout = new Layout(settings.store, settings.tikv.txn.maxKeyBytes);
+      const tikv = given.seams?.tikv?.(client.txn) ?? client.txn;
       // A store that cannot be served is reported before anything is changed.
       try {
-        const found = await readOwnership({ tikv: client.txn, layout, random, logger });
+        const found = await readOwnership({ tikv, layout, random, logger });
         if (found === undefined && settings.mustExist) throw missing(layout);
       } catch (error) {
         // A region can be without a leader for a while. The election keeps trying, and makes the same checks.
         if (!isUnreachable(error)) throw error;
       }
       if (settings.garbageCollector !== false) await client.startGarbageCollector(settings.garbageCollector);
-      frontEnd = new EtcdFrontEnd(client, layout, settings, { ...given, clock, random, logger });
+      frontEnd = new EtcdFrontEnd(client, tikv, layout, settings, { ...given, clock, random, logger });
       await frontEnd.#start();
       return frontEnd;
     } catch (error) {

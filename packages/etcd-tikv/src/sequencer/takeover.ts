@@ -57,13 +57,15 @@ export async function readOwnership({ tikv, layout }: TakeoverDeps): Promise<Own
   const [stored, owner, lastRow, restoreMarker] = await snapshot.batchGet(keys);
   if (stored !== undefined) {
     const head = decodeHead(stored);
-    if (owner === undefined || lastRow === undefined || restoreMarker !== undefined) throw incomplete(layout);
+    if (restoreMarker !== undefined) throw incomplete(layout, 'repeat `etcd-tikv snapshot restore`');
+    if (owner === undefined || lastRow === undefined) throw incomplete(layout);
     return { head, owner: decodeOwner(owner), readTs: snapshot.timestamp };
   }
   const found = await snapshot.scan({ prefix: layout.prefix }, { limit: 1, keyOnly: true });
   if (found.length === 0) return undefined;
   const problem = `TiKV has keys under ${JSON.stringify(layout.prefix)} that are not a complete store`;
-  throw new EtcdStoreError('not-a-store', `${problem}; choose another store name`);
+  const advice = 'choose another store name, or repeat the `tikv delete` that was interrupted';
+  throw new EtcdStoreError('not-a-store', `${problem}; ${advice}`);
 }
 
 /**
@@ -130,10 +132,9 @@ export function missing({ name }: Layout): EtcdStoreError {
   return new EtcdStoreError('missing', `${problem}; check its name, the cluster and the keyspace, or restore it`);
 }
 
-function incomplete({ name }: Layout): EtcdStoreError {
+function incomplete({ name }: Layout, remedy = 'finish `tikv restore` with --resume'): EtcdStoreError {
   const problem = `the store ${JSON.stringify(name)} is incomplete, because its restore is running or was interrupted`;
-  const advice = 'wait for it, repeat `etcd-tikv snapshot restore`, or finish `tikv restore` with --resume';
-  return new EtcdStoreError('incomplete', `${problem}; ${advice}`);
+  return new EtcdStoreError('incomplete', `${problem}; wait for it, or ${remedy}`);
 }
 
 /** Returns the head of a store without keys, with a new cluster ID. */

@@ -175,7 +175,7 @@ class RestoreRun {
 async function checkTarget(reader: RowReader, { name, prefix, restoreMarker }: Layout): Promise<void> {
   if ((await reader.get(restoreMarker)) !== undefined) return;
   if ((await reader.scan({ prefix }, { keyOnly: true, limit: 1 })).length === 0) return;
-  const advice = `choose another name, or stop its front ends and run \`tikv delete --prefix ${prefix}\``;
+  const advice = `choose another name, or stop its front ends and run \`tikv delete --url tikv://PD --prefix ${prefix} --yes\``;
   throw new Error(`the store ${JSON.stringify(name)} already has data; ${advice}`);
 }
 
