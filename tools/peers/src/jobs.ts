@@ -14,6 +14,7 @@ import { runEtcd3 } from './etcd/run-etcd3.js';
 import { runEtcd } from './etcd/run-etcd.js';
 import { runFlags } from './etcd/run-flags.js';
 import { runKubernetes, runKubernetesOnTikv } from './etcd/kubernetes/run-kubernetes.js';
+import { runKubernetesMove } from './etcd/kubernetes/run-kubernetes-move.js';
 import { runKills } from './etcd/run-kills.js';
 import { runLarge } from './etcd/run-large.js';
 import { runLargeSnapshot } from './etcd/run-large-snapshot.js';
@@ -120,6 +121,12 @@ export const jobs: readonly Job[] = [
     about: "Kubernetes' API server on two front ends of etcd-tikv",
     long: true,
     run: runKubernetesOnTikv,
+  },
+  {
+    name: 'kubernetes-move',
+    about: "Kubernetes' API server moves from etcd to etcd-tikv and back",
+    long: true,
+    run: runKubernetesMove,
   },
   {
     name: 'patroni',

@@ -7,11 +7,12 @@ import { summary, verdictOf } from '../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../runner/peer-result.js';
 import { buildEtcd, peersFolder } from '../runner/toolchains.js';
 import { EtcdServers } from './etcd-servers.js';
-import type { EtcdFlags, EtcdProgram } from './etcd-servers.js';
+import type { EtcdProgram } from './etcd-servers.js';
 import { followerOf } from './leader.js';
 import { frontEndProgram, ourProgram } from './our-program.js';
 import { takeOver } from './programs/take-over.js';
 import { firstDifference } from './scenarios.js';
+import { restoreWithEtcdutl, SnapshotMoves } from './snapshot-moves.js';
 
 const run = promisify(execFile);
 const list = join(peersFolder, 'cases/etcd/migrate.txt');
@@ -41,8 +42,8 @@ export function runMigration(): Promise<PeerResult> {
     const fromFiles = verdictOf("etcd-raft has it from etcd's files", difference());
     const backup = join(folder, 'backup.db');
     await run(etcdctl, ['snapshot', 'save', backup, '--endpoints', old]);
-    await source.replace({ name: 'etcd', command: [etcd] }, source.endpoints[0]!, ([flags]) =>
-      restoreWithEtcdutl(etcdutl, backup, flags!),
+    await source.replace({ name: 'etcd', command: [etcd] }, source.endpoints[0]!, (members) =>
+      restoreWithEtcdutl(etcdutl, backup, members),
     );
     return [fromFiles, verdictOf('etcd has it from a backup of etcd-raft', difference())];
   });
@@ -66,47 +67,24 @@ export function runMigrationThroughTikv(): Promise<PeerResult> {
 
 /** A front end takes the first etcd's place with its snapshot, and then etcd comes back with the front end's. */
 async function moveThroughSnapshots({ source, old, folder }: Migrated): Promise<Verdict[]> {
-  const { etcd, etcdctl, etcdutl } = buildEtcd();
-  const ctl = async (...args: string[]): Promise<string> => (await run(etcdctl, [...args, '--endpoints', old])).stdout;
-  const [ofEtcd, ofFrontEnd] = [join(folder, 'etcd.db'), join(folder, 'front-end.db')];
-  const program = frontEndProgram();
-  const storage = await program.startStorage!();
-  try {
+  const { etcdctl } = buildEtcd();
+  const moves = new SnapshotMoves(source, folder);
+  const differenceAfter = async (move: () => Promise<void>): Promise<string | undefined> => {
     const before = answersOf(etcdctl, old, ofEachMember);
-    const clusterId = /"ClusterID" : (\d+)/.exec(await ctl('endpoint', 'status', '-w', 'fields'))![1]!;
-    await ctl('snapshot', 'save', ofEtcd);
-    let etcdFlags: EtcdFlags = {};
-    await source.replace(program, source.endpoints[0]!, async ([flags]) => {
-      etcdFlags = flags!;
-      const [node, ...main] = program.command;
-      await run(node, [
-        ...main,
-        'snapshot',
-        'restore',
-        ofEtcd,
-        `--pd=${storage.flags['pd']}`,
-        `--cluster-id=${clusterId}`,
-      ]);
-      return [{ ...flags, ...storage.flags, 'initial-cluster-state': 'existing' }];
-    });
-    const movedIn = firstDifference(before, answersOf(etcdctl, old, ofEachMember));
+    await move();
+    return firstDifference(before, answersOf(etcdctl, old, ofEachMember));
+  };
+  try {
+    const movedIn = await differenceAfter(() => moves.toTikv());
     // The last revision is a deletion, which no live key records.
-    await ctl('put', 'deleted', 'value');
-    await ctl('del', 'deleted');
-    const after = answersOf(etcdctl, old, ofEachMember);
-    await ctl('snapshot', 'save', ofFrontEnd);
-    await source.replace({ name: 'etcd', command: [etcd] }, source.endpoints[0]!, () =>
-      restoreWithEtcdutl(etcdutl, ofFrontEnd, etcdFlags),
-    );
+    await moves.etcdctl('put', 'deleted', 'value');
+    await moves.etcdctl('del', 'deleted');
     return [
       verdictOf('etcd-tikv has it from a snapshot of etcd', movedIn),
-      verdictOf(
-        'etcd has it from a snapshot of etcd-tikv',
-        firstDifference(after, answersOf(etcdctl, old, ofEachMember)),
-      ),
+      verdictOf('etcd has it from a snapshot of etcd-tikv', await differenceAfter(() => moves.backToEtcd())),
     ];
   } finally {
-    await storage.stop();
+    await moves.stop();
   }
 }
 
@@ -160,13 +138,6 @@ async function migrateThrough(
     await Promise.all(places.map((servers) => servers.stop()));
     rmSync(folder, { recursive: true, force: true });
   }
-}
-
-async function restoreWithEtcdutl(etcdutl: string, backup: string, flags: EtcdFlags): Promise<readonly EtcdFlags[]> {
-  const folder = `${flags['data-dir']}-of-backup`;
-  const same = ['name', 'initial-cluster', 'initial-advertise-peer-urls'].map((flag) => `--${flag}=${flags[flag]}`);
-  await run(etcdutl, ['snapshot', 'restore', backup, `--data-dir=${folder}`, ...same]);
-  return [{ ...flags, 'data-dir': folder }];
 }
 
 /** Without a code when it was killed. */

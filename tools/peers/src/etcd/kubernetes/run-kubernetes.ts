@@ -157,7 +157,8 @@ async function writeDuring(api: KubeApi, prefix: string, fault: () => Promise<vo
     : `of ${made.length} objects, ${lost.length} are lost and ${missed.length} were not reported exactly once: ${missed.slice(0, 3).join()}`;
 }
 
-async function compacts(api: KubeApi): Promise<string | undefined> {
+/** Waits until the API server has compacted its current revision. Resolves with the problem, if there is one. */
+export async function compacts(api: KubeApi): Promise<string | undefined> {
   const { body } = await api.call('GET', path);
   const { resourceVersion } = (body as ObjectList).metadata;
   for (let attempt = 0; attempt < 300; attempt += 1) {
