@@ -3,6 +3,8 @@ import { etcdBugNames } from './etcd/etcd-bugs.js';
 import { etcdFaults, etcdScenario } from './etcd/etcd-scenario.js';
 import { etcdTikvFaults, etcdTikvScenario } from './etcd-tikv/etcd-tikv-scenario.js';
 import { frontEndBugs } from './etcd-tikv/front-end-bugs.js';
+import { restoreBugs } from './etcd-tikv/restore-bugs.js';
+import { restoreFaults, restoreScenario } from './etcd-tikv/restore-scenario.js';
 import { faultNamesOf } from './faults/plan-faults.js';
 import { procedureBugs } from './procedures/procedure-bugs.js';
 import { procedureFaults, proceduresScenario } from './procedures/procedures-scenario.js';
@@ -126,6 +128,12 @@ export const scenarios = {
       'onePhase',
       'twoPhase',
     ],
+  },
+  'etcd-tikv-restore': {
+    make: restoreScenario,
+    bugs: Object.keys(restoreBugs),
+    faults: restoreFaults,
+    felt: ['oldReads', 'compactedReads'],
   },
 } as const satisfies Record<string, ScenarioRow>;
 

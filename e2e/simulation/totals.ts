@@ -101,6 +101,9 @@ export class Totals {
   #judged(): string {
     const [attempts, committed] = [this.get('attempts'), this.get('committed')];
     if (this.get('dumps') > 0) return this.#procedures();
+    if (this.faultsOf('restore-dump') > 0) {
+      return `${this.get('oldReads')} reads at old revisions, ${this.get('compactedReads')} behind a restore`;
+    }
     if (this.get('takeovers') > 0) {
       return (
         `${this.get('changes')} changes reported identically by every front end and watch, ${this.get('oldReads')} reads at old revisions, ` +

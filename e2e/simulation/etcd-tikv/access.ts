@@ -7,10 +7,12 @@ import { bytesOf, EtcdClient } from '../etcd/etcd-client.js';
 import { over } from '../over.js';
 
 const timeoutMs = 5000;
+const users = ['root', 'app'];
 const password = 'secret';
 
 /** The credentials of a seed's clients. Until `enable` they have none. Afterwards all but one are root. */
 export class Access {
+  isEnabled = false;
   readonly #world: World;
   readonly #endpoints: readonly string[];
   readonly #tokens = new Map<string, Metadata>();
@@ -39,7 +41,6 @@ export class Access {
   async enable(): Promise<void> {
     const endpoint = this.#endpoints[0]!;
     const client = new EtcdClient(this.transport('operator'), this.#world.clock);
-    const users = ['root', 'app'];
     for (const name of users) {
       await client.call(endpoint, authMethods.UserAdd, { name, password }, timeoutMs);
       await client.call(endpoint, authMethods.RoleAdd, { name }, timeoutMs);
@@ -48,11 +49,17 @@ export class Access {
     const perm = { permType: authpb.Permission_Type.READWRITE, key: bytesOf('app/'), rangeEnd: bytesOf('app0') };
     await client.call(endpoint, authMethods.RoleGrantPermission, { name: 'app', perm }, timeoutMs);
     await client.call(endpoint, authMethods.AuthEnable, {}, timeoutMs);
-    for (const name of users) {
+    this.isEnabled = true;
+    await this.login(client, endpoint);
+    client.close();
+  }
+
+  /** Gets new tokens, if authentication is enabled. */
+  async login(client: EtcdClient, endpoint: string): Promise<void> {
+    for (const name of this.isEnabled ? users : []) {
       const { token } = await client.call(endpoint, authMethods.Authenticate, { name, password }, timeoutMs);
       this.#tokens.set(name, [['token', token]]);
     }
-    client.close();
   }
 
   /** Writes as `app` until the simulated time `untilMs`. `foreignLease` has a key that `app` may not write. */
@@ -66,7 +73,7 @@ export class Access {
       ['foreign', 0n, false],
       ['app/leased', foreignLease, false],
     ] as const;
-    for (let count = 0; this.#tokens.size > 0 && clock.monotonic() < untilMs; count += 1) {
+    for (let count = 0; this.isEnabled && clock.monotonic() < untilMs; count += 1) {
       await clock.sleep(random.below(1000));
       const [key, lease, isAllowed] = writes[count % writes.length]!;
       const endpoint = this.#endpoints[random.below(this.#endpoints.length)]!;

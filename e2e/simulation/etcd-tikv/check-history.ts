@@ -12,7 +12,7 @@ export interface OldRead {
   readonly keys: readonly string[];
 }
 
-/** What a watch of all keys delivered. */
+/** The events that a watch of all keys delivered. */
 export interface Replay {
   readonly from: number;
   readonly events: {

@@ -10,7 +10,7 @@ import type { BatchFaults } from './batch-faults.js';
 import { frontEndNames } from './front-ends.js';
 import type { FrontEnds } from './front-ends.js';
 
-/** What drills act on. */
+/** The system that drills act on. */
 export interface DrillSystem {
   readonly world: World;
   readonly cluster: EmbeddedCluster;

@@ -11,6 +11,7 @@ import { DuplicatingListener } from '../faults/duplicating-listener.js';
 import { calmLatency } from '../faults/packet-delay.js';
 import { commonFaults, performFault, planFaults } from '../faults/plan-faults.js';
 import type { FaultMix } from '../faults/plan-faults.js';
+import type { SimulatedLimits } from '../faults/simulated-fault.js';
 import type { ScenarioOptions } from '../scenario-options.js';
 import { tikvScenario } from '../tikv-scenario.js';
 import type { StartCluster } from '../tikv-scenario.js';
@@ -81,7 +82,14 @@ export function etcdTikvScenario(options: ScenarioOptions = {}): Scenario {
   });
 }
 
-async function startTikv(
+/** Returns what the faults of the cluster and the network can strike. `hosts` are the cluster's clients. */
+export function faultLimits({ stores }: EmbeddedCluster, hosts: readonly string[]): SimulatedLimits {
+  const storeIds = stores.map(({ id }) => id);
+  return { clients: hosts.length, hostOf: (at) => hosts[at]!, storeIds, pds, keys: splitKeys, methods };
+}
+
+/** Starts the cluster. In a third of the seeds, the store has several regions from the start. */
+export async function startTikv(
   world: World,
   startCluster: StartCluster,
   { totals }: ScenarioOptions,
@@ -215,14 +223,7 @@ class EtcdTikvRun {
     const [world, cluster] = [this.#world, this.#cluster];
     const { clock, links, random } = world;
     const { totals } = this.#options;
-    const limits = {
-      clients: frontEndNames.length,
-      hostOf: (at: number) => frontEndNames[at]!,
-      storeIds: cluster.stores.map(({ id }) => id),
-      pds,
-      keys: splitKeys,
-      methods,
-    };
+    const limits = faultLimits(cluster, frontEndNames);
     const plan = { durationMs: faultsWithinMs, longestMs: longestFaultMs, mix: clusterFaults, limits };
     const system = {
       world,

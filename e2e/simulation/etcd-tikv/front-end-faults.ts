@@ -38,7 +38,7 @@ const kinds = [
 ] as const;
 const extraFaults = 3;
 
-/** Draws one fault of each kind, and a few more. */
+/** Generates one fault of each kind, and a few more. */
 export function planFrontEndFaults(random: Random, durationMs: number): Schedule<FrontEndFault> {
   let drawn = 0;
   return randomSchedule(random, {

@@ -12,6 +12,7 @@ import { countWays } from '../tikv-txn/count-ways.js';
 import { traceAttempts } from '../trace-attempts.js';
 import type { BatchFaults } from './batch-faults.js';
 import { frontEndBugs } from './front-end-bugs.js';
+import { restoreBugs } from './restore-bugs.js';
 
 export const frontEndNames = ['f1', 'f2', 'f3'] as const;
 
@@ -28,6 +29,8 @@ const plainPasswords = {
 export class FrontEnds implements MachineProgram {
   /** Rejects if a front end finds its store unusable. No fault justifies that. */
   readonly failure: Promise<never>;
+  /** Whether a front end that starts now restarts until it can serve a store, instead of creating one. */
+  awaitsRestore = false;
   readonly #world: World;
   readonly #cluster: EmbeddedCluster;
   readonly #faults: BatchFaults;
@@ -45,7 +48,7 @@ export class FrontEnds implements MachineProgram {
     this.failure = new Promise((_resolve, reject) => (this.#fail = reject));
   }
 
-  /** The machine of the latest front end that takes itself for the sequencer. */
+  /** The machine of the latest front end that considers itself the sequencer. */
   get sequencer(): string | undefined {
     return Array.from(this.#running, ([name, { frontEnd }]) => ({ name, ...frontEnd.status }))
       .filter(({ leader, memberId }) => leader === memberId)
@@ -69,6 +72,7 @@ export class FrontEnds implements MachineProgram {
     for (;;) {
       try {
         const frontEnd = await this.#open(machine, process);
+        if (this.awaitsRestore) await readyOrKilled(frontEnd);
         this.#running.set(name, { frontEnd, process });
         void frontEnd.failed.then(({ message }) => this.#fail(new BrokenHistory(`${name} gives up: ${message}`)));
         return;
@@ -103,11 +107,12 @@ export class FrontEnds implements MachineProgram {
     };
     const logger: Logger = { debug: () => undefined, info: log, warn: log, error: log };
     const { wrap, interceptor } = this.#faults.hooks(name, process);
-    const withBug = frontEndBugs[bug ?? ''];
+    const withBug = { ...frontEndBugs, ...restoreBugs }[bug ?? ''];
     return createEtcdFrontEnd(
       {
         tikv: { pd: this.#cluster.pdEndpoints, apiVersion: 'v1' },
         name,
+        mustExist: this.awaitsRestore,
         clientAddresses: [clientAddress(name)],
         peerAddresses: [`${name}:2380`],
         garbageCollector: this.#hasCollector && {
@@ -131,5 +136,14 @@ export class FrontEnds implements MachineProgram {
         seams: { tikv: (tikv) => wrap(withBug?.(tikv) ?? tikv) },
       },
     );
+  }
+}
+
+async function readyOrKilled(frontEnd: EtcdFrontEnd): Promise<void> {
+  try {
+    await frontEnd.ready();
+  } catch (error) {
+    await frontEnd.kill();
+    throw error;
   }
 }

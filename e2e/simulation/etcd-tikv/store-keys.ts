@@ -7,8 +7,13 @@ export type TikvAccess = ReturnType<NonNullable<EtcdFrontEndSeams['tikv']>>;
 
 const prefix = 'etcd/default/';
 
-/** Returns whether a TiKV key starts with the letter of the store's head, its owner or its log. */
-export function isRow(key: unknown, table: 'H' | 'O' | 'l'): boolean {
+/** Returns the TiKV key of a row of the store. */
+export function storeKey(name: string): Uint8Array {
+  return bytesOf(prefix + name);
+}
+
+/** Returns whether a TiKV key is in one of the store's tables, as `docs/internals/etcd-on-tikv.md` names them. */
+export function isRow(key: unknown, table: 'H' | 'O' | 'R' | 'e' | 'k' | 'l' | 'st'): boolean {
   return (
     key instanceof Uint8Array &&
     Buffer.from(key)
@@ -19,6 +24,6 @@ export function isRow(key: unknown, table: 'H' | 'O' | 'l'): boolean {
 
 /** The keys at which regions split and merge: between the store's tables, among its keys and inside its log. */
 export const splitKeys: readonly Uint8Array[] = [
-  ...['H', 'O', 'e', 'f', 'k', 'kc', 'klease/h2', 'kmany/2', 'l', 's'].map((name) => bytesOf(prefix + name)),
+  ...['H', 'O', 'e', 'f', 'k', 'kc', 'klease/h2', 'kmany/2', 'l', 's'].map(storeKey),
   ...[40, 120, 250].map((revision) => Buffer.concat([bytesOf(`${prefix}l`), Buffer.alloc(7), Uint8Array.of(revision)])),
 ].map((key) => encodeBytes(key));

@@ -11,6 +11,7 @@ test.each([
   ['feed', 1],
   ['feed-v2', 1],
   ['etcd-tikv', 1],
+  ['etcd-tikv-restore', 1],
 ] as const)(
   'the scenario %s holds its invariants in its first %i seeds',
   { timeout: blockTimeoutMs },
