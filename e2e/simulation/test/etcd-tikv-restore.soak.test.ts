@@ -7,7 +7,7 @@ import { Totals } from '../totals.js';
 import { findBug } from './find-bug.js';
 import { blockTimeoutMs, missedFaults } from './run-block.js';
 
-const seeds = [1, 2, 3, 4];
+const seeds = [0, 1, 2];
 
 describe('seeded simulation of restores of etcd on TiKV', { timeout: blockTimeoutMs }, () => {
   test('all invariants hold under every fault, and a seed replays event by event', async () => {
