@@ -66,7 +66,8 @@ function partialStoreServed(tikv: TikvAccess): TikvAccess {
         },
         async scan(range, limits) {
           const pairs = await snapshot.scan(range, limits);
-          const isOfSmallTables = 'start' in range && isDeepStrictEqual([...(range.start ?? [])], [...storeKey('s')]);
+          const isOfSmallTables =
+            'start' in range && isDeepStrictEqual(Buffer.from(range.start ?? ''), Buffer.from(storeKey('s')));
           return pairs.length === 0 && isOfSmallTables ? [lastRow] : pairs;
         },
       });
