@@ -38,8 +38,8 @@ export class HighestTimestamp {
 }
 
 /** The state of looking for the leader, with a backoff between failed attempts. */
-interface Seeking {
-  readonly kind: 'seeking';
+interface Connecting {
+  readonly kind: 'connecting';
   /** Cancels the current backoff. */
   pause: AbortController | undefined;
   /** Whether a new call has arrived, which justifies an immediate attempt. */
@@ -68,19 +68,18 @@ interface Open {
  *
  * | From | To | When |
  * | --- | --- | --- |
- * | resting | seeking | a call is waiting |
- * | seeking | open | there is a leader |
- * | seeking | resting | no call is waiting, or the error is permanent |
- * | open | seeking | the stream has failed, and calls are waiting |
- * | open | resting | the stream has failed and no call is waiting, or the leader has changed |
+ * | idle | connecting | a call is waiting |
+ * | connecting | open | there is a leader |
+ * | connecting | idle | no call is waiting, or the error is permanent |
+ * | open | idle | the stream has failed, or the leader has changed |
  * | any | closed | `close` |
  */
-type Connection = { readonly kind: 'resting' } | Seeking | Open | { readonly kind: 'closed' };
+type Connection = { readonly kind: 'idle' } | Connecting | Open | { readonly kind: 'closed' };
 
 /** Requests for more timestamps than this are encoded each time. */
-const keptRequests = 256;
+const maxCachedCount = 256;
 
-const resting: Connection = { kind: 'resting' };
+const idle: Connection = { kind: 'idle' };
 
 /**
  * Fetches timestamps over one stream to the leader. The calls of one event-loop iteration are batched into one request,
@@ -93,7 +92,7 @@ export class TsoClient {
   readonly #calls: WaitingCalls;
   /** The stream serves all callers, so it runs in the async context in which the client was created. */
   readonly #context = new AsyncResource('PdTso');
-  #connection: Connection = resting;
+  #connection: Connection = idle;
   /** Whether a dispatch is scheduled for the next event-loop iteration. */
   #isScheduled = false;
   /** Failures since the last response. */
@@ -112,7 +111,7 @@ export class TsoClient {
     });
     directory.onLeaderChange((leader) => {
       if (this.#connection.kind !== 'open' || this.#connection.endpoint === leader) return;
-      this.#moveTo(resting, 'the leader changed');
+      this.#moveTo(idle, 'the leader changed');
       this.#schedule();
     });
   }
@@ -144,7 +143,7 @@ export class TsoClient {
   ): void {
     if (this.#connection.kind === 'closed') throw new ClosedError('client');
     this.#calls.add(count, limits, resolve, reject);
-    if (this.#connection.kind === 'seeking') {
+    if (this.#connection.kind === 'connecting') {
       this.#connection.hasNewCall = true;
       this.#connection.pause?.abort();
     }
@@ -157,14 +156,14 @@ export class TsoClient {
   }
 
   /** Changes the state, and releases the resources of the previous one. All transitions go through it. */
-  #moveTo(next: Connection, why: string): void {
-    const left = this.#connection;
+  #moveTo(next: Connection, reason: string): void {
+    const previous = this.#connection;
     this.#connection = next;
-    if (left.kind === 'seeking') left.pause?.abort();
-    if (left.kind !== 'open') return;
-    left.stall?.cancel();
-    left.call?.cancel(why);
-    this.#calls.putBack(left.batches);
+    if (previous.kind === 'connecting') previous.pause?.abort();
+    if (previous.kind !== 'open') return;
+    previous.stall?.cancel();
+    previous.call?.cancel(reason);
+    this.#calls.putBack(previous.batches);
   }
 
   #schedule(): void {
@@ -173,7 +172,7 @@ export class TsoClient {
     this.#deps.clock.nextTurn(() => {
       this.#isScheduled = false;
       if (this.#calls.size === 0) return;
-      if (this.#connection.kind === 'resting') void this.#context.runInAsyncScope(() => this.#seek());
+      if (this.#connection.kind === 'idle') void this.#context.runInAsyncScope(() => this.#connect());
       else if (this.#connection.kind === 'open') this.#send(this.#connection);
     });
   }
@@ -197,16 +196,16 @@ export class TsoClient {
     if (known !== undefined) return known;
     const fields = { header: this.#deps.header(), count, dcLocation: 'global' };
     const request = pdpb.TsoRequest.encode(pdpb.TsoRequest.fromPartial(fields)).finish();
-    if (count <= keptRequests) requests.set(count, request);
+    if (count <= maxCachedCount) requests.set(count, request);
     return request;
   }
 
   /** Finds the leader, opens a stream to it, and pauses between attempts that fail. */
-  async #seek(): Promise<void> {
+  async #connect(): Promise<void> {
     const { directory } = this.#deps;
-    const seeking: Seeking = { kind: 'seeking', pause: undefined, hasNewCall: false };
-    this.#moveTo(seeking, 'anew');
-    const isOver = (): boolean => this.#connection !== seeking;
+    const connecting: Connecting = { kind: 'connecting', pause: undefined, hasNewCall: false };
+    this.#moveTo(connecting, 'connecting');
+    const isOver = (): boolean => this.#connection !== connecting;
     try {
       let failed = this.#failures > 0 ? directory.leader : undefined;
       while (this.#calls.size > 0) {
@@ -215,8 +214,8 @@ export class TsoClient {
         const { leader } = directory;
         // A leader that failed once may have restarted, so retry immediately. After a second failure, back off unless
         // the leader has changed or a new call has arrived. Member refreshes are rate-limited either way.
-        if (leader === undefined || (this.#failures > 1 && leader === failed && !seeking.hasNewCall)) {
-          await this.#pause(seeking, leader === undefined ? directory.lastFailure : undefined);
+        if (leader === undefined || (this.#failures > 1 && leader === failed && !connecting.hasNewCall)) {
+          await this.#pause(connecting, leader === undefined ? directory.lastFailure : undefined);
           if (isOver()) return;
           failed = undefined;
           this.#failures = Math.max(this.#failures, 1);
@@ -227,20 +226,20 @@ export class TsoClient {
         this.#open(now);
         return;
       }
-      this.#moveTo(resting, 'no call is waiting');
+      this.#moveTo(idle, 'no call is waiting');
     } catch (error) {
       // A backoff throws only for errors that no retry can fix.
       if (isOver()) return;
-      this.#moveTo(resting, 'hopeless');
+      this.#moveTo(idle, 'permanent error');
       this.#calls.rejectAll(error);
     }
   }
 
-  async #pause(seeking: Seeking, reason: Error | undefined): Promise<void> {
+  async #pause(connecting: Connecting, reason: Error | undefined): Promise<void> {
     const { clock, random } = this.#deps;
     if (reason !== undefined) this.#lastFailure = { kind: backoffKinds.pdRpc.name, reason, time: clock.now() };
     const pause = new AbortController();
-    seeking.pause = pause;
+    connecting.pause = pause;
     // Use a new backoffer each time, so that the pause does not grow during a long outage.
     const backoffer = new Backoffer({ maxSleepMs: 0 }, { clock, random, signal: pause.signal });
     try {
@@ -248,7 +247,7 @@ export class TsoClient {
     } catch (error) {
       if (!pause.signal.aborted) throw error;
     } finally {
-      seeking.pause = undefined;
+      connecting.pause = undefined;
     }
   }
 
@@ -268,7 +267,7 @@ export class TsoClient {
       requests: new Map(),
       stall: undefined,
     };
-    this.#moveTo(open, 'found');
+    this.#moveTo(open, 'found the leader');
     this.#streamsOpened += 1;
     // Ignore the events of a stream that has been replaced.
     const isCurrent = (): boolean => this.#connection === open;
@@ -351,9 +350,9 @@ export class TsoClient {
     logger.debug('TSO stream failed', { endpoint, error: verdict.reason });
     this.#failures += 1;
     this.#lastFailure = { kind: undefined, reason: verdict.reason, time: clock.now() };
-    this.#moveTo(resting, 'not served');
+    this.#moveTo(idle, 'the stream failed');
     if (verdict.kind === 'refuse') this.#calls.rejectAll(verdict.reason);
-    else if (this.#calls.size > 0) void this.#seek();
+    else if (this.#calls.size > 0) void this.#connect();
   }
 
   /** Fails the stream if its oldest request gets no response in time. */
