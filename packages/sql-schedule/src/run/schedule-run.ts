@@ -24,7 +24,10 @@ export interface RunScheduleOptions {
   readonly onCheck?: (() => void) | undefined;
   /** Called for each warning, also in a run that fails later. */
   readonly onWarning?: ((warning: ScheduleWarning) => void) | undefined;
-  /** Receives each statement that will undo a change, so that a caller that abandons the run can still clean up. */
+  /**
+   * Receives each statement that will drop a schema or restore a global variable, so that a caller that abandons the
+   * run can still clean up. It does not receive the rollbacks of prepared XA transactions.
+   */
   readonly onUndo?: ((statement: string) => void) | undefined;
   /** Called for each clean-up step that fails. Such a failure never rejects the run. */
   readonly onCleanupFailure?: ((failure: string) => void) | undefined;

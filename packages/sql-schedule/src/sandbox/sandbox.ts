@@ -16,7 +16,10 @@ export interface SandboxParts {
   /** A name that no other schema on the server starts with. */
   readonly uniqueName: string;
   readonly clock: Clock;
-  /** Receives each statement that undoes a change, before the change is made. */
+  /**
+   * Receives the statement that undoes a schema or a global variable, before the change is made. Only `close` rolls
+   * back XA transactions, because that needs retries.
+   */
   readonly onUndo?: ((statement: string) => void) | undefined;
 }
 
