@@ -19,7 +19,7 @@ export class Command {
       },
       stopped: new Promise((resolve) => (this.stop = () => resolve('signal'))),
       onUnexpected: () => undefined,
-      notifyReady: () => Promise.resolve('whoever waits was told'),
+      notifyReady: () => Promise.resolve('notified the service manager'),
     });
   }
 

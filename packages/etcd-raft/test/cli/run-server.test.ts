@@ -102,7 +102,7 @@ test('a server reports readiness, serves health checks, stops on a signal, and l
   const [httpPort] = await freePorts(1);
   const server = start('one', '--cors=*', `--listen-client-http-urls=http://127.0.0.1:${httpPort}`);
   await server.line('ready to serve client requests');
-  await server.line('whoever waits was told');
+  await server.line('notified the service manager');
   const endpoint = await endpointOf(server);
   const get = async (path: string): Promise<[number, unknown]> => {
     const response = await fetch(`http://${endpoint}${path}`);

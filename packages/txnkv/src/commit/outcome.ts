@@ -26,7 +26,7 @@ const noBudget = { maxSleepMs: 0, weighted: false };
 /**
  * Maximum pause before the status is checked again when the primary lock is not live, as after resolving an async commit.
  */
-const minPauseMs = 20;
+const maxRecheckPauseMs = 20;
 
 /**
  * Determines a transaction's outcome from its primary key. While the primary lock is live it waits, at most until the
@@ -50,7 +50,7 @@ export async function getOutcome(
       { redact: components.settings.redactKeys },
     );
     // Wait at most until the lock expires.
-    const maxWaitMs = status.kind === 'alive' ? components.timestamps.waitMs(startTs, ttlMs) : minPauseMs;
+    const maxWaitMs = status.kind === 'alive' ? components.timestamps.waitMs(startTs, ttlMs) : maxRecheckPauseMs;
     await context.backoffer().backoffWithMax(backoffKinds.txnLock, maxWaitMs, reason);
   }
 }
