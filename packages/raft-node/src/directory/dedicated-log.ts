@@ -13,14 +13,14 @@ import { StorageError } from '../model/storage-error.js';
 export interface DedicatedLog {
   /** Call this before anything is written to a new member's log. */
   prepare(identity: Identity): Promise<void>;
-  /** Makes the log folder's name durable. Call this before the data directory is committed. */
+  /** Makes the log folder's name durable. Call this before the data directory's identity file is written. */
   sync(): Promise<void>;
-  /** Call this after the data directory is committed. */
+  /** Removes the bootstrap marker. Call this after the data directory's identity file is written. */
   commit(): Promise<void>;
   release(): Promise<void>;
 }
 
-/** A marker that exists until the data directory is known to be committed. */
+/** A file that marks an unfinished bootstrap. It exists until the data directory is known to have its identity file. */
 const bootstrapMarker = `${logFolder}/beginning`;
 
 /**
@@ -69,7 +69,7 @@ async function clearUnfinished(disk: Disk): Promise<void> {
     const message = 'the data directory is empty, but the WAL directory contains the log of a member';
     throw new StorageError('foreign', `${message}: is a disk missing?`);
   }
-  // The marker is removed last. Without it, the remaining files would look like a member's log.
+  // The marker is removed last. If a crash left other files without the marker, they would look like a member's log.
   for (const path of paths) if (path !== bootstrapMarker) await disk.remove(path);
   await disk.syncFolder(logFolder);
   await disk.remove(logFolder);

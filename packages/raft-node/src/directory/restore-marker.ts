@@ -1,7 +1,10 @@
 import type { Disk } from '@tikv-client/runtime';
 import { StorageError } from '../model/storage-error.js';
 
-/** Without it, a directory whose restore was interrupted would look empty, and a member would start there with no data. */
+/**
+ * A file that marks an unfinished restore. Without this file, a directory whose restore was interrupted would look
+ * empty, and a member would start there with no data.
+ */
 const marker = 'restoring';
 
 /** Runs `restore` with a durable marker in the data directory. The marker stays unless `restore` succeeds. */

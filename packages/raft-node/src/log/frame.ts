@@ -6,9 +6,9 @@ import { crc32 } from 'node:zlib';
  *
  *   u32 marker | u32 length of the payload | u32 CRC of the payload | u32 CRC of these 12 bytes, the position and the salt | payload | end mark
  *
- * Numbers are little-endian. The position and salt keep a copy of a frame, which a client may have stored as a value,
- * from being mistaken for a frame. The end mark is never 0, because a torn write can leave zeros at the end of a file
- * that already has its new length.
+ * Numbers are little-endian. The position is the frame's place in its file, and the salt is a random number per log
+ * segment. They keep a copy of a frame, which a client may have stored as a value, from being mistaken for a frame. The
+ * end mark is never 0, because a torn write can leave zeros at the end of a file that already has its new length.
  */
 
 export const frameHeaderBytes = 16;

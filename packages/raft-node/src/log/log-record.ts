@@ -7,7 +7,10 @@ export interface LogPosition {
   readonly term: bigint;
 }
 
-/** One unit of writing. First a snapshot from the leader replaces the log, then entries are appended. */
+/**
+ * One update of the write-ahead log. If `installed` is set, a snapshot at that position first replaces the log. Then
+ * `entries` are appended.
+ */
 export interface LogBatch {
   readonly installed?: LogPosition | undefined;
   /** These overwrite the log from the index of the first one. */
@@ -15,7 +18,7 @@ export interface LogBatch {
   readonly hardState?: HardState | undefined;
 }
 
-/** The first frame of each segment. */
+/** The header of a segment (one file of the write-ahead log), stored in its first checksummed frame. */
 export interface SegmentHead {
   readonly format: number;
   readonly sequence: bigint;

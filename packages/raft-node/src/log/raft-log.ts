@@ -29,7 +29,10 @@ interface Segment {
 /** The log's folder on its disk. */
 export const logFolder = 'log';
 const folder = logFolder;
-/** Preallocated bytes. Without them, every write would also change the file's length. */
+/**
+ * The bytes of zeros that are preallocated after the last frame. Without them, every write would also change the file's
+ * length.
+ */
 const zerosAhead = 256 * 1024;
 /**
  * A `plain` segment ends with its last frame, and a `padded` one with preallocated zeros. In a padded segment, the loss
@@ -103,7 +106,7 @@ export class RaftLog {
       }
       const read = await readSegment(deps, segment, segment === segments.at(-1));
       if (read === undefined) {
-        // The power failed before the segment's head was written, so it has no other frames either.
+        // The power failed before the segment's header frame was written, so the segment has no other frames either.
         await deps.disk.remove(segment.path);
         await deps.disk.syncFolder(folder);
         segments.pop();

@@ -37,8 +37,9 @@ export class Membership {
   }
 
   /**
-   * Applies a change, or returns why it is rejected and leaves the members unchanged. A change that seems lost is
-   * proposed again, so each non-empty `request` is applied only once.
+   * Applies a change, or returns why it is rejected and leaves the members unchanged. `request` is the proposal's ID. A
+   * change that seems lost is proposed again, so a non-empty ID that is among the last `rememberedRequests` is not
+   * applied again.
    */
   apply(change: MemberChange, request: string): ReplicationErrorCode | 'repeated' | undefined {
     if (request !== '') {

@@ -71,7 +71,9 @@ export interface RaftNodeDeps {
   readonly transport: Transport;
   /** Drives heartbeats, elections and deadlines. */
   readonly clock: Clock;
-  /** Randomizes election timeouts and session IDs. */
+  /**
+   * Randomizes election timeouts, and the IDs that distinguish this run's proposals and reads from those of other runs.
+   */
   readonly random: Random;
   /** Receives the member's log lines. */
   readonly logger: Logger;

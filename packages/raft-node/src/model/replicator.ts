@@ -43,8 +43,8 @@ export interface Replicator<Result> {
   promoteMember(id: bigint, call?: ReplicatorCall): Promise<readonly Member[]>;
 
   /**
-   * Sends a request to a member outside the log, and resolves with the response of its `PeerHandler`. It is optional
-   * so that implementations that only have `ask` remain valid.
+   * Sends a unary RPC to a member, without replicating it through Raft. Resolves with the response of that member's
+   * `PeerHandler`. This method is optional so that implementations that only have `ask` remain valid.
    */
   callPeer?(member: bigint, request: Uint8Array, call?: ReplicatorCall): Promise<Uint8Array>;
   /** Sets the one handler for `callPeer`. It is optional so that implementations that only have `answer` remain valid. */

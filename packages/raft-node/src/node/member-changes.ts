@@ -9,7 +9,7 @@ import type { ResolvedNodeOptions } from '../model/node-options.js';
 import type { PeerCalls } from '../peers/peer-calls.js';
 import type { RaftDriver } from '../replication/raft-driver.js';
 
-/** The fraction of the leader's log that a learner needs to be promoted, as in etcd. */
+/** The fraction of the leader's log that a learner must have before it can be promoted, as in etcd. */
 const readyFraction = 0.9;
 
 /** Validates membership changes as far as one member can, and proposes them. */
@@ -59,7 +59,7 @@ export class MemberChanges {
     calls.assertOpen();
     if (leader.id === 0n) throw new ReplicationError('no-leader', 'there is no leader to promote the learner');
     if (leader.id === this.#driver.id) return this.#promoteAsLeader(id, call);
-    // As in etcd, a forwarded promotion has the ordinary timeout.
+    // As in etcd, a forwarded promotion is capped at the request timeout, unlike other membership changes.
     const forwarded = calls.begin<Uint8Array>(call);
     this.#peerCalls.send(leader.id, 'promote', Buffer.from(id.toString()), forwarded);
     await forwarded.promise;

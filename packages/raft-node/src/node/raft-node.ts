@@ -176,7 +176,10 @@ export class RaftNode<Result> implements Replicator<Result> {
     return this.#memberChanges.promote(id, call);
   }
 
-  /** Sends a request to a member outside the log, and resolves with the response of its `PeerHandler`. */
+  /**
+   * Sends a unary RPC to a member, without replicating it through Raft. Resolves with the response of that member's
+   * `PeerHandler`.
+   */
   async callPeer(member: bigint, request: Uint8Array, call: ReplicatorCall = {}): Promise<Uint8Array> {
     const pending = this.#driver.calls.begin<Uint8Array>(call);
     this.#peerCalls.send(member, 'service', request, pending);

@@ -35,7 +35,10 @@ export class StallWatchdog {
     driver.withRaft((raft) => raft.transferLeader(to));
   }
 
-  /** Whether the followers have committed entries without this leader. If they cannot, no transfer would help. */
+  /**
+   * Whether the followers have committed entries that this leader has not written yet. If the followers cannot commit
+   * without it, no transfer would help.
+   */
   #isBehindQuorum(): boolean {
     const { id, leadership, committed } = this.#driver;
     return leadership?.isTransferring === false && committed > (this.#driver.matchOf(id) ?? committed);

@@ -4,7 +4,10 @@ import type { ServerStream } from '@tikv-client/transport';
 const keepaliveIntervalMs = 1_000;
 const keepalive = new Uint8Array(0);
 
-/** The data streams on which peers send to this member, at most one per peer. */
+/**
+ * The inbound data streams, on which peers send appends and forwarded proposals to this member. There is at most one
+ * per peer.
+ */
 export class DataStreams {
   readonly #streams = new Map<bigint, ServerStream>();
   #keptAliveAt = -Infinity;

@@ -12,7 +12,10 @@ export interface MessageStreamEvents {
   readonly onEnd: (status: Status) => void;
 }
 
-/** A batch takes no more messages once it has this many bytes, so that a catch-up stays within the peer's limit. */
+/**
+ * A batch takes no more messages once it has this many bytes, so that the batches for a follower that is catching up
+ * stay within its gRPC message size limit.
+ */
 const maxBatchBytes = 1024 * 1024;
 /** The memory that a queued batch takes besides its bytes. */
 const batchOverheadBytes = 256;

@@ -6,13 +6,18 @@ import type { Status } from '@tikv-client/transport';
 import { encodeAddressing, peerPaths } from './peer-protocol.js';
 import type { Peers } from './peers.js';
 
-/** Which handler a call is for: the service's, or the node's own for promoting a learner. */
+/**
+ * Which handler a call is for: the one set with `RaftNode.setPeerHandler`, or the built-in one that promotes a learner.
+ */
 export type PeerCallKind = 'service' | 'promote';
 
 const kinds: readonly PeerCallKind[] = ['service', 'promote'];
 const codeHeader = 'x-replication-error';
 
-/** Calls between members, outside the log. A handler's `ReplicationError` reaches the caller with its code. */
+/**
+ * Unary RPCs between members that are not replicated through Raft. A handler's `ReplicationError` reaches the caller
+ * with its code.
+ */
 export class PeerCalls {
   readonly #peers: Peers;
   readonly #handlers = new Map<PeerCallKind, PeerHandler>();
@@ -43,7 +48,7 @@ export class PeerCalls {
     request[0] = kinds.indexOf(kind);
     request.set(payload, 1);
     const metadata = encodeAddressing(this.#peers.addressing(to));
-    // `call` has the deadline, and cancels the RPC when it fails.
+    // The RPC needs no deadline: `call` has one, and the RPC is cancelled when `call` fails.
     const cancel = channel.unary(peerPaths.call, request, { deadline: Infinity, metadata }, (failure, response) => {
       if (failure === undefined) call.resolve(response!);
       else call.reject(errorOf(failure, to));

@@ -45,7 +45,7 @@ export const removedMessage = 'the member has been permanently removed from the 
  * This member's connections to one peer. Each kind of traffic has its own, so that heartbeats and votes never wait
  * behind bulk data:
  *
- * - control: all messages without log entries, and calls outside the log
+ * - control: all messages without log entries, and unary RPCs, which bypass Raft
  * - data: appends and forwarded proposals, which need to stay in order among themselves
  * - snapshot: one connection per transfer
  *
@@ -84,7 +84,10 @@ export class PeerLink {
     return this.#connectedAt;
   }
 
-  /** Whether the peer is connected and appends a proposal only in the term that it names. Earlier versions do not. */
+  /**
+   * Whether the peer is connected and supports term-bound proposals: it appends a forwarded proposal only as the leader
+   * of the term that the proposal names. Earlier versions do not.
+   */
   get supportsTermBoundProposals(): boolean {
     return this.#data?.stream.isAccepted === true && this.#supportsTermBoundProposals;
   }
@@ -93,7 +96,7 @@ export class PeerLink {
     return this.#urls;
   }
 
-  /** The control connection, for small calls outside the log. */
+  /** The control connection, for small unary RPCs that are not replicated through Raft. */
   get channel(): Channel {
     return this.#channel;
   }
@@ -247,7 +250,9 @@ export class PeerLink {
     else if (this.#candidateUrls.length > 1) this.#tryNextUrl();
   }
 
-  /** Connecting is retried on every tick, possibly for days. */
+  /**
+   * Logs a repeated failure only once per `logAgainMs`, because connecting is retried on every tick, possibly for days.
+   */
   #logFailure(message: string, reason: string): void {
     const now = this.#deps.clock.monotonic();
     if (this.#logged?.reason === reason && now - this.#logged.at < logAgainMs) return;

@@ -2,11 +2,11 @@ import { messageCodec } from '@tikv-client/raft';
 import type { Message } from '@tikv-client/raft';
 import type { Metadata } from '@tikv-client/transport';
 
-/*
- * The protocol between members: gRPC on their peer ports. Each member opens a control stream and a data stream to every
- * other member, and sends its messages on them. Responses come on the other member's streams. A receiver takes any
- * message on any stream, so a member that opens only one stream is a valid peer. Every call names its cluster, its
- * sender and its receiver.
+/**
+ * The protocol between members: gRPC on their peer ports. Each member opens two streams to every other member: a data
+ * stream for appends and forwarded proposals, and a control stream for its other Raft messages. Responses come on the
+ * other member's streams. A receiver takes any message on any stream, so a member that opens only one stream is a valid
+ * peer. Every call except `Cluster` carries addressing: metadata with the IDs of its cluster, sender and receiver.
  */
 
 export const peerPaths = {
@@ -14,7 +14,7 @@ export const peerPaths = {
   messages: '/tikvclient.etcdraft.Peer/Messages',
   /** A `MsgSnap` and its snapshot. The responses count the bytes that the receiver has stored. */
   snapshot: '/tikvclient.etcdraft.Peer/Snapshot',
-  /** A call outside the log. */
+  /** A unary RPC between members that is not replicated through Raft. */
   call: '/tikvclient.etcdraft.Peer/Ask',
   /** The cluster's ID and members, for a member that joins. It needs no addressing. */
   cluster: '/tikvclient.etcdraft.Peer/Cluster',

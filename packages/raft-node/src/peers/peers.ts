@@ -111,7 +111,10 @@ export class Peers implements Connections {
     return this.#links.get(to)?.send(messages) ?? false;
   }
 
-  /** Whether the member is connected and has announced term-bound proposals. */
+  /**
+   * Whether the member is connected, and has announced that it appends a forwarded proposal only as the leader of the
+   * term that the proposal names.
+   */
   supportsTermBoundProposals(id: bigint): boolean {
     return this.#links.get(id)?.supportsTermBoundProposals ?? false;
   }

@@ -6,7 +6,7 @@ import type { Message } from '@tikv-client/raft';
  *
  * While a leader probes a follower, it repeats its append after every heartbeat response. Heartbeats overtake that
  * append, so the copies would pile up behind it. The stream is ordered and reliable, so a copy is sent without its
- * entries. The follower still responds to it, and that response lets the next append through whole.
+ * entries. The follower still responds to it, and that response lets the next append keep its entries.
  */
 export class RepeatedAppends {
   /** The position of the last append with entries, until the follower responds. */

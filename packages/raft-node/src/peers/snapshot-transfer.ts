@@ -9,10 +9,10 @@ import { encodeAddressing, peerPaths } from './peer-protocol.js';
 import type { Peers } from './peers.js';
 import { SnapshotInbox } from './snapshot-inbox.js';
 
-/*
- * A snapshot travels on a separate connection: the Raft message, the head, then the state in chunks. The receiver
- * reports how much it has stored, and the sender stays at most a window ahead. A slow disk therefore causes
- * backpressure instead of buffering.
+/**
+ * A snapshot travels on a separate connection: the Raft message, the snapshot's metadata (`SnapshotHead`), then the
+ * state in chunks. The receiver reports how many bytes it has stored, and the sender pauses while it is more than
+ * `windowBytes` ahead. A slow disk therefore causes backpressure instead of buffering.
  */
 
 const windowBytes = 4 * 1024 * 1024;

@@ -42,7 +42,9 @@ export class Applier {
   #membership: Membership;
   readonly #queue: Message[] = [];
   #bytesSinceYield = 0;
-  /** Pauses that are in progress, or that ended in this iteration of the event loop. */
+  /**
+   * The number of pauses (yields to the event loop) that are in progress, or that ended in this event-loop iteration.
+   */
   #pauses = 0;
   /** The state machine's asynchronous call in progress, or a pause for the event loop. */
   #running: Promise<void> | undefined;

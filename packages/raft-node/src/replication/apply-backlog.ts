@@ -12,8 +12,9 @@ export interface ApplyBacklogDriver {
 /**
  * Bounds the entries that a follower holds for a state machine that is slow or hangs.
  *
- * A full follower drops appends as a lossy network would, and Raft resends them later. Rejecting them would make the
- * leader resend at once. The follower still responds to heartbeats and votes.
+ * A follower is full when these entries exceed `maxBytes`. It then drops appends as a lossy network would, and Raft
+ * resends them later. Rejecting them would make the leader resend at once. The follower still responds to heartbeats
+ * and votes.
  */
 export class ApplyBacklog {
   readonly #driver: ApplyBacklogDriver;

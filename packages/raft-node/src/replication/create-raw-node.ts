@@ -29,7 +29,8 @@ export function createRawNode(
     maxInflightBytes,
     // A call of `apply` cannot be interrupted. This size limits it to a few thousand small entries.
     maxCommittedSizePerReady: 256 * 1024,
-    // Proposals outlive callers that time out. Without a bound they would fill memory while a quorum's disks stall.
+    // A proposal stays in the log after its caller times out. Without a bound, such proposals would fill memory while a
+    // quorum's disks stall.
     maxUncommittedEntriesSize: options.maxPendingBytes,
     entryOverheadBytes,
     checkQuorum: true,

@@ -47,7 +47,10 @@ export class Session {
     return `${this.#high.toString(16)}-${this.#low.toString(16)}-${request}`;
   }
 
-  /** Entries are long-lived. In Node's shared buffer pool, each would keep short-lived buffers alive with it. */
+  /**
+   * Allocates from a private slab, because entries are long-lived. In Node's shared buffer pool, each entry would
+   * retain a whole pool block that otherwise holds only short-lived buffers.
+   */
   #allocate(bytes: number): Buffer {
     if (bytes > slabBytes / 4) return Buffer.allocUnsafeSlow(bytes);
     if (this.#slabUsed + bytes > this.#slab.length) {

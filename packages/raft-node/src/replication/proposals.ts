@@ -12,7 +12,7 @@ import type { ProposalKind } from './proposal-format.js';
 export interface Submission {
   /** The term of the leader that it went to. */
   readonly term: bigint;
-  /** Only the leader of `term` can append it. */
+  /** Whether only the leader of `term` can append the batch. */
   readonly isTermBound: boolean;
 }
 
@@ -37,15 +37,20 @@ export interface ProposalsDriver extends GroupCommitDriver {
   propose(entries: readonly Entry[]): Submission | undefined;
 }
 
-/** The size of one Raft message, unless a single proposal is larger. The queue can grow long without a leader. */
+/**
+ * The maximum size of the entries in one Raft message, unless a single proposal is larger. The limit is needed because
+ * the queue can grow long while there is no leader.
+ */
 const maxMessageBytes = 1024 * 1024;
 
 /**
  * This member's proposals, from `add` until they are applied. They stay queued until `GroupCommit` flushes them and a
  * leader is known. On a leader, the proposals that followers forward join the same batches.
  *
- * A proposal is applied at most once, also across leader changes. It is bound to a term, and only that term's leader
- * may append it. If it has not been applied when a later term starts, it never will be, and it is proposed again.
+ * A proposal is applied at most once, also across leader changes. It is term-bound: only the leader of the term in
+ * which it was sent may append it. If it has not been applied when a later term starts, it never will be, and it is
+ * proposed again. A proposal that is forwarded to a leader of an earlier version is not term-bound, and is never
+ * repeated.
  *
  * Proposals are applied in the order in which they were made. Two rules keep a repeated proposal from breaking that
  * order. Nothing is sent in a new term until the outcome of earlier terms is known. And a lost proposal fails instead

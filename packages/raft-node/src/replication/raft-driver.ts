@@ -357,8 +357,9 @@ export class RaftDriver
   }
 
   /**
-   * Holds vote requests until the term is durable. The core sends them at once, and can win without its own vote. After
-   * a crash this member could then win the same term again, and append different entries at the same indexes.
+   * Holds vote requests until the new term is durable. The core emits the requests at once, and can win without its own
+   * vote. If the term were lost in a crash, this member could win the same term again, and append different entries at
+   * the same indexes.
    */
   #routeNewTerm(messages: readonly Message[]): void {
     this.route(messages.filter(({ type }) => type !== MessageType.MsgVote));

@@ -29,7 +29,8 @@ const retryTicks = 5;
 
 /**
  * Linearizable reads. One ReadIndex request is in flight at a time, and all reads that were queued before it was sent
- * share it. They then wait until this member has applied the index in the response.
+ * share it. They then wait until this member has applied the index in the response, except that reads with
+ * `mayBeBehind` resolve as soon as the response arrives.
  *
  * Raft forgets requests when the leader changes, so they are sent again. Each attempt has a new ID, and the response to
  * an earlier attempt is ignored.
@@ -51,7 +52,10 @@ export class ReadIndex {
     this.#session = random.below(2 ** 32);
   }
 
-  /** Queues a read. `call` resolves when the state machine can be read. */
+  /**
+   * Queues a read. `call` resolves when this member has applied the read index. With `mayBeBehind`, it resolves as soon
+   * as the leader has confirmed that index.
+   */
   add(call: PendingCall<void>, options: ReadCall): void {
     call.stage = 'reading';
     this.#queue.push({ call, options });

@@ -34,17 +34,23 @@ export interface SnapshotDriver {
 const maxLogBytes = 64 * 1024 * 1024;
 /** How long the log is retained for a member that installs a snapshot: ten minutes at the default heartbeat. */
 const maxInstallTicks = 6_000;
-/** How long a member that was too busy for a snapshot is not offered another. */
+/** For this many ticks, a member that rejected a snapshot because its state machine was busy is not offered another. */
 const busyTicks = 10;
 
-/** Takes this member's snapshots, sends them to followers that are behind the log, and installs those of the leader. */
+/**
+ * Takes this member's snapshots, sends them to followers that need compacted entries, and installs the leader's
+ * snapshots.
+ */
 export class SnapshotExchange {
   readonly #driver: SnapshotDriver;
   readonly #opened: OpenedMember<unknown>;
   readonly #snapshots: Snapshots;
   /** The members that have received a snapshot and have not acknowledged its index yet. */
   readonly #installing = new Map<bigint, { readonly index: bigint; ticks: number }>();
-  /** The members that were too busy for a snapshot, and the ticks until Raft learns of it and tries again. */
+  /**
+   * The members that rejected a snapshot because they were busy, each with the ticks until the failure is reported to
+   * Raft, which then retries.
+   */
   readonly #busy = new Map<bigint, number>();
 
   constructor(
@@ -155,7 +161,10 @@ export class SnapshotExchange {
     this.#driver.onSnapshotInstalled(metadata);
   }
 
-  /** Stops retaining the log for members that have installed their snapshot, or have taken too long. Retries busy ones. */
+  /**
+   * Stops retaining the log for members that have installed their snapshot, or have taken too long. Lets Raft retry
+   * members that were too busy for a snapshot.
+   */
   tick(): void {
     for (const [member, ticks] of this.#busy) {
       this.#busy.set(member, ticks - 1);

@@ -22,8 +22,8 @@ export interface StoredSnapshot {
 }
 
 /**
- * Stores snapshots as files. A file has the head, the state in chunks and a final empty chunk, each in a checksummed
- * frame. It gets its final name once it is durable.
+ * Stores snapshots as files. A file has the metadata (`SnapshotHead`), the state in chunks and a final empty chunk,
+ * each in a checksummed frame. It gets its final name once it is durable.
  */
 export class SnapshotStore {
   readonly #disk: Disk;

@@ -154,7 +154,7 @@ export class Snapshots {
     const { stateMachine } = this.#deps;
     if (stateMachine.appliedIndex > index) throw new Error('the log is still being replayed');
     const head = this.#headOf(index, confState, membership);
-    // The receiver buffers whole chunks, and a state machine's own can have any size.
+    // Repack the state machine's chunks: they can have any size, and the receiver buffers whole chunks.
     return { head, ...closable(packChunks(stateMachine.snapshot().chunks, chunkBytes)) };
   }
 

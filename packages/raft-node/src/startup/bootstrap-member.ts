@@ -23,7 +23,7 @@ export type BootstrapPlan =
       readonly identity: Identity;
       readonly members: readonly Member[];
       readonly chunks: AsyncIterable<Uint8Array>;
-      /** The new cluster's first term. Clients of the old cluster avoid members whose term went back. @default 1 */
+      /** The new cluster's first term. Clients of the old cluster avoid members whose term has decreased. @default 1 */
       readonly term?: bigint | undefined;
     };
 

@@ -47,7 +47,10 @@ export function ownPeerUrls({ name, members, advertised }: InitialCluster): read
   return advertised ?? members.find((member) => member.name === name)?.peerUrls;
 }
 
-/** How long to ask the others whether they already know this member. In a new cluster they are rarely running yet. */
+/**
+ * The timeout for asking the other members whether this member has run before. It is short because, in a new cluster,
+ * they are rarely running yet.
+ */
 const newClusterTimeoutMs = 1_000;
 const existingClusterTimeoutMs = 10_000;
 

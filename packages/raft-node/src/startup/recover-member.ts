@@ -92,7 +92,10 @@ async function restoreFrom(
   if (stateMachine.persist !== undefined) await snapshots.writeHead(head);
 }
 
-/** A snapshot contains only committed entries, whatever the log's commit index is. */
+/**
+ * Raises the stored commit index and term to at least the snapshot's, because a snapshot contains only committed
+ * entries.
+ */
 function hardStateFor(stored: HardState, { index, term }: LogPosition): HardState {
   const commit = stored.commit > index ? stored.commit : index;
   return stored.term >= term ? { ...stored, commit } : { term, vote: 0n, commit };
