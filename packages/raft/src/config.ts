@@ -100,8 +100,8 @@ export interface RaftConfig {
   readonly earlySingletonReads?: boolean | undefined;
   /**
    * Whether a follower's read request, which carries its term, counts as its confirmation of the leader. If the two
-   * form a quorum, as with three voters, the read takes one round trip instead of two, with the same safety. Both
-   * members must set it.
+   * form a quorum, as with three voters, the read takes one round trip instead of two, with the same safety. Both the
+   * follower and the leader must set this option.
    * @default false
    */
   readonly followersConfirmOwnReads?: boolean | undefined;

@@ -26,7 +26,7 @@ export interface SoftState {
 }
 
 /**
- * The work that a node needs its driver to do, in this order:
+ * The work that a node needs the application to do, in this order:
  *
  * 1. Write `snapshot`, then `entries` and `hardState`. Sync the disk if there is a snapshot or `mustSync` is set.
  * 2. Send `messages`.
@@ -94,8 +94,8 @@ export interface Peer {
 const snapshotStatus = oneOf(['finish', 'failure']);
 
 /**
- * One member of a Raft group, without I/O or timers. The driver feeds it ticks, messages and proposals, and `ready`
- * returns what to write, send and apply.
+ * One member of a Raft group, without I/O or timers. The application feeds it ticks, messages and proposals, and
+ * `ready` returns what to write, send and apply.
  *
  * @example
  * ```ts

@@ -1,8 +1,8 @@
 import type { ConfState, Entry, HardState, Snapshot } from './raftpb/messages.js';
 
 /**
- * The interface through which Raft reads its persisted state. The driver writes, and Raft only reads. Every method is
- * synchronous, so keep the uncompacted log, or at least its terms, in memory.
+ * The interface through which Raft reads its persisted state. The application writes, and Raft only reads. Every method
+ * is synchronous, so keep the uncompacted log, or at least its terms, in memory.
  */
 export interface Storage {
   /** Returns the persisted state. It is called once, when the node is created. */

@@ -12,7 +12,7 @@ export function restore(state: ConfState, newMember: NewMember): Membership {
     ...each(ConfChangeType.ConfChangeAddLearnerNode, state.learnersNext),
   ];
   let membership: Membership = { configuration: emptyConfiguration, progress: new Map() };
-  // Apply them one at a time, because a simple change may affect only one voter.
+  // Apply changes one at a time, because a change without joint consensus may affect only one voter.
   const simple = (changes: readonly ConfChangeSingle[]): void => {
     for (const change of changes) membership = changeSimply(membership, [change], newMember);
   };

@@ -6,8 +6,8 @@ import { EntryType, MessageType, nameOf } from '../raftpb/enums.js';
 import type { Raft } from './raft.js';
 
 /**
- * The kind of election. Voters normally ignore candidates while they have a live leader. They do not ignore a
- * `CampaignTransfer`, because the leader itself requested it.
+ * The kind of election. With `checkQuorum`, voters ignore candidates while they have a live leader. They do not ignore
+ * a `CampaignTransfer`, because the leader itself requested it.
  */
 export type CampaignType = 'CampaignPreElection' | 'CampaignElection' | 'CampaignTransfer';
 

@@ -42,7 +42,8 @@ export function stepLeader(raft: Raft, message: Message): void {
     case MessageType.MsgHeartbeatResp:
       progress.recentActive = true;
       progress.appendPaused = false;
-      // A probed member needs an append even if it is up to date, because only an append response ends probing.
+      // A member in `StateProbe` needs an append even if it is up to date, because only an append response ends that
+      // state.
       if (progress.match < raft.log.lastIndex() || progress.state === 'StateProbe') sendAppend(raft, from, progress);
       acknowledgeReads(raft, from, message.context);
       return;

@@ -53,7 +53,9 @@ function switchTo(raft: Raft, { configuration, progress }: Membership): ConfStat
   return state;
 }
 
-/** Returns whether both have the same members in the same roles, in any order. */
+/**
+ * Returns whether two configurations have the same members in the same roles, in any order, and the same `autoLeave`.
+ */
 function equivalent(left: ConfState, right: ConfState): boolean {
   const same = (one: readonly bigint[], other: readonly bigint[]): boolean =>
     one.length === other.length && one.every((id) => other.includes(id)) && other.every((id) => one.includes(id));

@@ -216,7 +216,8 @@ export class Raft {
     const own = this.tracker.progress.get(this.id)!;
     own.becomeReplicate();
     own.recentActive = true;
-    // Assume that an unapplied entry may be a configuration change, because scanning for one could be slow.
+    // Assume that any unapplied entry may be a configuration change, because scanning the log for such changes could be
+    // slow.
     this.pendingConfIndex = this.log.lastIndex();
     // A leader can commit by quorum only entries of its own term, so it appends an empty one.
     this.appendEntries([{ type: EntryType.EntryNormal, data: noBytes }]);
@@ -243,7 +244,8 @@ export class Raft {
       appended.push(typeIsWritten === true ? { type, term, index, data, typeIsWritten } : { type, term, index, data });
     }
     this.log.append(appended);
-    // Like a follower's copy, the leader's counts only once it is durable.
+    // The leader acknowledges to itself: like a follower's copy of the entries, its own counts towards a quorum only
+    // once it is durable.
     this.acknowledge(this.id, index);
     return true;
   }

@@ -16,8 +16,8 @@ export function forwardRead(raft: Raft, { from, entries, logTerm }: Message): vo
 
 /** Handles a read on the leader, or defers it until the leader has committed an entry in its term. */
 export function handleReadIndex(raft: Raft, request: Message): void {
-  // Until then, the leader does not know the group's commit index. This holds for a single voter too, because its
-  // latest commit index may not have been on disk when it crashed.
+  // Before that commit, the leader does not know the group's commit index. This holds for a single voter too, because
+  // its latest commit index may not have been on disk when it crashed.
   const isEarly = raft.tracker.isSingleton && raft.config.earlySingletonReads;
   if (!isEarly && !committedInTerm(raft)) raft.pendingReadIndexMessages.push(request);
   else confirmRead(raft, request);
@@ -50,8 +50,8 @@ function confirmRead(raft: Raft, request: Message): void {
 }
 
 /**
- * A single voter needs no confirmation, if it is this node. If this leader was removed, that voter may lead a newer
- * term.
+ * Returns whether this node is the only voter, whose reads need no confirmation. A removed leader does not qualify,
+ * because the remaining voter may lead a newer term. `earlySingletonReads` skips that check.
  */
 function isOnlyVoter({ tracker, config, id }: Raft): boolean {
   return tracker.isSingleton && (config.earlySingletonReads || tracker.configuration.voters.incoming.has(id));

@@ -19,7 +19,8 @@ export function maybeSendAppend(raft: Raft, to: bigint, progress: Progress, send
   const index = next - 1n;
   const logTerm = log.term(index);
   if (logTerm === undefined) return maybeSendSnapshot(raft, to, progress);
-  // With full inflights, send an empty append. If all appends in flight were lost, its response restarts replication.
+  // At the limit of appends in flight, send an empty append. If all appends in flight were lost, the response to the
+  // empty one restarts replication.
   const throttled = progress.state === 'StateReplicate' && progress.inflights.full;
   const entries: Entry[] | undefined = throttled ? [] : log.entries(next, raft.config.maxSizePerMsg);
   if ((entries === undefined || entries.length === 0) && !sendIfEmpty) return false;

@@ -94,7 +94,7 @@ function acceptHigherTerm(raft: Raft, message: Message): boolean {
   const { name, logger, config } = raft;
   const typeName = nameOf(MessageType, type);
   if (type === MessageType.MsgVote || type === MessageType.MsgPreVote) {
-    // A member with a live leader ignores vote requests, except for a leadership transfer.
+    // With `checkQuorum`, a member with a live leader ignores vote requests, except for a leadership transfer.
     const inLease = config.checkQuorum && raft.lead !== 0n && raft.electionElapsed < config.electionTick;
     if (inLease && !isTransfer(message.context)) {
       logger.info?.(

@@ -6,7 +6,7 @@ import { countWithin, entriesSize, entrySize } from '../raftpb/entry-size.js';
 import { Unstable } from './unstable.js';
 
 /**
- * The whole log: the stored entries, then the unstable ones. Invariant:
+ * The whole log: the stored entries, then the unstable ones, which are not known to be in storage yet. Invariant:
  * `applied <= applying <= committed <= lastIndex()`.
  */
 export class RaftLog {

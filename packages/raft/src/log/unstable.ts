@@ -12,7 +12,7 @@ export class Unstable {
   entries: Entry[] = [];
   /** The index of `entries[0]`; storage may hold entries from here on that are to be overwritten. */
   offset: bigint;
-  /** How many of the entries are in progress. */
+  /** How many of the entries have been handed to storage. */
   inProgress = 0;
   readonly #logger: RaftLogger;
 
@@ -35,7 +35,7 @@ export class Unstable {
     return this.entries.length === 0 ? undefined : this.entries[Number(index - this.offset)]?.term;
   }
 
-  /** Returns the entries that are not in progress yet. */
+  /** Returns the entries that have not been handed to storage yet. */
   nextEntries(): Entry[] {
     return this.entries.slice(this.inProgress);
   }

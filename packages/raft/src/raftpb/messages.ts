@@ -74,7 +74,10 @@ export interface Message {
   readonly to: bigint;
   /** The ID of the sender. */
   readonly from: bigint;
-  /** The sender's term. It is 0 in local messages and proposals. */
+  /**
+   * The sender's term. It is 0 in proposals, read requests and most local messages. A pre-vote and its grant carry the
+   * term that the candidate would start.
+   */
   readonly term: bigint;
   /** The term of the entry at `index`. */
   readonly logTerm: bigint;

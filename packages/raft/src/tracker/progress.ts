@@ -21,7 +21,10 @@ export class Progress {
   pendingSnapshot = 0n;
   /** Whether the member has responded since the last quorum check. */
   recentActive = false;
-  /** Whether appends wait for a response, because a probe is in flight or the inflights are full. */
+  /**
+   * Whether appends wait for a response, because a probe is in flight or the appends in flight have reached their
+   * limit.
+   */
   appendPaused = false;
   readonly inflights: Inflights;
   isLearner: boolean;
@@ -38,7 +41,7 @@ export class Progress {
     this.isLearner = isLearner;
   }
 
-  /** Returns a copy whose role can change independently. The inflights stay shared. */
+  /** Returns a copy whose `isLearner` can change independently. The copy shares `inflights` with this object. */
   clone(): Progress {
     const copy = new Progress(this.match, this.next, this.inflights, this.isLearner);
     copy.state = this.state;
@@ -88,7 +91,7 @@ export class Progress {
         this.next = last + 1n;
         this.inflights.add(last, bytes);
       }
-      // With full inflights, a further append acts as a probe.
+      // At the limit of appends in flight, pause. After each heartbeat response, an empty append then acts as a probe.
       this.appendPaused = this.inflights.full;
     } else if (this.state === 'StateProbe') {
       if (last !== undefined) this.appendPaused = true;
