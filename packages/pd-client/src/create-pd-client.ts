@@ -360,7 +360,7 @@ class DirectPdClient implements PdClient {
     return { deadline: this.#caller.deadline(options), signal: options?.signal };
   }
 
-  /** PD reports a missing region either as an empty response or as an error. */
+  /** PD reports a missing region either as an empty response or as an error. Both resolve to `undefined`. */
   async #region(response: Promise<pdpb.GetRegionResponse>): Promise<RegionInfo | undefined> {
     try {
       return regionOf(await response);

@@ -36,9 +36,12 @@ export interface PdClientOptions {
   readonly memberRefreshPauseMs?: number | undefined;
   /** Timestamps per request. 1 to 131,072. @default 10,000 */
   readonly maxTsoBatchSize?: number | undefined;
-  /** Timestamp requests in flight. 1 to 1,024. @default 64 */
+  /** Maximum timestamp requests in flight, per stream. 1 to 1,024. @default 64 */
   readonly maxTsoBatchesInFlight?: number | undefined;
-  /** Calls waiting for a timestamp. More fail with `PdError`. 1 to 1,000,000. @default 100,000 */
+  /**
+   * Maximum calls waiting for a timestamp, per stream. Further calls fail with `PdError`. 1 to 1,000,000. @default
+   * 100,000
+   */
   readonly maxTsoQueue?: number | undefined;
   /** Concurrent timestamp streams. More help when the round trip to PD is long. 1 to 16. @default 1 */
   readonly tsoStreams?: number | undefined;
@@ -51,8 +54,8 @@ export interface PdClientOptions {
   /** Sends calls through a follower while the leader is unreachable. @default false */
   readonly forwarding?: boolean | undefined;
   /**
-   * A circuit breaker for region lookups, which keeps thousands of clients from holding down an overloaded PD. While it
-   * is open, calls wait within their deadlines.
+   * A circuit breaker for region lookups, which keeps thousands of clients from prolonging an overload of PD. While the
+   * breaker is open, lookups wait within their deadlines.
    * @default off
    */
   readonly regionBreaker?: RegionBreakerOptions | undefined;

@@ -144,7 +144,7 @@ export interface ResourceGroupScope {
 /** A client's consumption since its last token request, and its need for the next period. */
 export interface TokenRequest {
   readonly group: string;
-  /** Request units that it will need in the next period. */
+  /** Request units that the client expects to need in the next period. */
   readonly units: number;
   readonly used: resource_manager.Consumption;
 }
@@ -309,7 +309,10 @@ export interface PdClient {
   members(options?: PdCallOptions): Promise<PdMember[]>;
   /** PD's state as of the last contact. Reading it sends no request. */
   readonly health: PdHealth;
-  /** The error of the last failed contact with PD, or `undefined` while `health` is `ready`. */
+  /**
+   * The likely cause of failing calls. It can be set while `health` is `ready`, if members report a leader that this
+   * client cannot reach.
+   */
   readonly lastError?: PdError | ClusterMismatchError | undefined;
   /** @deprecated Use `lastError`. */
   readonly trouble: PdError | ClusterMismatchError | undefined;

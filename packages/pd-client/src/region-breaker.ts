@@ -17,7 +17,7 @@ export interface RegionBreakerOptions {
 /** `RegionBreakerOptions` with the defaults filled in. */
 export type BreakerSettings = { readonly [K in keyof RegionBreakerOptions]-?: number };
 
-/** client-go's defaults. It has no default failure percentage, which disables the breaker there. */
+/** client-go's defaults. `failurePercent` has no default here, because client-go's default disables the breaker. */
 const defaults = { windowMs: 10_000, leastCalls: 100, pauseMs: 10_000, probes: 1 } as const;
 const minimums: BreakerSettings = { failurePercent: 1, windowMs: 100, leastCalls: 1, pauseMs: 1, probes: 1 };
 

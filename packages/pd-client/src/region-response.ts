@@ -42,7 +42,7 @@ export function regionOf(response: RegionResponse): RegionInfo | undefined {
   return region === undefined || region.id === 0n ? undefined : new KnownRegion(region, response);
 }
 
-/** Copies a decoded key, which is a view that would keep its whole frame alive. */
+/** Copies a decoded key, because the key is a view that would retain the response's whole network buffer. */
 function ownBytes(key: Uint8Array): Uint8Array {
   return new Uint8Array(key);
 }

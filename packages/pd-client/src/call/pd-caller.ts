@@ -218,7 +218,7 @@ export class PdCaller {
     if (limits.signal.aborted) admission?.ended('unknown');
     limits.signal.throwIfAborted();
     const status = 'response' in outcome ? undefined : outcome.status;
-    // A call that hit its own deadline does not show that the member is down.
+    // A timeout caused by the caller's deadline does not show that the member is down.
     const hitOwnDeadline = status?.code === StatusCode.DEADLINE_EXCEEDED && deadline === limits.deadline;
     if ('response' in outcome || status === undefined || !isUnreachable(status)) directory.noteSuccess(endpoint);
     else if (!hitOwnDeadline) directory.noteFailure(endpoint, outcome.verdict.reason, channel);

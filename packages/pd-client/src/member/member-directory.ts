@@ -39,8 +39,8 @@ const restMs = 10_000;
 const probeIntervalMs = 1000;
 
 /**
- * Tracks PD's members and their leader. Concurrent callers share a round of GetMembers, and rounds have a minimum
- * interval, so any number of failing calls queries PD at a bounded rate.
+ * Tracks PD's members and their leader. Concurrent callers share one refresh (a round of GetMembers requests).
+ * Refreshes have a minimum interval, so PD is queried at a bounded rate however many calls fail.
  */
 export class MemberDirectory {
   readonly #deps: DirectoryDeps;
@@ -112,7 +112,7 @@ export class MemberDirectory {
     return this.#leaderChanges;
   }
 
-  /** Why the last round found no leader. */
+  /** Why the last refresh found no leader. */
   get lastFailure(): PdError | ClusterMismatchError {
     const endpoint = this.endpoints.join(', ');
     return this.#lastFailure ?? new PdError({ kind: 'noLeader', message: 'there is no leader', endpoint });

@@ -8,9 +8,9 @@ import type { AdvanceTxnSafePointResult, PdCallOptions, UpdateServiceGcSafePoint
 import { advanceTxnSafePoint, collectorServiceId } from './txn-safe-point.js';
 
 /**
- * The calls that move safe points. PD accepts any value and never moves a safe point back, so one in the future would make all
- * data unreadable until then and let stores drop versions that running transactions need. These calls reject it with
- * `FutureTimestampError`.
+ * The calls that move safe points. PD accepts any value and never moves a safe point back. A safe point in the future
+ * would therefore make all data unreadable until that time, and let stores drop versions that running transactions
+ * need. These calls reject such a value with `FutureTimestampError`.
  */
 export class GcSafePointCalls {
   readonly #caller: PdCaller;
@@ -33,8 +33,8 @@ export class GcSafePointCalls {
     checkServicePoint(args);
     const { serviceId, ttlSeconds, safePoint } = args;
     const fields = { serviceId: new TextEncoder().encode(serviceId), TTL: ttlSeconds, safePoint };
-    // Only the collector's service safe point must not lie in the future, because it acts as the transaction safe
-    // point. The safe points of other services can only hold it back.
+    // Only the service safe point of the garbage collector (`gc_worker`) must not lie in the future, because it acts as
+    // the transaction safe point. The safe points of other services can only hold garbage collection back.
     const { minSafePoint } = await this.#ifPast(serviceId === collectorServiceId ? safePoint : 0n, options, (limits) =>
       this.#caller.callWithin(pdMethods.UpdateServiceGCSafePoint, fields, limits),
     );

@@ -72,7 +72,8 @@ export class RegionOperationCalls implements RegionOperations {
       throw error;
     }
     if (regionsId.length === 1) return regionsId;
-    // PD up to 8.1 reports only a percentage. Regions that are moving were accepted; the others are submitted one at a time.
+    // PD up to 8.1 reports only a percentage. A region with a running scatter operator was accepted. The other regions
+    // are resubmitted one at a time, to find out which ones PD rejects.
     const failed: bigint[] = [];
     for (const id of regionsId) {
       const operator = await this.operator(id, limits);

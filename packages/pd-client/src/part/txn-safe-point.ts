@@ -10,8 +10,9 @@ import { forever } from './gc-barriers.js';
 export const collectorServiceId = 'gc_worker';
 
 /**
- * Moves the transaction safe point. A PD without GC states (up to 8.5) has none: there the collector is one of the services, and
- * may advance as far as the lowest service safe point. `oldTxnSafePoint` is then the GC safe point, which reads are checked against.
+ * Moves the transaction safe point. A PD without GC states (up to 8.5) has no transaction safe point. There, the
+ * garbage collector (`gc_worker`) registers a service safe point like any other service, and may advance as far as the
+ * lowest service safe point. `oldTxnSafePoint` is then the GC safe point, which reads are checked against.
  */
 export async function advanceTxnSafePoint(
   caller: PdCaller,

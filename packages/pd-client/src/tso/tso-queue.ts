@@ -57,7 +57,7 @@ export class TsoQueue<Request extends TsoRequest> {
     return count === 0 ? undefined : { slices, count, sentAt: now };
   }
 
-  /** Returns batches that will get no response to the front of the queue, oldest first. */
+  /** Moves the calls of batches that will get no response back to the front of the queue, oldest first. */
   putBack(batches: readonly TsoBatch<Request>[]): void {
     const again = new Set<Request>();
     for (const { slices } of batches) {
