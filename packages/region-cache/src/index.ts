@@ -1,4 +1,4 @@
-// Region index, store states, region-error verdicts and replica selection.
+// Region index, store states, region-error handling and replica selection.
 export type { LoadOptions, LoadRange, RegionInfo, RegionLoader } from './loader.js';
 export { allRegions } from './load/all-regions.js';
 export { compareEpochs } from './region/epoch.js';

@@ -25,7 +25,10 @@ export interface RegionCacheDeps {
   readonly logger: Logger;
   /** Probes stores. Without it, every store counts as reachable. */
   readonly probe?: LivenessProbe | undefined;
-  /** Queries a store's slow score. Without it, only the feedback in batch responses is used. */
+  /**
+   * Queries a store's slow score. Without it, the score is known only from the health feedback in BatchCommands
+   * responses.
+   */
   readonly askHealth?: HealthQuestion | undefined;
 }
 
@@ -218,7 +221,7 @@ export class RegionCache {
     this.index.invalidate(region, reason);
   }
 
-  /** Makes the peer the presumed leader. A peer that the region does not have invalidates the region. */
+  /** Makes the peer the presumed leader. If the region has no such peer, invalidates the region and returns `false`. */
   updateLeader(region: Region, peerId: bigint): boolean {
     const index = region.indexOfPeer(peerId);
     if (index < 0) {
@@ -236,7 +239,7 @@ export class RegionCache {
   async onEpochNotMatch(region: Region, storeId: bigint, current: readonly metapb.Region[]): Promise<void> {
     let same = false;
     for (const meta of current) {
-      // Many requests report the same split at once, and only the first needs handling.
+      // Many requests report the same split at once, and only the first report needs handling.
       const known = this.index.byId(meta.id, this.#clock.monotonic());
       if (known !== undefined && known !== region && isSameEpoch(known, meta.regionEpoch)) continue;
       const leader = meta.peers.find((peer) => peer.storeId === storeId);

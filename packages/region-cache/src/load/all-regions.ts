@@ -6,9 +6,9 @@ const noKey: Uint8Array = new Uint8Array(0);
 const everything: LoadRange = { startKey: noKey, endKey: noKey };
 
 /**
- * Iterates over the regions that overlap the range, or all regions, in key order and `atOnce` at a time. If a PD
- * follower's list has a gap, the leader is queried.
- * @throws PdError if the leader's list has a gap
+ * Iterates over the regions that overlap the range, or over all regions, in key order and in pages of up to `atOnce`
+ * regions. A page with a gap may have come from a lagging PD follower, so it is requested again from PD's leader.
+ * @throws PdError if the leader's page has a gap
  */
 export async function* allRegions(
   loader: Pick<RegionLoader, 'scanRegions'>,

@@ -12,9 +12,9 @@ export interface Flight {
 }
 
 /**
- * Tracks lookups in flight by the key range that they are expected to cover. A cache miss inside such a range waits for
- * that lookup, and then checks the cache again. Any other miss starts a new lookup. So does a miss long after the
- * lookup began, which may be stuck on a fault that has since healed.
+ * Tracks region lookups in flight by the key range that they are expected to cover. A cache miss inside such a range
+ * waits for that lookup, and then checks the cache again. Any other miss starts a new lookup. So does a miss long after
+ * the covering lookup began, because that lookup may be stuck on a fault that has since healed.
  */
 export class Flights {
   readonly #flights = new Set<Flight>();
@@ -50,7 +50,7 @@ export class Flights {
   start(start: string, end: string, run: () => Promise<readonly Region[]>): Flight {
     const startedAt = this.#clock.monotonic();
     const flight: Flight = { start, end, startedAt, done: run().finally(() => this.#flights.delete(flight)) };
-    // Waiters still receive the failure. This prevents an unhandled rejection if all have left.
+    // Waiters still receive the failure. This handler prevents an unhandled rejection if every waiter has given up.
     flight.done.catch(() => undefined);
     this.#flights.add(flight);
     return flight;

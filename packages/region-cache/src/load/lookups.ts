@@ -79,7 +79,7 @@ export class Lookups {
     return this.#loader.batchScanRegions(ranges, this.#options.scanRegions, this.#bounds());
   }
 
-  /** The region of `key`. */
+  /** Starts or joins a lookup of the region that holds `key`. `at` is the same key as a latin1 string. */
   one(at: string, key: Uint8Array): Flight {
     const covering = this.#flights.covering(at);
     if (covering !== undefined) return covering;
@@ -87,7 +87,7 @@ export class Lookups {
     return this.#flights.start(start, end, async () => [await this.#fetch(key)]);
   }
 
-  /** The region of `key` and those that follow. */
+  /** Like `one`, but a new lookup also loads the following regions. */
   many(at: string, key: Uint8Array): Flight {
     const covering = this.#flights.covering(at);
     if (covering !== undefined) return covering;
@@ -104,7 +104,7 @@ export class Lookups {
     });
   }
 
-  /** The region of the key just before `key`. */
+  /** Starts or joins a lookup of the region that holds the key just before `key`. */
   before(at: string, key: Uint8Array): Flight {
     const covering = this.#flights.coveringEnd(at);
     if (covering !== undefined) return covering;

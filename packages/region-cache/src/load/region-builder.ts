@@ -11,7 +11,7 @@ import { storeEngine } from '../store/store-engine.js';
  * without an address. It also omits down peers and witnesses, unless they lead. Resolves to `undefined` if no peer is
  * left.
  *
- * Stores that are new or were removed are first looked up in PD. Otherwise it resolves immediately.
+ * Stores that are new or were removed are first looked up in PD. Without such stores, no request is sent.
  */
 export async function buildRegion(info: RegionInfo, stores: StoreCache): Promise<Region | undefined> {
   const { meta } = info;

@@ -3,7 +3,9 @@ import type { metapb } from '@tikv-client/kvproto';
 import type { Region } from './region.js';
 import { keyToLatin1, latin1ToKey } from './key-order.js';
 
-/** A bucket of a region, or the whole region where the buckets do not cover the key. */
+/**
+ * The key range of a bucket (a subrange of a region that TiKV reports), or of a part of a region that no bucket covers.
+ */
 export interface BucketRange {
   readonly startKey: Uint8Array;
   readonly endKey: Uint8Array;
@@ -11,7 +13,7 @@ export interface BucketRange {
 
 /**
  * Clamps buckets to the region's boundaries, because an old report may describe a larger region. The keys are copied,
- * so that they keep no frame alive.
+ * so that cached buckets do not retain the response's network buffer.
  */
 export function clampBuckets(buckets: metapb.Buckets | undefined, region: Region): metapb.Buckets | undefined {
   if (buckets === undefined) return undefined;
@@ -30,7 +32,10 @@ export function clampBuckets(buckets: metapb.Buckets | undefined, region: Region
   return { ...buckets, keys: [start, ...inside, stop].map((key) => copyBytes(latin1ToKey(key))) };
 }
 
-/** The bucket of `region` that holds `key`; the region's own range when its buckets do not reach that far. */
+/**
+ * The bucket of `region` that holds `key`. For a key of the region that no bucket covers, returns the gap between the
+ * outermost bucket and the region's boundary. Returns the whole region if it has no buckets or does not hold the key.
+ */
 export function locateBucket(region: Region, key: Uint8Array): BucketRange {
   const keys = region.buckets?.keys ?? [];
   const wanted = keyToLatin1(key);

@@ -2,8 +2,9 @@ import type { metapb } from '@tikv-client/kvproto';
 import type { RegionVerId } from './region.js';
 
 /**
- * Compares our region version with those in an EpochNotMatch error. `empty` means that the error has none, `ahead` that
- * the store lags and should be retried, and `newer` that ours is outdated.
+ * Compares the cached epoch of a region with the regions in an EpochNotMatch error. `empty` means that the error lists
+ * no regions. `ahead` means that the store lags behind the cache, so the request should be retried. `newer` means that
+ * the cached region is outdated.
  */
 export function compareEpochs(ours: RegionVerId, current: readonly metapb.Region[]): 'empty' | 'ahead' | 'newer' {
   if (current.length === 0) return 'empty';

@@ -141,8 +141,9 @@ export class RegionIndex {
   }
 
   /**
-   * Runs one eviction round over at most `limit` entries in key order. It drops expired and invalid entries, lets
-   * entries whose stores have failed expire, and marks delayed reloads as ready. Returns the number of entries dropped.
+   * Runs one eviction round over at most `limit` entries in key order. It drops expired and invalid entries, stops
+   * extending the TTL of entries with a failed store, and turns the flag `delayedReload` into `reloadReady`. Returns
+   * the number of entries dropped.
    */
   collect(now: number, limit: number): number {
     let dropped = 0;

@@ -11,7 +11,10 @@ export interface RegionVerId {
   readonly version: bigint;
 }
 
-/** One peer of a region and the store it lives on. `storeEpoch` is the store's fail epoch when the region was built. */
+/**
+ * One peer of a region and its store. `storeEpoch` is the store's failure count (`failEpoch`) when the region was
+ * cached.
+ */
 export interface Replica {
   readonly peer: metapb.Peer;
   readonly store: Store;
@@ -80,7 +83,7 @@ export class Region {
     this.epoch = meta.regionEpoch ?? { confVer: 0n, version: 0n };
     this.confVer = this.epoch.confVer;
     this.version = this.epoch.version;
-    // Copy the keys, because a view would keep its whole frame alive.
+    // Copy the keys, because a view would retain the response's whole network buffer.
     this.start = keyToLatin1(meta.startKey);
     this.end = keyToLatin1(meta.endKey);
     this.startKey = copyBytes(meta.startKey);

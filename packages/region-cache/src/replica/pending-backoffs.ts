@@ -1,6 +1,9 @@
 import type { RegionBackoff } from '../verdict/verdict.js';
 
-/** A deferred backoff for a store. It is slept when the selector returns to that store or has no other candidate. */
+/**
+ * A deferred backoff for a store. The request sleeps for it on returning to that store, or when no other replica is
+ * left to try.
+ */
 export interface PendingBackoff {
   readonly kind: RegionBackoff;
   readonly reason: Error;

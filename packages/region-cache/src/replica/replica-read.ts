@@ -7,7 +7,10 @@ export type ReplicaRead = 'leader' | 'follower' | 'mixed' | 'learner' | 'preferL
 export interface SelectOptions {
   /** Which kind of replica serves the read. @default 'leader' */
   readonly replicaRead?: ReplicaRead | undefined;
-  /** Accepts a replica's final data, and falls back to the leader. It overrides `replicaRead`. */
+  /**
+   * Lets any replica whose safe timestamp has reached the read timestamp serve the read, with a fallback to the leader.
+   * It overrides `replicaRead`.
+   */
   readonly staleRead?: boolean | undefined;
   /** Whether the request is read-only. */
   readonly read: boolean;

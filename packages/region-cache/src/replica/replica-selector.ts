@@ -46,7 +46,7 @@ export class ReplicaSelector {
   readonly #random: Random;
   readonly #trials: readonly Trial[];
   readonly #pendingBackoffs = new PendingBackoffs();
-  /** Becomes `leader` after a leader hint. */
+  /** The kind of replica to try next. It becomes `leader` after a leader hint in a `NotLeader` error. */
   #strategy: ReplicaRead;
   #busyThresholdMs: number;
   #attempts = 0;
@@ -111,14 +111,14 @@ export class ReplicaSelector {
     return this.#trial(index).attempts;
   }
 
-  /** Whether another replica responded while the leader has not been tried. */
+  /** Whether `index` is a replica other than the presumed leader, and the leader has not been tried. */
   leaderUntried(index: number): boolean {
     return index !== this.region.leader && this.attempts(this.region.leader) === 0;
   }
 
   /**
-   * The busy threshold for the next attempt, in milliseconds. It is 0 if none was requested, or once all stores exceed
-   * it.
+   * The busy threshold for the next attempt, in milliseconds. It is 0 if none was requested, once all stores exceed it,
+   * and after `turnToLeader`.
    */
   get busyThresholdMs(): number {
     return this.#busyThresholdMs;
@@ -204,7 +204,10 @@ export class ReplicaSelector {
     return this.#pendingBackoffs.takeLargest(base);
   }
 
-  /** Whether running out of candidates means that the region is stale. A caller's short timeout does not mean that. */
+  /**
+   * Whether running out of candidates means that the cached region is stale. It is false if a replica was ruled out
+   * because it exceeded the caller's short timeout.
+   */
   get exhaustionInvalidates(): boolean {
     return !this.#trials.some((trial) => trial.has('deadline'));
   }
@@ -323,7 +326,10 @@ export class ReplicaSelector {
     return best;
   }
 
-  /** Whether a replica has a current store epoch, is not known to be down, and has attempts left. */
+  /**
+   * Whether a replica has attempts left, and its store is not known to be down and has not failed since the region was
+   * cached.
+   */
   #isCandidate(replica: Replica, index: number, replicaRead: ReplicaRead): boolean {
     const { store } = replica;
     const isLeader = index === this.region.leader;

@@ -2,7 +2,7 @@ import { PeerRole } from './peer-role.js';
 import type { Replica } from '../region/region.js';
 import type { ReplicaRead, SelectOptions } from './replica-read.js';
 
-/** Weights of the mixed strategy, the most important first (client-go: locate, replica score). */
+/** Weights for choosing among a region's replicas, the most important first (client-go: locate, replica score). */
 export const score = { notSlow: 16, labelMatches: 8, preferLeader: 4, normalPeer: 2, notAttempted: 1 } as const;
 
 /** The facts about a replica that `scoreReplica` uses. */
@@ -14,7 +14,7 @@ export interface ScoreFacts {
   readonly tryLeader: boolean;
 }
 
-/** How well a replica suits a request under the mixed strategy; the highest total wins. */
+/** Scores how well a replica suits a request that several replicas could serve. The highest score wins. */
 export function scoreReplica(replica: Replica, facts: ScoreFacts, options: SelectOptions): number {
   const { store } = replica;
   let total = 0;

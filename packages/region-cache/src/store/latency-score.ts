@@ -28,7 +28,7 @@ class SlidingMean {
 
 /**
  * A store's slow score from measured latency. It rises while throughput falls and latency grows, and falls otherwise.
- * It is pure: callers record requests, and `tick` ends an interval.
+ * It is pure: callers record requests, and call `tick` at the end of each measurement interval.
  */
 export class LatencyScore {
   value = lowestScore;

@@ -2,8 +2,8 @@
 const maxMs = 30_000;
 
 /**
- * A store's adaptive attempt timeout. Retrying on a store that is busy for longer than the timeout would keep it busy
- * without ever getting a response, so each timeout doubles the next one.
+ * A store's adaptive attempt timeout. If a store needs longer than the timeout for each request, retries would keep it
+ * busy without ever getting a response. Each attempt that times out therefore doubles the timeout, up to `maxMs`.
  */
 export class Patience {
   #minMs = 0;

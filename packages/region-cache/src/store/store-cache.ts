@@ -117,7 +117,7 @@ export class StoreCache {
     });
   }
 
-  /** The store's address is in doubt: it is looked up at once, and again by the checker if that fails. */
+  /** Looks up a store whose address may be outdated. If the lookup fails, it is repeated every `checkIntervalMs`. */
   check(store: Store): void {
     store.markNeedCheck();
     this.#startChecker();
@@ -125,9 +125,9 @@ export class StoreCache {
   }
 
   /**
-   * Probes a store after a failed request. Unless it is reachable, this raises its fail epoch, which forces a reload of
-   * its regions, and starts the recovery loop. With `keepRegions` the regions stay cached, because other stores will
-   * forward requests.
+   * Probes a store after a failed request. Unless the store is reachable, this increments its `failEpoch`, which forces
+   * a reload of its regions, and keeps probing it until it recovers. With `keepRegions` the regions of an `unreachable`
+   * store stay cached, because other stores will forward requests to it.
    */
   async probeAfterFailure(store: Store, deadline: number, keepRegions = false): Promise<Liveness> {
     if (this.#probe === undefined || store.state !== 'resolved') {

@@ -29,7 +29,7 @@ export class StoreHealth {
     return this.#timings.value;
   }
 
-  /** Whether there is anything that `tick` would change. */
+  /** Whether either score is above the minimum, so that `tick` must be called for it to decay. */
   get isTroubled(): boolean {
     return this.#reported > lowestScore || this.#timings.value > lowestScore;
   }

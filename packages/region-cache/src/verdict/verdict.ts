@@ -19,7 +19,7 @@ export type RegionBackoff =
  */
 export type Action = 'retryHere' | 'nextReplica' | 'handUp' | 'fail';
 
-/** A side effect of a verdict on the selector, the cache or the connections. */
+/** A side effect of handling a region error, on the replica selector, the cache or the connections. */
 export type Effect =
   | 'switchLeader'
   | 'flagNotLeader'
@@ -51,9 +51,12 @@ export interface Verdict {
 
 /** The facts, besides the kind of error, that select a row of the verdict table. */
 export interface VerdictFacts {
-  /** NotLeader's hint: absent, a replica on a reachable store, a replica on another store, or a peer the region does not have. */
+  /**
+   * The leader named by a NotLeader error: absent, a replica on a reachable store, a replica on a store that is not
+   * reachable, or a peer that the cached region does not have.
+   */
   readonly hint: 'none' | 'usable' | 'unreachable' | 'unknownPeer';
-  /** This replica gave the same kind of error to this selector before. */
+  /** Whether this replica has already returned the same kind of error to this request. */
   readonly repeated: boolean;
   /** The attempt was a replica read or stale read on a replica that is not the leader. */
   readonly replicaRead: boolean;
@@ -78,7 +81,7 @@ export interface VerdictFacts {
   readonly idempotent: boolean;
 }
 
-/** One row: the first whose kind and facts match decides. */
+/** One row of `verdictTable`. The first row whose kind and facts match decides how the error is handled. */
 export interface VerdictRow {
   readonly kind: RegionErrorKind;
   readonly when?: Partial<VerdictFacts> | undefined;
