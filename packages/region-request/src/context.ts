@@ -21,7 +21,9 @@ export interface AttemptContext {
   readonly staleRead: boolean;
   /** Maximum queueing time in the store, in milliseconds. 0 means no limit. */
   readonly busyThresholdMs: number;
-  /** Prefix of the request source. It names the replica type of this attempt and of the first. */
+  /**
+   * Prefix of the request source. It names the replica type of this attempt and, on a retry, that of the first attempt.
+   */
   readonly way: string;
   /** Fields supplied by the caller. */
   readonly fields: ContextFields | undefined;

@@ -64,14 +64,16 @@ export async function handleRegionError(
 }
 
 /**
- * Whether the cache has the key's region. If the regions that the store reported leave a gap, PD must be queried, and
- * it may lag.
+ * Whether the cache has the key's region. If the regions in an EpochNotMatch error do not cover the key, PD must be
+ * queried. PD may lag behind the store, so the caller then backs off first.
  */
 function isLocated(cache: RegionCache, { key, before }: SendOptions, startKey: Uint8Array): boolean {
   return cachedRegion(cache, { key: key ?? startKey, before }) !== undefined;
 }
 
-/** Applies a verdict's effects to the selector, the cache and the connections. */
+/**
+ * Applies the side effects that `verdictTable` lists for a region error to the selector, the cache and the connections.
+ */
 async function applyEffects(
   { cache, rpc, clock }: RequesterParts,
   one: RegionErrorCase & { readonly verdict: Verdict; readonly reason: RegionError; readonly address: string },

@@ -1,4 +1,4 @@
-// Locate, select, send, classify, back off: one request to the region that owns a key.
+// Sends a request to the region that owns a key: locates the region, selects a replica, and retries with backoff.
 export { regroup } from './region-message.js';
 export type { ReadResponse, RegionRequest, RegionResponse, Regroup, RequestFor } from './region-message.js';
 export { areInterceptors, interceptorsWanted } from './interceptors/intercepted.js';

@@ -10,8 +10,8 @@ export interface WatchedAttempt {
   /** Whether this is a retry. PD is then queried immediately. */
   readonly isRetry: boolean;
   /**
-   * The store that PD last named as the new leader, and to which this call switched. The call has since been sent back
-   * from there, so PD is out of date if it names that store again.
+   * The store that PD last named as the new leader, and to which this call switched. The call has since been redirected
+   * away from that store, so PD is out of date if it names that store again.
    */
   readonly leftFor: bigint | undefined;
   /** The caller's signal. */
@@ -20,11 +20,11 @@ export interface WatchedAttempt {
 
 /**
  * Cancels an attempt once another store leads its region. To the client, a busy store looks the same as a hung or
- * partitioned one, but a busy store keeps its leadership and the others lose it. So this queries PD for the leader each
- * time the normal attempt timeout has passed.
+ * partitioned store. A busy store keeps its leadership, however, while a hung or partitioned store loses it. So this
+ * class queries PD for the leader each time the normal attempt timeout has passed.
  */
 export class LeaderWatch {
-  /** The attempt's signal. It is aborted with the caller's, and when there is a `successor`. */
+  /** The attempt's signal. It is aborted when the caller's signal is, and when another store has become the leader. */
   readonly signal = new PlainAbortSignal();
   /** The new leader's store, if the attempt was cancelled because of it. */
   successor: bigint | undefined;

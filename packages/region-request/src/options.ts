@@ -29,7 +29,7 @@ export interface RegionRequesterOptions {
   readonly zone?: string | undefined;
   /** The resource group of all requests. Stores schedule by its priority. @default the stores' `default` group */
   readonly resourceGroup?: string | undefined;
-  /** How stores' messages that may contain keys appear in errors. @default 'off' */
+  /** Whether and how to redact keys in the stores' error messages. @default 'off' */
   readonly redactKeys?: RedactMode | undefined;
 }
 

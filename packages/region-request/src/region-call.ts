@@ -57,7 +57,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   #startedAt = 0;
   /** Whether an attempt may have been applied without a response. */
   #outcomeUnknown = false;
-  /** Whether that is true of an attempt before the current one. */
+  /** Whether an attempt before the current one may have been applied without a response. */
   #earlierOutcomeUnknown = false;
   /** Set for reads of values, and for any other request once a response was too large. */
   #values: ValueRequestPlan | undefined;
@@ -67,9 +67,11 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   #ignoresShortTimeout = false;
   /** The replica type of the first attempt. See `sourcePrefixOf`. */
   #firstPrefix = leaderPrefix;
-  /** Watches for a leader change while the attempt has a raised timeout. */
+  /**
+   * Watches for a leader change while the attempt has a longer timeout than usual, after earlier timeouts on its store.
+   */
   #watch: LeaderWatch | undefined;
-  /** See `WatchedAttempt`. */
+  /** The store that PD last named as the new leader during this call. See `WatchedAttempt.leftFor`. */
   #leftFor: bigint | undefined;
   /** The next attempt's permit, from the start of its admission wait until it is sent. */
   #permit: Permit | undefined;
@@ -220,7 +222,9 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     );
   }
 
-  /** The wait is not part of the attempt, which starts over once the permit is granted. */
+  /**
+   * Waits for the admission permit. The wait is not part of the attempt, which starts over once the permit is granted.
+   */
   async #dispatchWhenGranted(region: Region, target: Target, permit: Permit): Promise<void> {
     this.#attempt -= 1;
     this.#permit = permit;
@@ -231,7 +235,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     this.#dispatch(region, target, this.#parts.clock.monotonic());
   }
 
-  /** Returns the signal for the attempt. */
+  /** Starts watching for a leader change, and returns the signal that cancels the attempt. */
   #startWatch(region: Region, storeId: bigint): AbortSignal {
     const { signal } = this.#options;
     const attempt = { region, storeId, isRetry: this.#attempt > 1, leftFor: this.#leftFor, signal };
@@ -375,7 +379,10 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     return this.#selector;
   }
 
-  /** Runs the slow path; whatever it throws is the outcome of the call. */
+  /**
+   * Runs the asynchronous part of a call, such as a lookup or a retry. If `work` rejects, the call fails with that
+   * error.
+   */
   #recover(work: Promise<void>): void {
     work.catch((error: unknown) => this.#fail(error));
   }

@@ -17,7 +17,10 @@ export interface RegionResponse {
  */
 export type RequestFor<Req> = Req | ((region: Region, items: number) => Req);
 
-/** Builds the request of one attempt. With `isFirst`, nothing else references the request yet, so it is reused. */
+/**
+ * Builds the request of one attempt. The first attempt (`isFirst`) reuses the given object, because nothing else
+ * references it yet.
+ */
 export function requestWith<Req extends RegionRequest>(
   given: RequestFor<Req>,
   context: kvrpcpb.Context,
@@ -25,7 +28,7 @@ export function requestWith<Req extends RegionRequest>(
   region: Region,
   items: number,
 ): Req {
-  // The frame of an earlier attempt may still be unsent, and interceptors may hold the request.
+  // Copy the request, because an earlier attempt may still be queued for sending, and interceptors may hold it.
   if (typeof given !== 'function' && !isFirst) return { ...given, context };
   const request = typeof given === 'function' ? given(region, items) : given;
   request.context = context;

@@ -70,7 +70,10 @@ export class RegionRequester {
     });
   }
 
-  /** The same requester with `gate` in front of every attempt, in place of any other gate. Calls still go through this object's methods. */
+  /**
+   * Returns a view of this requester that consults `gate` before every attempt, in place of any other gate. The view's
+   * calls are delegated to this object's methods.
+   */
   gated(gate: RequestGate): RegionRequester {
     return new GatedRequester(this.#parts, this, gate);
   }

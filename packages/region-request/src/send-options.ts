@@ -71,8 +71,8 @@ export interface SendOptions extends RouteOptions {
    */
   readonly decisive?: boolean | undefined;
   /**
-   * Called for each attempt that may have been applied without a response. Unlike `decisive`, it also reports attempts
-   * that a later response followed, because the earlier request may still arrive.
+   * Called after an attempt that may have been applied without a response, possibly more than once. Unlike `decisive`,
+   * it also reports such an attempt if a retry gets a response, because the earlier request may still reach the store.
    */
   readonly onOutcomeUnknown?: (() => void) | undefined;
   /** @deprecated Use `onOutcomeUnknown`. */

@@ -53,8 +53,8 @@ function provesNotApplied(error: errorpb.Error): boolean {
 }
 
 /**
- * Whether a store may have applied an attempt that failed with `error` or received `response`. No gRPC status proves
- * the opposite once the request was sent: a status belongs to a stream that many requests share.
+ * Whether a store may have applied an attempt that failed with `error` or received `response`. Once the request was
+ * sent, no gRPC status proves that it was not applied, because a status belongs to a stream that many requests share.
  */
 export function mayBeApplied(error: unknown, response: unknown): boolean {
   if (error === undefined) {
@@ -66,9 +66,9 @@ export function mayBeApplied(error: unknown, response: unknown): boolean {
 }
 
 /**
- * Whether a response without a region error also settles the earlier attempts of a commit. A key error proves that its
- * own attempt wrote nothing. Only `TxnLockNotFound` proves that no attempt did: the key has neither the transaction's
- * lock nor its commit record.
+ * Whether a response without a region error also determines the outcome of the earlier attempts of a commit. A key
+ * error proves only that its own attempt wrote nothing. The exception is `TxnLockNotFound`, which proves that no
+ * attempt committed: the key has neither the transaction's lock nor its commit record.
  */
 export function settlesEarlierAttempts(response: object): boolean {
   const { error } = response as { readonly error?: kvrpcpb.KeyError | string | undefined };

@@ -2,7 +2,7 @@ import type { BackoffKind } from '@tikv-client/backoff';
 import { backoffKinds } from '@tikv-client/backoff';
 import type { RegionBackoff } from '@tikv-client/region-cache';
 
-/** Maps the backoff names of the verdict table to backoff curves. */
+/** Maps the backoff names in `verdictTable`, the rules for handling region errors, to backoff kinds. */
 export const regionBackoffKinds: Readonly<Record<RegionBackoff, BackoffKind>> = {
   regionMiss: backoffKinds.regionMiss,
   regionScheduling: backoffKinds.regionScheduling,

@@ -12,7 +12,10 @@ export interface RegionErrorCase {
   readonly error: errorpb.Error;
 }
 
-/** Collects the inputs of the verdict table. It changes no state: the verdict's effects do that. */
+/**
+ * Collects the facts by which `verdictTable` decides how to handle a region error. It changes no state: the caller
+ * applies the effects of that decision.
+ */
 export function verdictFacts(
   one: RegionErrorCase & {
     readonly kind: RegionErrorKind;

@@ -23,8 +23,8 @@ export function itemsAtOnce(wanted: number, valueBytes: number): number {
 }
 
 /**
- * Classifies the expected response. It is `large` if it would delay other responses on a shared connection, and
- * `unsure` if it could exceed the receive limit, which would fail the other requests on its stream.
+ * Classifies the expected response. It is `large` if it would delay other responses on a shared connection. It is
+ * `unsure` if it could exceed the receive limit, because an oversized response fails all requests on its stream.
  */
 export function responseSizeOf(items: number, valueBytes: number): AnswerSize {
   if (items * (valueBytes === 0 ? unknownBytes : valueBytes) > sharedBytes) return 'large';

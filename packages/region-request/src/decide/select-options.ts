@@ -6,8 +6,8 @@ export interface RouteOptions {
   /** Which kind of replica serves the read. @default 'leader' */
   readonly replicaRead?: ReplicaRead | undefined;
   /**
-   * Lets a replica serve the read if its data is final up to the read's timestamp. Otherwise the leader is tried next.
-   * Reads only.
+   * Lets a replica serve the read if its safe timestamp has reached the read's timestamp. Otherwise the leader is tried
+   * next. Reads only.
    * @default false
    */
   readonly staleRead?: boolean | undefined;

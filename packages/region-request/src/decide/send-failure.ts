@@ -13,8 +13,8 @@ export interface SendVerdict {
   /** `undetermined` and `fail` end the call, `retry` probes the store and tries again. */
   readonly action: 'undetermined' | 'fail' | 'retry';
   /**
-   * Whether to close the connections of the attempt's pool version before retrying. `unconnected` closes them only if
-   * none is connected.
+   * Whether to close the connection pool that the attempt used, before retrying. `unconnected` closes it only if none
+   * of its connections is established.
    */
   readonly closePool: 'yes' | 'unconnected' | 'no';
   /** Whether the attempt timed out without a response. */
@@ -33,8 +33,8 @@ export interface SendFacts {
 }
 
 /**
- * A caller's timeout shorter than this does not show that the connection is dead. A working connection stays open,
- * because calls with longer timeouts may still be using it.
+ * If the caller's timeout expires sooner than this, that does not show that the connection is dead. An established
+ * connection then stays open, because calls with longer timeouts may still be using it.
  */
 const minSilenceMs = 1000;
 

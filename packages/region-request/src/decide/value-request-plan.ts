@@ -2,7 +2,10 @@ import { largestAnswerBytes } from '@tikv-client/rpc';
 import type { AnswerSize } from '@tikv-client/rpc';
 import { responseSizeOf, bytesAfterOverflow, itemsAtOnce } from './response-size.js';
 
-/** Plans the next attempt of a read: how many values to request, and on which connection. */
+/**
+ * Plans the next attempt of a read: how many values to request, and whether to use the connection that is shared with
+ * other requests or the separate connection for large responses.
+ */
 export class ValueRequestPlan {
   readonly #wanted: number;
   readonly #allAtOnce: boolean;

@@ -57,7 +57,10 @@ export function startIntercepted(
   );
 }
 
-/** Sends nothing once `wait` is abandoned, because the caller has already received the call's outcome. */
+/**
+ * Sends the attempt through the interceptors. It sends nothing once `wait` is abandoned, because the caller has already
+ * received the call's outcome.
+ */
 async function sendThrough(
   rpc: Pick<StoreRpc, 'send'>,
   call: RpcCall,
@@ -72,7 +75,7 @@ async function sendThrough(
         return;
       }
       const before = wait.outcomeUnknown;
-      // An interceptor may send a read of its own, which cannot make the outcome of the caller's write unknown.
+      // An interceptor may send an additional read, which cannot make the outcome of the caller's write unknown.
       const canApply = one.command === call.command || one.command.access !== 'read';
       wait.outcomeUnknown ||= canApply;
       rpc.send(one.target.address, one.command, one.request, options, (error, response) => {

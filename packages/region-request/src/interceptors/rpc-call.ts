@@ -15,7 +15,7 @@ export interface RpcTarget {
   readonly crossZone?: boolean | undefined;
 }
 
-/** Describes `target` for interceptors. `zone` is the client's zone, or empty if it has none. */
+/** Describes `target` for interceptors. `zone` is the client's zone, or empty if the client has none. */
 export function rpcTarget({ id, replicas }: Region, { replica, proxy }: Target, zone: string): RpcTarget {
   const { address, labels } = (proxy ?? replica).store;
   const there = zone === '' ? undefined : labels.find(({ key }) => key === 'zone')?.value;

@@ -6,7 +6,8 @@ import type { RpcInterceptor } from './intercepted.js';
 import { storeSpan } from './store-spans.js';
 import type { StoreSpan } from './store-spans.js';
 
-// OpenTelemetry's API is imported for its types only. A second copy of it ignores an older one that the application has registered.
+// OpenTelemetry's API is imported for its types only, because a second copy of the API would ignore what the
+// application has registered through an older version.
 const clientKind: SpanKind.CLIENT = 2;
 const errorStatus: SpanStatusCode.ERROR = 2;
 /** The key of the active span in a context. It is a registered symbol, so that all versions of the API share it. */

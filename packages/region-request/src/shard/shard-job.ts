@@ -20,8 +20,8 @@ export interface BatchContext {
 
 /**
  * Many items to send in batches. A batch holds items of one region, up to `maxItems` and `maxBytes`, and a larger item
- * is sent alone. Requests are built lazily, so the extra memory is bounded by `concurrency` batches plus one open batch
- * per region.
+ * is sent alone. Requests are built lazily, so the extra memory is bounded by `concurrency` batches plus one partly
+ * filled batch per region.
  */
 export interface ShardJob {
   readonly count: number;
@@ -43,7 +43,8 @@ export interface ShardJob {
   /** Sends all batches even if one fails, and then throws the first failure. @default false */
   readonly independent?: boolean | undefined;
   /**
-   * Creates the backoffer that all batches share. Each regrouped batch continues on its own backoff curves.
+   * Creates the backoffer that all batches share. Each batch that must retry uses a clone, so its delays grow
+   * independently.
    * @default the requester's budget
    */
   readonly newBackoffer?: ((signal: AbortSignal | undefined) => Backoffer) | undefined;
@@ -51,7 +52,10 @@ export interface ShardJob {
   readonly send: (indexes: readonly number[], context: BatchContext) => Promise<unknown>;
 }
 
-/** Number of open batches whose regions are checked before the cache, which must convert each key to a string. */
+/**
+ * Number of partly filled batches whose regions are checked for a key before the cache is. This is faster, because the
+ * cache must convert each key to a string.
+ */
 const nearBatches = 8;
 
 /** Yield to the event loop after this many items, so that their requests are sent and other calls can run. */
@@ -72,7 +76,8 @@ export async function runShards(job: ShardJob, parts: RequesterParts): Promise<v
   const run = new ShardRun(job, parts);
   const { signal, independent } = job;
   if (signal === undefined || independent === true) return run.run();
-  // Several times cheaper than `AbortSignal.any`, which every small transaction with keys in two regions would pay for.
+  // A listener is several times cheaper than `AbortSignal.any`. Even a small transaction with keys in two regions takes
+  // this path.
   shareSignal(signal).addEventListener('abort', run);
   try {
     await run.run();
