@@ -2,11 +2,11 @@ import { estimateBytes } from './estimate-bytes.js';
 import type { PendingRequest } from './pending-request.js';
 import { PriorityLanes } from './priority-lanes.js';
 
-/** Limits of the next frame. */
+/** Limits of the next frame, which is one BatchCommands message with many requests. */
 export interface FrameLimits {
   readonly maxSize: number;
   readonly maxBytes: number;
-  /** Remaining capacity under the in-flight limit. Beyond it, only urgent requests are sent. */
+  /** Remaining capacity under the in-flight limit. Beyond it, only requests of priority 10 or more are sent. */
   readonly capacity: number;
 }
 
@@ -18,7 +18,7 @@ export class BatchQueue {
   /** Requests that have arrived since the last frame, and are not sorted by priority yet. */
   #fresh: PendingRequest[] = [];
   readonly #lanes = new PriorityLanes();
-  /** Number of requests in the lanes, including completed ones. */
+  /** Number of requests in the priority queues (`#lanes`), including completed requests. */
   #ranked = 0;
   #live = 0;
 

@@ -4,8 +4,9 @@ import type { AnyCommand } from '@tikv-client/kvproto';
 const small = 128;
 
 /**
- * Estimates a request's encoded size. That is accurate enough to size frames, and far cheaper than encoding twice. Only
- * writes are inspected: reads carry only keys, whose size is limited when they are batched by region.
+ * Estimates a request's encoded size. That is accurate enough to size BatchCommands messages, and far cheaper than
+ * encoding twice. Only writes are inspected: reads carry only keys, whose size is limited when they are batched by
+ * region.
  */
 export function estimateBytes(command: Pick<AnyCommand, 'access'>, request: object): number {
   return command.access === 'write' ? small + bytesIn(request, 3) : small;

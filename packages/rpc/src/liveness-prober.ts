@@ -40,7 +40,7 @@ export class LivenessProber {
     return probe;
   }
 
-  /** The error of an address's last probe, or `undefined` if it got a response or there was none. */
+  /** The error of an address's last probe, or `undefined` if that probe got a response or none has run. */
   lastError(address: string): string | undefined {
     return this.#lastErrors.get(address);
   }
@@ -67,7 +67,7 @@ export class LivenessProber {
       try {
         channel = transport.open(address, { ...options, connectTimeoutMs: timeoutMs });
       } catch {
-        // `probe` has not recorded this probe yet.
+        // Delete the entry in a microtask, because `probe` adds it only after this function has returned.
         queueMicrotask(() => this.#running.delete(address));
         return resolve('unreachable');
       }
@@ -86,7 +86,10 @@ export class LivenessProber {
   }
 }
 
-/** `HealthCheckResponse.status`: 0 UNKNOWN, 1 SERVING, 2 NOT_SERVING, 3 SERVICE_UNKNOWN; one field, so the last byte is the value. */
+/**
+ * Decodes `HealthCheckResponse.status`: 0 UNKNOWN, 1 SERVING, 2 NOT_SERVING, 3 SERVICE_UNKNOWN. It is the message's
+ * only field, so the value is the byte after the tag.
+ */
 function servingStatus(response: Uint8Array): Liveness {
   const status = response.length === 0 ? 0 : response[0] === 0x08 ? response[1] : 2;
   if (status === 1) return 'reachable';

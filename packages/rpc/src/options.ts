@@ -8,7 +8,7 @@ export interface StoreRpcOptions {
   readonly connectionsPerStore?: number | undefined;
   /** Pending requests on a connection before the next one is used. 1 to 65,536. @default 512 */
   readonly fillConnectionTo?: number | undefined;
-  /** Requests per frame. 1 to 1,024. @default 128 */
+  /** Maximum requests per frame, which is one `BatchCommands` message. 1 to 1,024. @default 128 */
   readonly maxBatchSize?: number | undefined;
   /** Estimated bytes per frame. A larger request is sent alone. 1 KiB to 64 MiB. @default 1 MiB */
   readonly maxBatchBytes?: number | undefined;
@@ -28,8 +28,8 @@ export interface StoreRpcOptions {
    */
   readonly maxPendingPerConnection?: number | undefined;
   /**
-   * Sent requests without a response, per connection. Further requests wait, and are sent in order of priority. Those
-   * of priority 10 or more count but do not wait. Up to 1,048,576, and 0 means no limit.
+   * Maximum sent requests without a response, per connection. Further requests wait, and are sent in order of priority.
+   * Requests of priority 10 or more count towards the limit but do not wait. Up to 1,048,576, and 0 means no limit.
    * @default 0
    */
   readonly maxInFlightPerConnection?: number | undefined;

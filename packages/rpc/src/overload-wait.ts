@@ -3,7 +3,7 @@ import type { StoreRpcSettings } from './options.js';
 
 type Settings = Pick<StoreRpcSettings, 'maxBatchWaitMs' | 'overloadThreshold' | 'batchWaitSize'>;
 
-/** Delays requests to a store that reports overload, so that it gets fewer and fuller frames. */
+/** Delays requests to a store that reports overload, so that it gets fewer and fuller BatchCommands messages. */
 export class OverloadWait {
   readonly #clock: Clock;
   readonly #settings: Settings;

@@ -6,7 +6,7 @@ import type { Abortable } from './abort-groups.js';
 import type { Identified } from './pending-table.js';
 import type { MessageBytes, SendDone, SendOptions } from './store-rpc.js';
 
-/** An entry of a client's deadline wheel. */
+/** An entry of the timer wheel that tracks all of a client's request deadlines. */
 export interface Watched {
   /** Called when its timer expires. */
   expire(): void;
@@ -22,9 +22,9 @@ export interface RequestHolder {
 export type RequestState = 'queued' | 'expired' | 'inFlight' | 'done';
 
 /**
- * One request on a BatchCommands stream. It serves as the entry of the pending table, the frame, the deadline wheel and
- * its signal's group, so that a request costs one object and no closure. It also carries its caller's async context,
- * which the shared stream does not have.
+ * One request on a BatchCommands stream. The same object is stored in the table of pending requests, the outgoing
+ * batch, the timer wheel and the list of requests that share its abort signal, so that a request costs one object and
+ * no closure. It also carries its caller's async context, which the shared stream does not have.
  */
 export class PendingRequest extends AsyncResource implements Identified, Abortable, Watched {
   id = 0;
@@ -32,7 +32,7 @@ export class PendingRequest extends AsyncResource implements Identified, Abortab
   /** `undefined` while it is not in the deadline wheel. */
   wheelHandle: DeadlineHandle | undefined = undefined;
   readonly command: AnyCommand;
-  /** Released once its frame is encoded, because the response may take long. */
+  /** Released once it has been encoded, because the response may take long. */
   request: object;
   /** The absolute deadline, which applies even while data is being transferred. */
   readonly deadline: number;

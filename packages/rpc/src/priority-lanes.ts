@@ -44,7 +44,7 @@ class Lane {
   }
 }
 
-/** A lane for each priority. */
+/** One FIFO queue (a lane) for each priority. */
 export class PriorityLanes {
   /** The highest first. */
   readonly #lanes: readonly Lane[] = Array.from({ length: highest }, () => new Lane());

@@ -23,7 +23,10 @@ export class RpcError extends TikvError {
     this.prototype.name = 'RpcError';
   }
   declare readonly code: 'RPC';
-  /** gRPC status. `CANCELLED`: by the caller's signal; `DEADLINE_EXCEEDED`: the caller's deadline; `INTERNAL`: a malformed response. */
+  /**
+   * gRPC status. The client itself sets `CANCELLED` when the caller's signal is aborted, `DEADLINE_EXCEEDED` at the
+   * deadline or the inactivity timeout, and `INTERNAL` for a malformed response.
+   */
   readonly status: StatusCode;
   readonly address: string;
   /** Version of the connection pool that was used, for `closeAddress`. */

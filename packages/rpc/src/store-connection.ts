@@ -23,14 +23,15 @@ const encoded: object = {};
 const partialBytes = 16 * 1024;
 
 /**
- * One channel to a store, and its BatchCommands stream.
+ * One channel to a store, and its BatchCommands stream. A frame is one message on that stream, and carries many
+ * requests.
  *
  * A request is queued, and then moved into a frame and the pending table until its response arrives. If no request is
  * pending, frames are sent in a microtask. Otherwise they are sent once per event-loop iteration, because one iteration
- * often reads many responses whose callers then send again. An overloaded store delays them further.
+ * often reads many responses whose callers then send again. Frames for an overloaded store are delayed further.
  *
- * When a stream closes, the requests sent on it fail, and queued ones move to a new stream. The next request opens that
- * stream. The channel reconnects for it, with a backoff.
+ * When a stream closes, the requests sent on it fail, and queued requests move to a new stream. The next request opens
+ * that stream, and the channel reconnects if necessary, with a backoff.
  */
 export class StoreConnection implements RequestHolder {
   readonly #deps: ConnectionDeps;

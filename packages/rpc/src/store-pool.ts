@@ -6,14 +6,14 @@ import { UnaryCalls } from './unary-calls.js';
 import type { FeedbackListener, StoreFeedback, StorePoolSnapshot } from './store-rpc.js';
 
 /**
- * The maximum size of a response on the connection for large responses, in bytes. A larger one is rejected as it
- * begins.
+ * The maximum size of a response on the connection for large responses, in bytes. A larger response is rejected as soon
+ * as its length is known.
  */
 export const largestAnswerBytes = 32 * 1024 * 1024;
 
 /**
  * The connections to one address. Each is filled to `fillConnectionTo` pending requests before the next is opened,
- * because full frames gain more than parallel sockets.
+ * because full BatchCommands messages improve throughput more than parallel sockets do.
  */
 export class StorePool implements ConnectionPlace {
   readonly address: string;

@@ -3,9 +3,10 @@ import type { Command, kvrpcpb } from '@tikv-client/kvproto';
 import type { ChannelState } from '@tikv-client/transport';
 
 /**
- * Expected size of a response. A `large` one is sent alone, on a connection for large responses. An `unsure` one shares
- * a stream with others of its kind, and if it turns out too large, that stream and its requests fail. Both are limited
- * to 32 MiB, and a larger response is rejected as it begins (`RpcError.tooLarge`).
+ * Expected size of a response. A request with a `large` response is sent as a unary call, on a separate connection for
+ * large responses. Requests with an `unsure` size share a separate stream. If one of their responses turns out too
+ * large, that stream and all its requests fail. Both kinds are limited to 32 MiB, and a larger response is rejected as
+ * soon as its length is known (`RpcError.tooLarge`).
  */
 export type AnswerSize = 'small' | 'unsure' | 'large';
 
@@ -44,8 +45,9 @@ export interface SendOptions {
 }
 
 /**
- * Receives the outcome of one request, exactly once and never before `send` has returned. `error` is an `RpcError`, a
- * `BodyMissingError` or a `ClosedError`. It runs in the async context of the `send` call.
+ * Receives the outcome of one request, exactly once and never before `send` has returned. `error` is usually an
+ * `RpcError`, a `StoreLimitError`, a `BodyMissingError` or a `ClosedError`. It runs in the async context of the `send`
+ * call.
  */
 export type SendDone<Res> = (error: TikvError | undefined, response: Res | undefined) => void;
 
@@ -95,7 +97,7 @@ export interface StoreRpc {
   obstacle(address: string): string | undefined;
   /**
    * Closes the address's connection pool if it has this `version` (`RpcError.poolVersion`), or any pool with
-   * `Infinity`. Newer pools stay open. With `unlessConnected`, so does a pool that has a working connection.
+   * `Infinity`. Newer pools stay open. With `unlessConnected`, a pool that has a working connection also stays open.
    */
   closeAddress(address: string, version: number, unlessConnected?: boolean): void;
   /** Registers a listener for the feedback in batch responses. Returns a function that removes it. */
@@ -132,7 +134,7 @@ export interface StoreConnectionSnapshot {
   readonly streamsOpened: number;
   readonly framesSent: number;
   readonly requestsSent: number;
-  /** `requestsSent / framesSent`; 0 before the first frame. */
+  /** Average requests per BatchCommands message: `requestsSent / framesSent`, or 0 before the first message. */
   readonly requestsPerFrame: number;
   /** Responses without a waiting request: late responses to cancelled requests, and duplicates. */
   readonly outdatedAnswers: number;
