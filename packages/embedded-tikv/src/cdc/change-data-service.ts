@@ -16,7 +16,8 @@ const maxPendingScans = 10_000;
 const multiplexing = 'stream-multiplexing';
 
 /**
- * The `cdcpb.ChangeData` service for one run of a store. With no registrations it has no timer and observes nothing.
+ * The `cdcpb.ChangeData` service of a store, from the store's start until it stops. A registration is one consumer's
+ * subscription to one region. Without registrations, the service observes no writes and does not renew its timer.
  */
 export class ChangeDataService implements FeedStreamHost {
   readonly store: Store;
@@ -32,7 +33,7 @@ export class ChangeDataService implements FeedStreamHost {
     this.#scans = new IncrementalScans(store.clock, () => store.slowMs);
   }
 
-  /** The methods that the imitated version has, by path. */
+  /** The gRPC handlers, by path, of the methods that the imitated TiKV version has. */
   handlers(): Record<string, StreamHandler> {
     const v1: Record<string, StreamHandler> = { [cdcMethods.EventFeed.path]: (stream) => this.#open(stream, false) };
     if (!this.store.options.release.hasEventFeedV2) return v1;
@@ -56,7 +57,10 @@ export class ChangeDataService implements FeedStreamHost {
     this.#schedule();
   }
 
-  /** Records a violation and closes every stream, as a process crash would. The store itself keeps running. */
+  /**
+   * Records that a real store would have panicked, and closes every stream, as that crash would. This store keeps
+   * running.
+   */
   panic(cause: string): void {
     const message = this.store.violations.panic('EventFeed', cause);
     for (const stream of this.#streams) stream.end({ code: StatusCode.UNAVAILABLE, message });

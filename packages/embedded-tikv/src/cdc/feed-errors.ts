@@ -1,9 +1,11 @@
 import { cdcpb } from '@tikv-client/kvproto';
 import type { errorpb } from '@tikv-client/kvproto';
 
-/** The errors that end or reject a registration. */
+/** The errors that end or reject a registration (one consumer's subscription to one region). */
 export const feedErrors = {
-  /** A region error as the CDC service reports it. Every kind that has no field there becomes `region_not_found`. */
+  /**
+   * Converts a region error to a CDC error. Any kind but `not_leader` and `epoch_not_match` becomes `region_not_found`.
+   */
   ofRegion(regionId: bigint, { notLeader, epochNotMatch }: errorpb.Error): cdcpb.Error {
     if (notLeader !== undefined) return cdcpb.Error.fromPartial({ notLeader });
     if (epochNotMatch !== undefined) return cdcpb.Error.fromPartial({ epochNotMatch });

@@ -23,24 +23,27 @@ export interface FeedStreamHost {
   readonly store: Store;
   readonly quota: MemoryQuota;
   hasTooManyScans(): boolean;
-  /** Starts the live rows and the incremental scan. The peer is the confirmed leader. */
+  /** Starts sending the region's new writes and starts its incremental scan. `peer` must be the confirmed leader. */
   subscribe(peer: RegionPeer, registration: Registration): void;
   panic(cause: string): void;
   closed(stream: FeedStream): void;
 }
 
-/** One call of `EventFeed` or `EventFeedV2`: checks its requests and owns its registrations. */
+/**
+ * One call of `EventFeed` or `EventFeedV2`. It checks the call's requests and owns its registrations, each of which is
+ * a subscription to one region.
+ */
 export class FeedStream implements ServerStreamHandlers {
   readonly #host: FeedStreamHost;
   readonly #stream: ServerStream;
   readonly #isMultiplexed: boolean;
   readonly #outbox: Outbox;
   readonly #registrations = new Map<string, Registration>();
-  /** Set by the first request. */
+  /** The `ticdc_version` of the stream's first request. */
   #version: ConsumerVersion | undefined;
   #isClosed = false;
 
-  /** @param isMultiplexed Whether resolved timestamps name their request id. */
+  /** @param isMultiplexed Whether `ResolvedTs` messages carry the request id of their registrations. */
   constructor(host: FeedStreamHost, stream: ServerStream, isMultiplexed: boolean) {
     this.#host = host;
     this.#stream = stream;
@@ -80,7 +83,10 @@ export class FeedStream implements ServerStreamHandlers {
     this.#stream.end(status);
   }
 
-  /** Sends the resolved timestamps of this stream's registrations among `due`. They are dropped if the quota is used up. */
+  /**
+   * Sends the resolved timestamps of this stream's registrations that are in `due`. A timestamp is dropped if the
+   * store's memory quota for unsent events is used up.
+   */
   sendResolved(due: ReadonlySet<Registration>): void {
     const byRequestId = new Map<bigint, ResolvedRegion[]>();
     for (const registration of this.#registrations.values()) {

@@ -13,7 +13,10 @@ const maxRunning = 6;
 const eventBytes = 32 * 1024;
 /** Records examined between two event-loop iterations. */
 const stepRecords = 1024;
-/** Time from the start of a scan to its snapshot, in ms. A change in between is sent both live and by the scan. */
+/**
+ * Time from the start of a scan to its snapshot, in ms. A change in between is sent twice: as a live row (a row that is
+ * sent when its write is applied) and by the scan.
+ */
 const snapshotDelayMs = 2;
 /** Time from the snapshot to the first row, in ms. Without it, no live row could overtake a short scan. */
 const firstRowDelayMs = 3;
@@ -86,7 +89,7 @@ export class IncrementalScans {
   }
 }
 
-/** Yields after each event that it queues, and after each page. */
+/** Runs one scan. Yields after each event that it queues, and after each page of `stepRecords` records but the last. */
 function* scanSteps(registration: Registration, snapshot: SyncEngineSnapshot): Generator<void, void> {
   const { request, filter, outbox } = registration;
   const { checkpointTs } = request;

@@ -12,7 +12,7 @@ import { appliedRawChanges, rawKeyMark } from './raw-changes.js';
  */
 export type LiveRows =
   | { readonly kind: 'rows'; readonly isRaw: boolean; readonly rows: readonly cdcpb.Event_Row[] }
-  /** TiKV fails to decode the batch and ends all registrations of the region. */
+  /** TiKV fails to decode the batch and ends all subscriptions to the region. */
   | { readonly kind: 'undecodable' }
   | { readonly kind: 'panic'; readonly cause: string };
 

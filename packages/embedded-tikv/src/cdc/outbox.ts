@@ -13,7 +13,7 @@ interface Queued {
   readonly bytes: number;
 }
 
-/** TiKV starts a new message at this size. A single event is never cut. */
+/** TiKV starts a new message at this size. A single event is never split across messages. */
 const maxMessageBytes = 6 * 1024 * 1024;
 const maxEventsPerMessage = 64;
 /** Approximate sizes without keys and values. */
@@ -44,7 +44,7 @@ export class Outbox {
     this.#clock = clock;
   }
 
-  /** Queues an item if the store's quota allows it, and returns whether it did. */
+  /** Queues an item if it fits in the store's memory quota, and returns whether it was queued. */
   offer(item: Queued['item']): boolean {
     const bytes = bytesOf(item);
     if (this.#quota.usedBytes + bytes > this.#quota.maxBytes) return false;

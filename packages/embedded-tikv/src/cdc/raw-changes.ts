@@ -13,7 +13,7 @@ export const rawKeyMark = 0x72;
 const firstRawKey = Uint8Array.of(rawKeyMark);
 const afterRawKeys = Uint8Array.of(rawKeyMark + 1);
 
-/** The live rows for a batch of raw writes under API v2. */
+/** The CDC rows to send when a batch of raw writes is applied under API v2. */
 export function appliedRawChanges({ operations }: WriteBatch): cdcpb.Event_Row[] {
   return operations.flatMap((one) => (one.kind === 'put' ? [rawRow(one.family, one.key, one.value)] : []));
 }

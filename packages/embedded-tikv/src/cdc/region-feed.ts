@@ -16,7 +16,10 @@ export interface RegionFeedHost {
   readonly onPanic: (cause: string) => void;
 }
 
-/** The registrations of one region on its leader. It observes the peer for as long as there are any. */
+/**
+ * The registrations (CDC subscriptions) of one region on its leader. It observes the leader's writes while at least one
+ * registration exists.
+ */
 export class RegionFeed implements RegionObserver {
   readonly #peer: RegionPeer;
   readonly #options: Pick<StoreOptions, 'mode' | 'release'>;
@@ -71,9 +74,10 @@ export class RegionFeed implements RegionObserver {
   }
 
   /**
-   * Raises the resolved timestamps to `bound`, or to the oldest lock below it.
+   * Raises the resolved timestamp of each registration that has finished its incremental scan to `bound`, or to the
+   * start timestamp of the oldest lock if that is lower.
    *
-   * @returns The registrations that are due a resolved timestamp: none unless a quorum confirms the leader.
+   * @returns Those registrations, so that the caller sends their timestamps. Empty unless a quorum confirms the leader.
    */
   advance(bound: bigint): Registration[] {
     if (this.#peer.readIndex() === undefined) return [];

@@ -9,7 +9,9 @@ export class Registration {
   readonly outbox: Outbox;
   /** Whether the `INITIALIZED` row has been queued. Resolved timestamps begin after it. */
   isInitialized = false;
-  /** The region's own resolved timestamp, which only rises. */
+  /**
+   * The resolved timestamp of this subscription, which only rises. The value sent can be lower: see `resolvedGroups`.
+   */
   resolvedTs = 0n;
   #isEnded = false;
   readonly #onEnd: (() => void)[] = [];

@@ -8,8 +8,9 @@ const firstGroupSize = 8;
 const growth = 4;
 
 /**
- * Groups regions as TiKV does for its `ResolvedTs` messages: the 8 lowest, then the next 32, and so on. A group
- * reports its lowest timestamp, so the value for a region can be lower than in the round before.
+ * Groups regions as TiKV does for its `ResolvedTs` messages: the 8 with the lowest timestamps, then the next 32, then
+ * the next 128, and so on. A group reports its lowest timestamp, so the value reported for a region can be lower than
+ * the previous one.
  */
 export function resolvedGroups(regions: readonly ResolvedRegion[]): { regions: bigint[]; ts: bigint }[] {
   const left = regions.toSorted((a, b) => Number(a.ts - b.ts));

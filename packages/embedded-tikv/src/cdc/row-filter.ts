@@ -8,7 +8,7 @@ import type { KeySpan } from '../region/region-range.js';
 /** The bits of `txn_source` that name the TiCDC that replicated a write. Higher bits mark imports and schema changes. */
 const replicationBits = 0xffn;
 
-/** Decides which rows of a region one registration receives. */
+/** Decides which CDC rows of a region one subscription receives. */
 export class RowFilter {
   /** The encoded keys of the requested range. Both bounds are open if the store ignores the range. */
   readonly range: EngineRange = {};
@@ -27,7 +27,7 @@ export class RowFilter {
     }
   }
 
-  /** Scan rows are limited by `range`, so only their source is checked. */
+  /** Checks only the row's `txn_source`, because the incremental scan is already limited to `range`. */
   passesScanned({ txnSource }: cdcpb.Event_Row): boolean {
     return txnSource === 0n || (txnSource <= replicationBits && !this.#filterLoop);
   }

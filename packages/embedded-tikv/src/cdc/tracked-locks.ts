@@ -6,18 +6,18 @@ import { startTsOfDataLock } from '@tikv-client/percolator/internal';
 const { PREWRITE, COMMIT, ROLLBACK } = cdcpb.Event_LogType;
 
 /**
- * The locks of a region as TiKV's CDC service knows them: the locks that existed at the first registration, and the
- * locks that live rows have announced since.
+ * The locks of a region as TiKV's CDC service knows them: the locks that existed at the first subscription to the
+ * region, and the locks of the `PREWRITE` rows produced since.
  *
- * From 8.5 on, the service ignores the deletion of a lock. A lock that is removed without a commit or rollback record
- * therefore holds the resolved timestamp back until its key is prewritten again, a record is written, or the region has
- * no registration left.
+ * From TiKV 8.5 on, the service ignores the deletion of a lock. A lock that is removed without a commit or rollback
+ * record therefore holds the resolved timestamp back until its key is prewritten again, such a record is written, or
+ * the region has no subscription left.
  */
 export class TrackedLocks {
   /** Start timestamps by encoded key, as a latin1 string. */
   readonly #locks = new Map<string, bigint>();
 
-  /** Reads the locks that are older than the region's first registration. */
+  /** Reads the locks that already exist when the region gets its first subscription. */
   load(data: SyncEngineReader): void {
     data.iterate({ family: 'lock' }, (key, bytes) => {
       const startTs = startTsOfDataLock(bytes);

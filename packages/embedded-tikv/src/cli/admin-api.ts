@@ -7,7 +7,7 @@ import { AdminBody, AdminBodyError } from './admin-body.js';
 import type { AdminTarget } from './admin-target.js';
 
 const adminPrefix = '/embedded/v1/';
-/** Faults that can be set at once. */
+/** Maximum number of faults that have been added and not yet removed. */
 const maxFaults = 1000;
 
 const faultNames = tikvFaults.map(({ name }) => name);
@@ -24,7 +24,7 @@ function reply(status: number, value: unknown): HttpResponse {
   return { status, headers: { 'Content-Type': 'application/json' }, body: `${text}\n` };
 }
 
-/** Reads all fields first, so that a bad body changes nothing. */
+/** Builds a handler that reads and validates all fields before it acts, so that an invalid body changes nothing. */
 function call(read: (body: AdminBody) => (target: AdminTarget) => unknown): Call {
   return (target, body) => {
     const run = read(body);
@@ -47,7 +47,7 @@ function onMember(run: (target: AdminTarget, index: number) => unknown): Call {
   });
 }
 
-/** Reads a catalogue fault by its name, or an RPC fault from `action` alone. */
+/** Reads the fault that the `fault` field names. Without that field, reads the RPC fault that `action` names. */
 function readFault(body: AdminBody): PlannedFault<FaultableCluster> {
   const name = body.has('fault')
     ? body.oneOf('fault', faultNames)
@@ -64,7 +64,7 @@ const splitCall = call((body) => {
   return (target) => target.splitRegion(key);
 });
 
-/** Calls with a body, by the last part of their path. */
+/** The POST handlers, by the last segment of their path. */
 function posts(faults: Map<number, UndoFault>): Readonly<Record<string, Call>> {
   let lastFault = 0;
   return {
@@ -142,7 +142,7 @@ const getCalls: Readonly<Record<string, (target: AdminTarget) => unknown>> = {
   snapshot: (target) => target.debugSnapshot(),
 };
 
-/** Handles `/embedded/v1/…`; `target` is absent until the cluster runs. */
+/** Handles `/embedded/v1/…`. `target` returns undefined while the cluster is starting. */
 export function createAdminApi(target: () => AdminTarget | undefined): HttpHandler {
   const calls = posts(new Map());
   return async (request) => {

@@ -3,7 +3,7 @@ import { keepExitCodeAfterHangup } from '@tikv-client/runtime';
 import { version } from '../../package.json';
 import { runCluster } from './run-cluster.js';
 
-/** The process exits once its ports are closed, or after this timeout if they are still open. */
+/** After a stop signal, the process exits once its ports are closed, or with code 1 after this timeout. */
 const stopMs = 10_000;
 
 keepExitCodeAfterHangup();
@@ -18,7 +18,7 @@ const stopped = new Promise<void>((resolve) => {
   // A terminal that closes can send SIGHUP twice: through the shell and through the kernel.
   process.on('SIGHUP', stop);
 });
-// A reader that has exited, such as `head -1`, must not stop the cluster or change the exit code.
+// A process that reads our output and then exits, such as `head -1`, must not stop the cluster or change the exit code.
 for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
 
 runCluster({

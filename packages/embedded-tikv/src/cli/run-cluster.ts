@@ -42,7 +42,7 @@ export async function runCluster(io: CliProcess): Promise<number> {
     return options.exitCode;
   }
   let cluster: EmbeddedCluster | undefined;
-  // Reports what clients rarely show themselves: closed connections, and requests that would harm a real cluster.
+  // Log the problems that clients rarely report: closed connections, and requests that would harm a real cluster.
   const lines = { write: (line: string) => io.writeError(line), clock: systemClock, format: 'text' } as const;
   const logger = createLineLogger({ ...lines, level: 'warn' });
   const plain = createGrpcListener({ logger: createLineLogger(lines) });

@@ -69,7 +69,7 @@ export class ClusterMembers {
     }));
   }
 
-  /** The most up-to-date replica of each region, in key order. */
+  /** The leader of each region, or else its most up-to-date replica, in key order. */
   bestPeers(): RegionPeer[] {
     const best = new Map<bigint, RegionPeer>();
     for (const { store } of this.#all.values()) {

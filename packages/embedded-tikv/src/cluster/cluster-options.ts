@@ -44,8 +44,8 @@ export interface EmbeddedClusterOptions {
    */
   readonly enableTtl?: boolean | undefined;
   /**
-   * A region with more keys or versions splits in half. The split is delayed by 1 ms for each request rejected for a
-   * stale epoch since the last split, up to 10 s.
+   * A region with more keys or versions than this splits in half. The split is delayed by 1 ms for each request
+   * rejected for a stale epoch since the last split, up to 10 s.
    * @default never
    */
   readonly splitKeys?: number | undefined;
@@ -87,8 +87,8 @@ export interface EmbeddedClusterOptions {
   /** Interval of heartbeats to PD. Changes are reported immediately. 10 to 3,600,000. @default 10000 */
   readonly heartbeatMs?: number | undefined;
   /**
-   * After a split by a client or by `splitKeys`, PD shows the old region for this long, and then a gap for as long
-   * again. Splits by the cluster's methods or by PD are reported immediately. 0 to 60,000.
+   * After a split by a client or by `splitKeys`, PD returns the old region for this long, and then no region for part
+   * of its range for as long again. Splits by the cluster's methods or by PD are reported immediately. 0 to 60,000.
    * @default 2
    */
   readonly splitReportDelayMs?: number | undefined;
@@ -129,7 +129,7 @@ export interface EmbeddedClusterOptions {
   readonly cdcResolvedTsIntervalMs?: number | undefined;
   /**
    * Bytes of change events that one store queues for slow consumers (`cdc.sink-memory-quota`). When the quota is used
-   * up, a write to a region ends all its registrations. At least 1,024.
+   * up, a write to a region ends all change feed subscriptions to that region. At least 1,024.
    * @default 512 MiB
    */
   readonly cdcMemoryQuotaBytes?: number | undefined;

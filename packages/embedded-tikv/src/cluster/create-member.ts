@@ -29,7 +29,10 @@ export interface MemberDeps {
   readonly seededBugs: SeededBugs;
   readonly violations: ViolationLog;
   readonly allocId: () => bigint;
-  /** The channel to PD, or undefined until PD has started. */
+  /**
+   * Returns the object through which the store reports to PD and queries it, or undefined while the cluster is
+   * starting.
+   */
   readonly reports: () => StoreReports | undefined;
 }
 

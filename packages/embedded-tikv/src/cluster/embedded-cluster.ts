@@ -34,7 +34,10 @@ import { StoreLinks } from '../store/store-links.js';
 import { StoreReports, storeMeta } from './store-reports.js';
 import { TlsListener } from './tls-listener.js';
 
-/** Dependencies of `createEmbeddedCluster`. Each defaults to the system's. */
+/**
+ * Dependencies of `createEmbeddedCluster`. By default it uses the system's clock, randomness and sockets, and logs
+ * nothing.
+ */
 export interface EmbeddedClusterDeps {
   readonly clock?: Clock | undefined;
   readonly random?: Random | undefined;
@@ -288,14 +291,14 @@ export class EmbeddedCluster implements ClusterOperator {
 
   /**
    * Makes each region that the store leads lose its leader at the next write. The write is committed, but the client
-   * receives the region error, as it does from a real leader that is replaced before it applies its proposal.
-   * `undefined` cancels the fault where it has not occurred yet.
+   * receives the region error, as it does from a real leader that is replaced before it applies its proposal. Passing
+   * `undefined` as `error` cancels the fault in the regions that have had no write yet.
    */
   deposeAfterCommit(id: bigint, error: DeposalError | undefined): void {
     this.#members.deposeAfterCommit(id, error);
   }
 
-  /** Makes the store respond to every key command with `ServerIsBusy`, or stops that. */
+  /** While `busy` is true, the store rejects commands on keys with `ServerIsBusy`. */
   setStoreBusy(id: bigint, busy: boolean): void {
     this.#members.get(id).store.isBusy = busy;
   }
@@ -367,12 +370,15 @@ export class EmbeddedCluster implements ClusterOperator {
     if (!frozen) this.#heartbeat();
   }
 
-  /** Makes the stores fetch the cluster's GC safe point at once. Otherwise they poll for it every 10 s, as real ones do. */
+  /**
+   * Makes the stores fetch the cluster's GC safe point at once. Otherwise they poll for it every 10 s, as real stores
+   * do.
+   */
   pollGcSafePoint(): void {
     for (const { store } of this.#members.all()) if (store.running) store.gc.poll();
   }
 
-  /** Adds an RPC fault. The result counts how often it has occurred. */
+  /** Adds an RPC fault. The returned handle counts how often the fault has occurred, and can remove it. */
   addFault(fault: Fault): InjectedFault {
     return this.#faults.add(fault);
   }
@@ -390,8 +396,8 @@ export class EmbeddedCluster implements ClusterOperator {
   }
 
   /**
-   * The requests so far that would have panicked a real store, or that carried a timestamp ahead of PD; oldest first. A test
-   * should expect none. The first 100 of each kind are kept and logged as errors.
+   * The requests so far that would have panicked a real store, or that carried a timestamp that PD had not issued yet,
+   * oldest first. A test should expect none. The first 100 of each kind are kept and logged as errors.
    */
   violations(): ClusterViolation[] {
     return this.#violations.list();

@@ -3,7 +3,7 @@ import { oldestOfLocks } from '@tikv-client/percolator';
 import type { ClusterMembers } from './cluster-members.js';
 import type { PlacementDriver } from '../pd/placement-driver-link.js';
 
-/** How many times the safe point advances per GC lifetime. */
+/** How many times the safe point advances per GC lifetime (`lifeTimeMs`). */
 const movesPerLifeTime = 4;
 const logicalBits = 18n;
 /** Locks examined per step. A large transaction may have a million, and a step blocks the event loop. */
@@ -21,8 +21,8 @@ interface Move {
 
 /**
  * Advances PD's safe points, as TiDB's GC worker does in a real cluster, so that versions superseded more than
- * `lifeTimeMs` ago are removed. Service safe points and GC barriers hold it back. So does the oldest lock, which TiDB
- * would resolve instead.
+ * `lifeTimeMs` ago are removed. Service safe points and GC barriers hold the safe point back. So does the oldest lock,
+ * which TiDB would resolve instead.
  */
 export class GarbageCollector {
   readonly #pd: Pick<PlacementDriver, 'timestamp' | 'collectBelow'>;
@@ -31,7 +31,7 @@ export class GarbageCollector {
   #movedAt: number | undefined;
   #move: Move | undefined;
 
-  /** `lifeTimeMs`: `Infinity` keeps everything. */
+  /** With a `lifeTimeMs` of `Infinity`, no version is removed. */
   constructor(
     pd: Pick<PlacementDriver, 'timestamp' | 'collectBelow'>,
     members: Pick<ClusterMembers, 'all' | 'bestPeers' | 'get'>,

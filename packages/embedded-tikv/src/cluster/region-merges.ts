@@ -8,8 +8,8 @@ import type { RegionAttempts } from './region-attempts.js';
 const operationTimeoutMs = 10_000;
 
 /**
- * Merges adjacent regions. The source is frozen first, and then the target absorbs it. Once the merge has been proposed
- * to the target it cannot be undone, so the time limit no longer applies.
+ * Merges adjacent regions. The source is frozen first, so that it rejects writes, and then the target absorbs it. Once
+ * the merge has been proposed to the target it cannot be undone, so `operationTimeoutMs` no longer applies.
  */
 export class RegionMerges {
   readonly #members: ClusterMembers;

@@ -39,7 +39,8 @@ export class RegionSplits {
   }
 
   /**
-   * Like PD's SplitRegions, returns the regions that now start at the keys. Existing boundaries count as unfinished.
+   * Splits like PD's SplitRegions, and returns the regions that now start at the keys. A key that was already a
+   * boundary counts as unfinished.
    */
   async splitRegions(
     keys: readonly Uint8Array[],

@@ -83,7 +83,10 @@ export class StoreReports {
     return this.#links.isCutOff(storeId) ? undefined : this.#pd.timestamp();
   }
 
-  /** The highest timestamp that PD has issued. With a custom PD that does not expose it, a fresh one is the nearest bound. */
+  /**
+   * The highest timestamp that PD has issued. If a custom PD does not expose it, returns a fresh timestamp, which is
+   * the closest upper bound.
+   */
   highestIssuedTs(): bigint {
     return this.#pd.newestTimestamp?.() ?? this.#pd.timestamp() ?? 0n;
   }

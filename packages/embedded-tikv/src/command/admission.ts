@@ -10,7 +10,7 @@ import type { Rejection } from './rejection.js';
 /** API version names, indexed by `Context.api_version`. */
 const requestVersions = ['V1', 'V1ttl', 'V2'] as const;
 
-/** The mode of a key under API v2, which its first byte determines. */
+/** The kind of data that a key holds under API v2 (TiKV's "key mode"), which the key's first byte determines. */
 type KeyOwner = 'raw' | 'txn' | 'tidb' | 'nobody';
 
 function ownerOf(key: Uint8Array): KeyOwner {
@@ -162,7 +162,7 @@ function boundText(bound: Uint8Array): string {
   return bound.length === 0 ? 'None' : `Some("${hexKey(bound)}")`;
 }
 
-/** The column family that a request names. API v2 rejects any explicit name. */
+/** The column family that a request names, or a rejection if it is unknown. API v2 rejects any explicit name. */
 export function rawFamily(mode: StorageMode, cf: string): string | Rejection {
   if (mode === 'V2') {
     if (cf === '') return 'default';

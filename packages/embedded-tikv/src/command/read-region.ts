@@ -36,7 +36,10 @@ export function isStaleRead(context: kvrpcpb.Context | undefined, version: bigin
   return context?.staleRead === true && version !== 0n;
 }
 
-/** Calls `run` on the leader's current data, or rejects. With a `query`, the request may select another replica. */
+/**
+ * Calls `run` on the leader's current data, or rejects. If `query` is given, a replica read or stale read may be served
+ * by a follower instead.
+ */
 export function readRegion(
   store: Store,
   context: kvrpcpb.Context | undefined,

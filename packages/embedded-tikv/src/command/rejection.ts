@@ -9,8 +9,8 @@ export interface StorageError {
 
 /**
  * Why a request is not executed: a region error, a transactional key error, or a storage error for an invalid request.
- * Every check of a command returns one of these or undefined. The command table decides which response field carries
- * it.
+ * A command's checks return a `Rejection`, or undefined if they pass. The command table (`table.ts`) decides which
+ * response field carries the error.
  */
 export type Rejection =
   | { readonly by: 'region'; readonly error: errorpb.Error }
@@ -40,7 +40,10 @@ export function otherRejection(text: string): Rejection {
   return byStorage({ display: text, debug: `Error(Other("${text}"))` });
 }
 
-/** The request would crash a real store. The command table records a violation and returns a non-retryable error. */
+/**
+ * Rejects a request that would crash a real store. The command table records it in `cluster.violations()` and returns a
+ * non-retryable error.
+ */
 export function byPanic(cause: string): Rejection;
 export function byPanic(cause: string | undefined): Rejection | undefined;
 export function byPanic(cause: string | undefined): Rejection | undefined {

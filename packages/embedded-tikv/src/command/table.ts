@@ -54,7 +54,10 @@ export interface ServedCommand {
   readonly handle: (store: Store, request: object, done: (response: object) => void) => void;
 }
 
-/** Whether a decoded request names another cluster, and the store's version checks that. */
+/**
+ * Whether a decoded request carries another cluster's id. Always false if the imitated TiKV version does not check the
+ * id.
+ */
 export function isForOtherCluster({ options }: Store, request: object): boolean {
   const clusterId = (request as { readonly context?: kvrpcpb.Context | undefined }).context?.clusterId ?? 0n;
   return clusterId !== 0n && clusterId !== options.clusterId && options.release.checksClusterId;

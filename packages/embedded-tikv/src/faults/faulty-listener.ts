@@ -23,7 +23,7 @@ export interface FaultGate extends CutOffGate {
   readonly slowMs: () => number;
 }
 
-/** A listener whose handlers drop, delay, duplicate and fail messages according to the gate. */
+/** A listener whose handlers drop, delay, duplicate and fail messages according to the port's fault settings. */
 export class FaultyListener implements Listener {
   readonly #inner: Listener;
   readonly #gate: FaultGate;

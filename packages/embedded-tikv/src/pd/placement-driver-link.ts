@@ -16,7 +16,7 @@ export interface StoreStats {
   readonly isBusy: boolean;
 }
 
-/** A region heartbeat from a leader. PD drops a report whose epoch is older than the one it has. */
+/** A region heartbeat from a leader. PD drops a report whose epoch is older than the epoch that PD has recorded. */
 export interface RegionReport {
   readonly region: metapb.Region;
   readonly leader?: metapb.Peer | undefined;
@@ -67,11 +67,14 @@ export interface PlacementDriver {
   allocId(): bigint;
   /** A fresh timestamp for a store, or undefined while PD has no leader. */
   timestamp(): bigint | undefined;
-  /** The highest timestamp that PD has ever issued, or 0. Issues none, works without a leader, and ignores `stepBackTso`. */
+  /**
+   * The highest timestamp that PD has ever issued, or 0. Issues no new timestamp, works without a leader, and ignores
+   * `stepBackTso`.
+   */
   newestTimestamp?(): bigint;
   /**
-   * Advances the safe points of all GC scopes to `safePoint`, as far as barriers and service safe points allow. Without
-   * this method, `gcLifeTimeMs` has no effect.
+   * Advances the GC safe points of the cluster and of each keyspace that has its own to `safePoint`, as far as barriers
+   * and service safe points allow. Without this method, `gcLifeTimeMs` has no effect.
    */
   collectBelow?(safePoint: bigint): void;
   /** The GC safe points, below which superseded versions may be removed. */
@@ -100,7 +103,11 @@ export interface PlacementDriverOptions {
   /** Ids below this one are taken. */
   readonly firstFreeId: bigint;
   readonly apiVersion: 1 | 2;
-  /** After a split, PD shows the old region for this many ms, and then a gap for as long again. @default 0 */
+  /**
+   * After a split, PD returns the old region for this many ms, and then no region for part of its range for as long
+   * again.
+   * @default 0
+   */
   readonly splitReportDelayMs?: number | undefined;
   /** Whether the members advertise `https` URLs. @default false */
   readonly tls?: boolean | undefined;

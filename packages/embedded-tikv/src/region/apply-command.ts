@@ -20,7 +20,7 @@ export interface Applied {
 const written: Applied = Object.freeze({});
 
 /**
- * Applies a command that was proposed under the region's present version. Every replica gets the same result.
+ * Applies a command that was proposed under the region's current epoch version. Every replica gets the same result.
  *
  * @param beforeWrite Called with the batch of an accepted write, before `data` changes.
  */

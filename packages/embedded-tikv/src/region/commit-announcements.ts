@@ -14,12 +14,17 @@ export class CommitAnnouncements {
     this.#heartbeatAt = now + heartbeatMs;
   }
 
-  /** Announces an entry without waiting for a heartbeat. TiKV does so for admin commands. */
+  /**
+   * Announces that the entry at `index` is committed, without waiting for a heartbeat. TiKV does so for admin commands.
+   */
   expedite(index: number): void {
     this.#index = index;
   }
 
-  /** The commit index that followers should know by now. A new safe timestamp is announced with the index it needs. */
+  /**
+   * The commit index that followers should know by now. It advances at each heartbeat. It also advances when the safe
+   * timestamp changes, because a follower adopts a safe timestamp only after applying the entries before it.
+   */
   due(now: number, commitIndex: number, safeTs: bigint): number {
     if (now >= this.#heartbeatAt || safeTs !== this.#safeTs) {
       this.#index = commitIndex;

@@ -2,8 +2,9 @@ import type { errorpb } from '@tikv-client/kvproto';
 import type { CommandDone } from './region-command.js';
 
 /**
- * The fault of a leader that never learns that its proposals were committed. While it is armed, successful writes are
- * not acknowledged. The peer then steps down and fails them with a region error, although every replica applies them.
+ * The injected fault of a leader that never learns that its proposals were committed. While `error` is set, successful
+ * writes are not acknowledged. The peer then steps down and fails those writes with a region error, although every
+ * replica applies them.
  */
 export class Deposal {
   /** The error with which committed writes fail, or undefined if the fault is not armed. */

@@ -6,7 +6,9 @@ export interface ParkedRead {
   readonly refuse: (error: errorpb.Error) => void;
 }
 
-/** Reads that wait for leadership to be confirmed. Beyond the limit, reads are rejected with `ServerIsBusy`. */
+/**
+ * Reads that wait for leadership to be confirmed. While `limit` reads are waiting, further reads get `ServerIsBusy`.
+ */
 export class ParkedReads {
   readonly #limit: number;
   #reads: ParkedRead[] = [];

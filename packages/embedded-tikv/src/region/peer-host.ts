@@ -20,9 +20,14 @@ export interface PeerHost<Peer> {
   changed(peer: Peer): void;
   /** Called when the peer becomes leader, steps down, or follows in a new term. */
   roleChanged(peer: Peer): void;
-  /** Called before a leader transfer or a freeze. In-memory state must be written to the log now. */
+  /**
+   * Called before a leader transfer, or before the region is frozen for a merge. In-memory locks must be written to the
+   * log now.
+   */
   beforeTransfer(peer: Peer): void;
-  /** Called when the region may have absorbed others. The host removes their peers from the store. */
+  /**
+   * Called when the region may have absorbed other regions in a merge. The host removes the absorbed regions' peers.
+   */
   absorbed(peer: Peer): void;
   /** Called with the regions that a split has created. The host starts their peers. */
   born(parent: Peer, children: readonly RegionState[]): void;

@@ -17,7 +17,9 @@ export interface PeerOptions {
 export interface PeerSeededBugs {
   /** A former leader keeps serving reads. */
   readonly oldLeaderAnswers?: boolean | undefined;
-  /** A deposed leader fails committed writes with `NotLeader`, which clients take as proof that they were not applied. */
+  /**
+   * A deposed leader fails committed writes with `NotLeader`, which clients take as proof that a write was not applied.
+   */
   readonly committedWritesRejected?: boolean | undefined;
   /** A split loses the key it splits at. */
   readonly splitDropsBorderKey?: boolean | undefined;

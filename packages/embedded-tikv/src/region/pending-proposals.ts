@@ -24,7 +24,7 @@ export class PendingProposals {
     this.#waiting.push({ index, term, done, lost });
   }
 
-  /** Completes the proposal at `index`, and fails those whose entries were overwritten with `StaleCommand`. */
+  /** Completes the proposal at `index`. Proposals whose entries were overwritten fail with `StaleCommand`. */
   applied(index: number, term: number, result: errorpb.Error | undefined): void {
     while (this.#waiting.length > 0) {
       const first = this.#waiting[0];

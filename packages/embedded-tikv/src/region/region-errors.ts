@@ -118,7 +118,7 @@ export const regionErrors = {
     });
   },
 
-  /** `startTs` 0 for a raw write, which has none. */
+  /** `startTs` is 0 for a raw write, which has no start timestamp. */
   maxTimestampNotSynced(regionId: bigint, startTs: bigint): errorpb.Error {
     return errorpb.Error.fromPartial({
       message: `max timestamp is not synced in region ${regionId}, start_ts ${startTs}`,

@@ -41,7 +41,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
   readonly appliedReads = new AppliedReads();
   readonly safeTs = new SafeTs();
   readonly deposal = new Deposal();
-  /** Set while the region has a change feed here. */
+  /** Set while this peer has change feed (CDC) subscribers. */
   observer: RegionObserver | undefined;
   #region: metapb.Region;
   #userSpan: KeySpan | undefined;
@@ -61,7 +61,10 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
   #frozen = false;
   #freezing = false;
 
-  /** With `initialized` false and empty data, the peer knows only its group until a snapshot or a split fills it. */
+  /**
+   * With `initialized` false and empty data, the peer knows only the region's other peers, until a snapshot or a split
+   * gives it a key range and data.
+   */
   constructor(state: RegionState, initialized: boolean, host: PeerHost<RegionPeer>, options: PeerOptions) {
     this.#region = state.region;
     this.#userSpan = userSpanOf(state.region);
@@ -116,7 +119,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     return this.#host.storeId;
   }
 
-  /** Whether a leader transfer or a freeze is in progress. */
+  /** Whether a leader transfer, or a freeze for a merge, is in progress. */
   get isTransferring(): boolean {
     return this.#transfer !== undefined || this.#freezing;
   }
@@ -182,7 +185,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
       this.#propose(command, entryBytes(batch, this.region, this.peer), this.deposal.intercept(done, withheld), lost);
   }
 
-  /** Splits at ascending keys inside the region (see `boundariesOfSplit`). The host supplies one set of ids per key. */
+  /** Splits at ascending keys inside the region (see `boundariesOfSplit`). `newIds` has one set of ids per key. */
   split(keys: readonly Uint8Array[], newIds: readonly NewRegionIds[], done: CommandDone): void {
     if (!this.#checkDiskSpace(DiskFullOpt.AllowedOnAlmostFull, done)) return;
     this.#propose({ kind: 'split', version: this.#version, keys, newIds }, 256, done);
@@ -207,7 +210,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     this.#propose({ kind: 'thaw', version: this.#version }, 64, done);
   }
 
-  /** Absorbs a frozen neighbour. */
+  /** Absorbs an adjacent region that has been frozen for the merge. */
   merge(source: RegionPeer, done: CommandDone): void {
     const write = everythingIn(source.data);
     // The entry's size excludes the source's data, which real replicas already have locally.
@@ -222,7 +225,10 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     return this.#epochNotMatch(sent);
   }
 
-  /** Transfers leadership to a peer once it has caught up, rejecting writes meanwhile. False if that cannot start. */
+  /**
+   * Starts a leader transfer, which completes once the target has caught up. Writes are rejected meanwhile. Returns
+   * false if the transfer cannot start.
+   */
   transferTo(storeId: bigint): boolean {
     if (!this.replica.isLeader) return false;
     if (storeId === this.storeId) return true;
@@ -247,7 +253,10 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     );
   }
 
-  /** Periodic work: sends heartbeats, detects a lost quorum or leader, and retries parked reads. */
+  /**
+   * Periodic work: sends heartbeats, detects a lost quorum or leader, and retries the reads that wait for leadership to
+   * be confirmed.
+   */
   tick(): void {
     const now = this.#host.now();
     if (this.deposal.isDue) {

@@ -1,6 +1,6 @@
 interface Claim {
   readonly ts: bigint;
-  /** The index that a replica must have applied before the claim holds for its data. */
+  /** The log index that a replica must have applied before `ts` is a safe timestamp for its data. */
   readonly index: number;
 }
 
@@ -30,7 +30,7 @@ export class SafeTs {
       this.#claims = this.#claims.filter((claim) => claim.ts > ts);
       return;
     }
-    // A replica that is far behind keeps the oldest claims, which it will reach first, and the newest one.
+    // A replica that is far behind keeps the oldest claims, whose indexes it will apply first, and the newest claim.
     if (this.#claims.length >= maxClaims) this.#claims.pop();
     this.#claims.push({ ts, index });
   }

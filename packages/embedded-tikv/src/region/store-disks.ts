@@ -36,8 +36,9 @@ export class StoreDisks {
   }
 
   /**
-   * The disks that keep a command out of a region's log, or undefined if it may be proposed. The
-   * leader's disk is checked first. Then a quorum, counting the leader, must have free space.
+   * The full disks that prevent a command from being proposed, or undefined if it may be proposed. The leader's disk is
+   * checked first. Then a quorum, counting the leader, must have free space. With `AllowedOnAlmostFull`, an almost full
+   * disk counts as having space.
    */
   refuse({ id: leader, peers, quorum }: Voters, allowed: kvrpcpb.DiskFullOpt): FullDisks | undefined {
     if (this.#full.size === 0) return undefined;

@@ -8,7 +8,7 @@
  * - A new leader has every acknowledged write.
  * - A read checks that no later term has begun.
  *
- * Membership changes and persistence are omitted. Stores that keep data need every rule, and use the `raft` package.
+ * Membership changes and persistence are omitted. Servers that persist data need full Raft: see the `raft` package.
  */
 
 import { ReplicaLog } from './replica-log.js';
@@ -68,8 +68,8 @@ interface Progress {
 }
 
 /**
- * One replica of a region's log, with a term and a commit index. Elections are atomic and external (`election.ts`), so
- * a replica is always a leader or a follower, never a candidate. A leader commits an entry of its own term once a
+ * One replica of a region's log, with a term and a commit index. An election is a single atomic step in `election.ts`,
+ * so a replica is always a leader or a follower, never a candidate. A leader commits an entry of its own term once a
  * quorum has it.
  */
 export class Replica<T, S> {
@@ -160,7 +160,8 @@ export class Replica<T, S> {
     if (this.#role !== 'leader') throw new Error('only a leader proposes');
     const entry: LogEntry<T> = { index: this.log.last.index + 1, term: this.#term, data, bytes };
     this.log.append(entry);
-    // All followers get the same commit index, although a direct call to the first can commit the entry.
+    // Read the commit index once, so that all followers get the same value. Delivery can be synchronous, so the first
+    // follower's response may commit the entry before the next message is sent.
     const commit = this.#commit;
     for (const progress of this.#progress) this.#replicate(progress, false, commit);
     this.#advanceCommit();
@@ -168,8 +169,8 @@ export class Replica<T, S> {
   }
 
   /**
-   * Resends entries that followers lack, and the commit index to followers that know less than `announced`. To be called
-   * periodically on a leader.
+   * Resends the entries that followers lack, and sends the commit index to followers whose commit index is below
+   * `announced`. Call it periodically on a leader.
    */
   beat(announced = this.#commit): void {
     for (const progress of this.#progress) {
@@ -201,7 +202,10 @@ export class Replica<T, S> {
     this.propose(undefined, 0);
   }
 
-  /** Joins a term; a leader of an older one steps down. */
+  /**
+   * Becomes a follower in `term`, stepping down if this replica is the leader. Ignores a term older than the current
+   * one.
+   */
   follow(term: number, leader: bigint | undefined): void {
     if (term < this.#term) return;
     const changed = term > this.#term || this.#role === 'leader' || this.#leader !== leader;
@@ -288,7 +292,8 @@ export class Replica<T, S> {
     if (message.at.index <= this.#commit) {
       // The snapshot is not newer than the commit index.
     } else if (this.log.termAt(message.at.index) === message.at.term) {
-      // The log already has this entry, and later ones may have counted towards a quorum, so keep it.
+      // The log already has the snapshot's last entry. Later entries may have counted towards a quorum, so keep the
+      // log.
       this.#commit = message.at.index;
       this.#applyCommitted();
     } else {

@@ -31,7 +31,7 @@ export class FlushedFiles {
     );
   }
 
-  /** A file counts in full for every region that it overlaps, also after a split. */
+  /** The files that overlap `span`. A file counts in full for every region that it overlaps, also after a split. */
   overlapping(family: 'default' | 'write', span: KeySpan): FlushedFile[] {
     return this.#files.get(family)?.filter((file) => overlaps(file.span, span)) ?? [];
   }

@@ -8,7 +8,7 @@ export class KeyLatches {
   #ready: (() => void)[] = [];
   #running = false;
 
-  /** `ignored` is a seeded bug that makes every acquisition succeed immediately. */
+  /** `ignored` enables a deliberate bug for tests: every acquisition succeeds immediately. */
   constructor(ignored = false) {
     this.#ignored = ignored;
   }

@@ -17,7 +17,10 @@ const maxU64 = (1n << 64n) - 1n;
 const withExpiry = 1;
 const v2SuffixBytes = 1 + timestampBytes;
 
-/** A stored copy of a value. `ttl` is in seconds, 0 for none. Under API v2, `setRawTimestamp` completes it. */
+/**
+ * Copies a value into its stored form. `ttl` is in seconds, 0 for none. Under API v2, the caller must then fill in the
+ * timestamp with `setRawTimestamp`.
+ */
 export function encodeRawValue(mode: StorageMode, value: Uint8Array, ttl: bigint, nowSeconds: number): Uint8Array {
   if (mode === 'V1') return Buffer.from(value);
   let expiresAt = ttl === 0n ? 0n : BigInt(nowSeconds) + ttl;

@@ -8,14 +8,17 @@ import { boundaryOf } from '../region/split-region.js';
  */
 const countedFamilies = ['default', 'write'] as const;
 
-/** A split is delayed by this many ms per request rejected since the last one, up to TiKV's split check interval. */
+/**
+ * A split is delayed by this many ms for each request rejected for a stale epoch since the region's last split, up to
+ * `maxPauseMs` (TiKV's split check interval).
+ */
 const pausePerRejectionMs = 1;
 const maxPauseMs = 10_000;
 
 /**
  * Splits a region in half when it has too many keys, on the store that leads it. The split is immediate unless requests
  * have been rejected for a stale epoch. A client may have thousands of requests in flight for one epoch. Without a
- * delay, each split would reject all of them and let only a few through before the next.
+ * delay, each split would reject all of those requests, and only a few retries would succeed before the next split.
  */
 export class SizeSplits {
   readonly #maxKeys: number | undefined;

@@ -5,7 +5,7 @@ import type { RegionPeer } from '../region/region-peer.js';
 import { StoreDisks } from '../region/store-disks.js';
 import type { ReadGuard, ReadIndex } from './replica-reads.js';
 
-/** A store as other stores see it through the links. */
+/** The part of a store that other stores can call through `StoreLinks`. */
 export interface LinkedStore {
   readonly id: bigint;
   readonly running: boolean;
@@ -39,7 +39,7 @@ export class StoreLinks {
   /** Listeners that wait for a partition to heal, by store id. */
   readonly #healing = new Map<bigint, Set<() => void>>();
   readonly #slowMs = new Map<bigint, number>();
-  /** When the last message of a pair arrives, by `from>to`. */
+  /** The arrival time of the latest delayed message between two stores, by `from>to`. */
   readonly #busyUntil = new Map<string, number>();
   readonly #clock: Clock;
   readonly #random: Random;

@@ -55,7 +55,10 @@ export interface StoreDeps {
   readonly onChanged: (peer: RegionPeer) => void;
   /** A timestamp from PD, or undefined while the store cannot get one. */
   readonly timestamp: () => bigint | undefined;
-  /** The highest timestamp that PD has issued to anyone. Known even while PD is unreachable: it only serves to find violations. */
+  /**
+   * The highest timestamp that PD has issued. It is available even while PD is unreachable, because it is used only to
+   * detect requests with a timestamp that PD has not issued.
+   */
   readonly highestIssuedTs: () => bigint;
   readonly violations: ViolationLog;
   /** Called when the store's safe timestamp may have changed. */
@@ -72,7 +75,10 @@ export interface StoreDeps {
  */
 const peersPerTick = 128;
 
-/** One store: its peers, and the state that their requests share. The object survives restarts, unlike its servers. */
+/**
+ * One store: its peers, and the state that their requests share. A restart keeps this object and replaces only its gRPC
+ * and HTTP servers.
+ */
 export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost, SafeTsHost {
   readonly storeId: bigint;
   readonly options: StoreOptions;
@@ -303,8 +309,8 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
   }
 
   /**
-   * Called when a stale read is rejected. If it was far ahead, requests an early safe timestamp advance from the
-   * leader.
+   * Called when a stale read is rejected. If the read's timestamp was far ahead of the safe timestamp, requests an
+   * early advance from the leader.
    */
   refusedStale(peer: RegionPeer, version: bigint): void {
     const { leader } = peer.replica;
@@ -358,7 +364,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     // campaign.
     if (leads) parent.replica.beat();
     for (const state of children) {
-      // A store that was down applies the split late, possibly after a merge has ended the child.
+      // A store that was down applies the split late, possibly after the child has been merged into another region.
       if (this.#absorbed.has(state.region.id)) continue;
       const known = this.#peers.get(state.region.id);
       if (known === undefined) this.#addPeer(state, true);

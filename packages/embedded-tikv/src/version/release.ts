@@ -4,7 +4,10 @@ export const tikvVersions = ['6.5', '7.1', '7.5', '8.1', '8.5', 'main'] as const
 /** A release series, meaning its last patch release, or the main branch. */
 export type TikvVersion = (typeof tikvVersions)[number];
 
-/** How one version of TiKV and PD behaves where the versions differ. Stores and PD read this, never the version number. */
+/**
+ * How one version of TiKV and PD behaves where the versions differ. Stores and PD branch on these flags, not on the
+ * version number.
+ */
 export interface Release {
   readonly name: TikvVersion;
   /** The version that stores and PD report. */
@@ -50,12 +53,15 @@ export interface Release {
 
   /**
    * Stores serve `EventFeedV2`, read `deregister`, and accept a region under several request ids on one stream.
-   * Otherwise every request is a registration, and must have the same `ticdc_version` as the first.
+   * Otherwise every request subscribes to a region, and must have the same `ticdc_version` as the stream's first
+   * request.
    */
   readonly hasEventFeedV2: boolean;
   /** The CDC service reads `start_key` and `end_key`. Otherwise it sends the whole region. */
   readonly filtersFeedByRange: boolean;
-  /** Only locks in a registration's range hold back its resolved timestamp. Otherwise all locks in the region do. */
+  /**
+   * Only locks in a CDC subscription's range hold back its resolved timestamp. Otherwise all locks in the region do.
+   */
   readonly resolvesFeedByRange: boolean;
   /** For the CDC service, a lock ends only with a commit or rollback record, not when it is deleted. */
   readonly feedIgnoresLockDeletions: boolean;
@@ -63,7 +69,7 @@ export interface Release {
   readonly sendsEmptyFeedRows: boolean;
   /** The CDC service reports an exhausted memory quota as `congested`. Otherwise it reports `region_not_found`. */
   readonly reportsCongestion: boolean;
-  /** The CDC service rejects registrations with `server_is_busy` while too many incremental scans are pending. */
+  /** The CDC service rejects subscriptions with `server_is_busy` while too many incremental scans are pending. */
   readonly limitsPendingScans: boolean;
 
   /** PD serves the resource manager, and stores read the resource group of a request. */
@@ -74,7 +80,7 @@ export interface Release {
   readonly hasKeyspaceResourceGroups: boolean;
   /** A burst limit of -2 lets a group exceed its rate moderately. Otherwise every negative limit means unlimited. */
   readonly hasModeratedBursts: boolean;
-  /** Unit costs include a price per batch. */
+  /** Request unit (RU) costs include a cost per batch. */
   readonly hasBatchUnitCosts: boolean;
   /** PD serves GC states: `GetGCState`, the transaction safe point and GC barriers. */
   readonly hasGcStates: boolean;
@@ -241,7 +247,7 @@ const main: Release = {
   keyspaceSplits: ['txn'],
 };
 
-/** Each row lists what changed since the row before it. */
+/** The releases by name. Each is defined above by what changed since the release before it. */
 export const releases: Readonly<Record<TikvVersion, Release>> = {
   '6.5': v6_5,
   '7.1': v7_1,

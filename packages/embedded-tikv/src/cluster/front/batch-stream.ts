@@ -9,7 +9,7 @@ import type { ServedCommand } from '../../command/table.js';
 import type { Store } from '../../store/store.js';
 import { payloadBytes } from './payload-bytes.js';
 
-/** Maximum number of responses in one frame (TiKV's response batch). */
+/** Maximum number of responses in one frame, that is, in one `BatchCommandsResponse` message (as in TiKV). */
 const maxReplies = 128;
 /** Approximate limit on key and value bytes per frame, so that large responses do not starve other connections. */
 const maxFrameBytes = 1024 * 1024;
@@ -24,8 +24,8 @@ for (const served of servedCommands) {
 }
 
 /**
- * One BatchCommands stream. Runs each entry independently, and packs the responses of one event-loop iteration into
- * frames. If they need several frames, it sends those one by one and respects the stream's backpressure.
+ * One BatchCommands stream. Runs each command independently, and packs the responses of one event-loop iteration into
+ * frames. If the responses need several frames, it stops sending while the stream signals backpressure.
  */
 export class BatchStream implements ServerStreamHandlers {
   readonly #store: Store;
@@ -39,8 +39,8 @@ export class BatchStream implements ServerStreamHandlers {
   #closed = false;
   #feedbackAt = -Infinity;
   /**
-   * Feedback requested with GetHealthFeedback. It is also attached to the next frame, the only place client-go reads
-   * it.
+   * The health feedback of the latest GetHealthFeedback response. It is also put in the next frame's `health_feedback`
+   * field, because client-go reads it only from there.
    */
   #requestedFeedback: kvrpcpb.HealthFeedback | undefined;
 
@@ -122,7 +122,7 @@ export class BatchStream implements ServerStreamHandlers {
     this.#store.clock.setTimer(ms, act).unref();
   }
 
-  /** TiKV sends an empty response for an unknown entry. KvGC fails inside TiKV, which then sends nothing. */
+  /** TiKV sends an empty response for an unknown command. KvGC fails inside TiKV, which then sends nothing. */
   #replyUnserved(id: BatchId, tag: number, body: Uint8Array): void {
     if (tag === commands.KvGC.batch) return;
     const empty = tag === emptyTag ? tikvpb.BatchCommandsEmptyRequest.decode(body) : undefined;

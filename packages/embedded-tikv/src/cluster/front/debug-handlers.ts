@@ -54,8 +54,8 @@ async function compact(
 }
 
 /**
- * Returns the GC safe point, the only metric that clients read. A client that reads it is waiting for a new safe point,
- * so this also makes the store poll PD early, which keeps tests fast.
+ * Returns the GC safe point, the only metric that clients read. A client that reads this metric is waiting for a new
+ * safe point, so this also makes the store poll PD early, which keeps tests fast.
  */
 function metrics(store: Store): debugpb.GetMetricsResponse {
   const prometheus = `tikv_gcworker_autogc_safe_point ${Number(store.gc.safePoint)}\n`;
@@ -82,7 +82,7 @@ function regionProperties(store: Store, regionId: bigint): debugpb.GetRegionProp
   const counts = writes.flatMap(({ versions }) => versions ?? []).reduce(addCounts, noVersions);
   const entries = (files: readonly FlushedFile[]): number => files.reduce((sum, file) => sum + file.entries, 0);
   const hex = (key: Uint8Array | undefined): string => Buffer.from(key ?? []).toString('hex');
-  // There are no file names and no tombstones here.
+  // This store has no SST file names and no RocksDB tombstones, so those properties are empty or 0.
   const properties: Readonly<Record<string, string | number | bigint>> = {
     'mvcc.min_ts': counts.minTs,
     'mvcc.max_ts': counts.maxTs,

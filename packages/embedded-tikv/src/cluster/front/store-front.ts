@@ -47,7 +47,7 @@ export class StoreFront {
     return this.#statusAddress ?? '';
   }
 
-  /** Forgets the addresses: the next `open` takes new ones. */
+  /** Forgets the addresses, so that the next `open` binds new addresses. */
   move(): void {
     this.#generation += 1;
     this.#rpcAddress = undefined;

@@ -151,8 +151,8 @@ export const rawChecksum: CommandHandler<kvrpcpb.RawChecksumRequest, kvrpcpb.Raw
 };
 
 /**
- * The live value of a key, or undefined if there is none. A key outside the region gives a string error under API v1.
- * Under API v2, keys have versions and TiKV's read starts with a seek, so it gives a region error.
+ * The value of a key, or undefined if it is missing or expired. A key outside the region gives a string error under API
+ * v1. Under API v2 it gives a region error, because keys have versions there and TiKV's read starts with a seek.
  */
 export function pointGet(
   store: Store,
@@ -181,7 +181,7 @@ interface RegionScan {
   readonly reverse: boolean;
 }
 
-/** Visits live pairs from `startKey` on, clipped to the region. Rejects a start key outside the region. */
+/** Visits the unexpired pairs from `startKey` on, clipped to the region. Rejects a start key outside the region. */
 function eachLive(
   store: Store,
   peer: RegionPeer,
@@ -222,7 +222,9 @@ function scanInto(
   });
 }
 
-/** TiKV's check of batch scan ranges, in which an empty end means the next range's start. */
+/**
+ * Whether any range of a batch scan is empty or reversed, as TiKV checks it. An empty end means the next range's start.
+ */
 function areInverted(ranges: readonly kvrpcpb.KeyRange[], reverse: boolean): boolean {
   return ranges.some(({ startKey, endKey }, i) => {
     const end = endKey.length === 0 ? (ranges[i + 1]?.startKey ?? empty) : endKey;

@@ -8,7 +8,7 @@ const [put, del, rollback] = Buffer.from('PDR');
 /**
  * Returns why a real store would panic after applying this raw write, if it would. TiKV's resolved-timestamp worker
  * treats every change to the `lock` and `write` column families as transactional. It skips values that it cannot parse,
- * and makes assertions about the rest.
+ * but panics if a parsed record's key is not memcomparable, or if two puts belong to the same key.
  */
 export function rawWritePanic({ operations }: WriteBatch): string | undefined {
   let rows: Set<string> | undefined;
@@ -29,7 +29,10 @@ export function rawWritePanic({ operations }: WriteBatch): string | undefined {
   return undefined;
 }
 
-/** TiKV's lock record begins with a type, the primary key behind its zigzag-encoded length, and the start timestamp. */
+/**
+ * TiKV's lock record begins with a type, the primary key prefixed by its zigzag-encoded length, and the start
+ * timestamp.
+ */
 function parsesAsLock(value: Uint8Array): boolean {
   if (value[0] !== put && value[0] !== del) return false;
   const length = readVarint(value, 1);

@@ -121,7 +121,7 @@ export const rawCompareAndSwap: CommandHandler<kvrpcpb.RawCASRequest, kvrpcpb.Ra
   if (typeof family !== 'string') return reject(family);
   const busy = checkBusy(store, context);
   if (busy !== undefined) return reject(busy);
-  // Copy the bytes: they are views into the request's frame, and the command may have to wait.
+  // Copy the bytes: they are views into the request's network buffer, and the command may have to wait.
   const ownKey = Buffer.from(key);
   const expected = request.previousNotExist ? undefined : Buffer.from(request.previousValue);
   const swapped = Buffer.from(value);

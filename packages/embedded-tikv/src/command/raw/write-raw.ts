@@ -9,8 +9,8 @@ import type { Store } from '../../store/store.js';
 const { AllowedOnAlmostFull } = kvrpcpb.DiskFullOpt;
 
 /**
- * Proposes a batch of raw writes. Under API v2 it first gives all of them one timestamp and adds a tombstone for each
- * deleted key, which the CDC service needs. A deleted range also loses its tombstones.
+ * Proposes a batch of raw writes. Under API v2 it first gives all the writes one timestamp and adds a tombstone for
+ * each deleted key, which the CDC service needs. A range deletion also deletes the tombstones in its range.
  */
 export function writeRaw(
   store: Store,

@@ -8,9 +8,12 @@ import type { Store } from '../../store/store.js';
 import { keyText } from '../../store/txn/key-text.js';
 
 /**
- * Applies an action's result. Locks go into memory or into the log, and guarded locks block readers until the write is
- * applied. The caller holds the latches of the keys. If the outcome is unknown, calls `lost` instead of `done`, and no
- * response may be sent.
+ * Applies the result of a transactional command. Acquired pessimistic locks are kept in memory if possible, and
+ * otherwise written through the Raft log. The `guarded` locks, those of an async or one-phase commit, block readers
+ * until the write is applied.
+ *
+ * The caller holds the latches of the keys. If the outcome is unknown, calls `lost` instead of `done`, and no response
+ * may be sent.
  */
 export function applyAction(
   store: Store,

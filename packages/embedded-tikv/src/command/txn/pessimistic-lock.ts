@@ -175,7 +175,9 @@ class LockAttempt {
     this.#reject(byKey(conflict));
   }
 
-  /** Rejects the request if waiting would deadlock. Otherwise registers its wait-for edges with the detector. */
+  /**
+   * Returns a rejection if waiting would deadlock. Otherwise registers the request's wait-for edges with the detector.
+   */
   #detect(key: Uint8Array, record: LockRecord): Rejection | undefined {
     const { isFirstLock, startVersion: waiter, context } = this.#request;
     if (isFirstLock) return undefined;

@@ -30,8 +30,9 @@ export type MaxTsCommand = keyof typeof limits;
 const driftAllowance = 60_000n << 18n;
 
 /**
- * Raises the store's `max_ts` to `ts`, or returns the region error of a store that rejects it. Whether it is rejected depends on
- * the version. A timestamp that PD has not issued is recorded as a violation on every version.
+ * Raises the store's `max_ts` to `ts`. If `ts` is too far ahead of PD and the imitated TiKV version checks that,
+ * returns a region error instead. On every version, a timestamp that PD has not issued is recorded in
+ * `cluster.violations()`.
  */
 export function raiseMaxTs(
   store: Store,

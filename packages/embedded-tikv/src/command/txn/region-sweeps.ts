@@ -72,7 +72,10 @@ const rollBackKeys = txnWrite<PessimisticRollback, kvrpcpb.PessimisticRollbackRe
   act: (request, store, peer) => pessimisticRollback(viewOf(store, peer), request),
 });
 
-/** Rolls back the given keys. Without keys, newer versions release all of the transaction's locks in the region. */
+/**
+ * Rolls back the given keys. Without keys, newer TiKV versions release all of the transaction's pessimistic locks in
+ * the region.
+ */
 export const kvPessimisticRollback: CommandHandler<PessimisticRollback, kvrpcpb.PessimisticRollbackResponse> = (
   store,
   request,
@@ -105,7 +108,10 @@ interface Sweep {
   readonly end: () => void;
 }
 
-/** Iterates over a region's locks in batches. Each batch is found without latches, and rechecked under them. */
+/**
+ * Iterates over a region's locks in batches. Each batch is found without latches, and rechecked once its keys are
+ * latched.
+ */
 function sweep(
   store: Store,
   { context }: { readonly context: kvrpcpb.Context | undefined },

@@ -10,8 +10,8 @@ interface WithMutations {
 }
 
 /**
- * Why a real store panics on the operations of a pessimistic lock request, if it does. An old version decodes an
- * operation that it does not know as `Put`, which is invalid here.
+ * Why a real store panics on the operations of a pessimistic lock request, if it does. An older TiKV version decodes an
+ * unknown operation as `Put`, which is invalid in this request.
  */
 export function lockOpPanic(release: Release, { mutations }: WithMutations): string | undefined {
   for (const { op } of mutations) {

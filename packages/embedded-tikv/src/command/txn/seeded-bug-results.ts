@@ -5,7 +5,7 @@ import { decodeLockRecord, encodeLockRecord } from '@tikv-client/percolator';
 import type { ActionResult, LockRecord, MvccView } from '@tikv-client/percolator';
 import type { Store } from '../../store/store.js';
 
-/* The `TxnSeededBugs` that alter an action's result. Each function returns its input unless its bug is enabled. */
+/* Deliberate bugs (`TxnSeededBugs`) in commands. Each function returns its input unless its bug is enabled. */
 
 /** `rollbackRecordNotWritten`: a rollback deletes the locks but writes no rollback record. */
 export function withoutRecords<Res>(store: Store, result: ActionResult<Res>): ActionResult<Res> {

@@ -47,7 +47,8 @@ export function scopeOf(context: Context, version: bigint): ReadScope {
     version,
     isolation: context?.isolationLevel ?? kvrpcpb.IsolationLevel.SI,
     bypass: context?.resolvedLocks ?? [],
-    // The locks of in-flight writes are never read through, even if the client lists their transaction as committed.
+    // A read never treats the lock of an in-flight write as committed, even if the client lists its transaction in
+    // `committed_locks`.
     access: [],
     replicaRead: context?.replicaRead ?? false,
   };
@@ -77,7 +78,8 @@ export function replicaQuery(
   // that list to the leader.
   const scope = { ...scopeOf(context, version), bypass: [] };
   const guard: ReadGuard = (leader) => {
-    // TiKV leaves max_ts alone even when a leader serves a stale read above its safe timestamp, so a commit can land below that read.
+    // TiKV does not raise max_ts for a stale read, even when a leader serves it above the safe timestamp. A transaction
+    // can therefore still commit below that read's timestamp.
     const raises = !isStaleRead(context, version);
     if (raises && leader.options.seededBugs.maxTsNotRaisedByRead !== true) leader.maxTs.raise(version);
     return leader.options.seededBugs.guardedLocksIgnored === true ? undefined : conflict(leader.guarded, scope);
@@ -85,7 +87,7 @@ export function replicaQuery(
   return { version, guard };
 }
 
-/** The leader's data and in-memory locks, as actions read them. */
+/** The peer's data and in-memory locks, in the form that the `percolator` package's functions read. */
 export function viewOf(store: Store, peer: RegionPeer): MvccView {
   return { reader: peer.data, memoryLocks: store.txn.memoryLocks.view(peer) };
 }

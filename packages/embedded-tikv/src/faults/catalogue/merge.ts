@@ -1,7 +1,7 @@
 import { pick } from './random-choice.js';
 import type { TikvFault } from './tikv-fault.js';
 
-/** Merges the region that contains a key into an adjacent region. Fails if there is none. */
+/** Merges the region that contains a key into an adjacent region. Fails if the region has no neighbour. */
 export const merge: TikvFault<'merge', { readonly key: Uint8Array }> = {
   name: 'merge',
   lasts: false,

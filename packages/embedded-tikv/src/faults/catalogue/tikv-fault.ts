@@ -35,7 +35,7 @@ export interface FaultableCluster {
 /** The targets from which a random fault chooses. */
 export interface FaultLimits {
   readonly storeIds: readonly bigint[];
-  /** PD members. */
+  /** Number of PD members. */
   readonly pds: number;
   /** The keys at which faults split regions, or whose regions they act on. They are encoded like region boundaries. */
   readonly keys: readonly Uint8Array[];
@@ -55,7 +55,7 @@ export interface FaultFields {
   optional<T>(name: string, read: (name: string) => T): T | undefined;
 }
 
-/** One row of the catalogue. */
+/** The definition of one kind of fault that can be injected into a cluster. */
 export interface TikvFault<Name extends string, Details extends object> extends FaultKind<
   FaultableCluster,
   FaultLimits,

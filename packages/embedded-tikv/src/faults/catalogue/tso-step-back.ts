@@ -1,7 +1,10 @@
 import { between } from './random-choice.js';
 import type { TikvFault } from './tikv-fault.js';
 
-/** PD's clock steps back, so it reissues earlier timestamps. It continues from there, so there is nothing to undo. */
+/**
+ * PD's clock steps back, so PD reissues earlier timestamps. The clock runs on from the earlier time, so there is
+ * nothing to undo.
+ */
 export const tsoStepBack: TikvFault<'tso-step-back', { readonly ms: number }> = {
   name: 'tso-step-back',
   lasts: false,

@@ -22,7 +22,7 @@ const commonRoutes: readonly Route[] = [
   ...etcdRoutes,
 ];
 
-/** How long a request waits for a leader before it fails, and how often it polls. */
+/** How long a request waits for PD to have a leader before it fails, and how often it checks. */
 const leaderWaitMs = 3000;
 const leaderPollMs = 50;
 /** PD's `wait-region-split-timeout`. */

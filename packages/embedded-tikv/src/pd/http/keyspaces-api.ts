@@ -165,7 +165,7 @@ function unchangeable(patch: Readonly<Record<string, string | null>>): string | 
   return 'region_bound_type' in patch ? 'region bound type' : undefined;
 }
 
-/** Keyspaces: the only part of `/pd/api/v2` that is served. */
+/** Routes for keyspaces. Apart from `/ready`, they are the only part of `/pd/api/v2` that is served. */
 export const keyspaceRoutes: readonly Route[] = [
   { path: '/pd/api/v2/keyspaces', methods: { GET: list, POST: create } },
   { path: '/pd/api/v2/keyspaces/{name}', methods: { GET: byName } },

@@ -10,7 +10,7 @@ import { MetaSpaceError } from '../state/meta-kv.js';
 import type { MetaKeyValue, MetaKv } from '../state/meta-kv.js';
 
 const noBytes = new Uint8Array(0);
-/** Operations in one transaction, as in etcd. */
+/** Maximum number of operations in one transaction, as in etcd. */
 const maxTxnOps = 128;
 
 function requestError(message: string): StatusError {

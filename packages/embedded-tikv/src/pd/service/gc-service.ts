@@ -13,7 +13,7 @@ interface KeyspaceChoice {
   readonly keyspace: pdpb.KeyspaceScope['keyspace'];
 }
 
-/** No scope means the unified GC. A scope without an id means keyspace 0, because protobuf omits a zero. */
+/** No scope means the cluster-wide GC. A scope without an id means keyspace 0, because protobuf omits a zero. */
 function keyspaceOf(scope: KeyspaceChoice | undefined): number {
   if (scope === undefined) {
     return nullKeyspaceId;
@@ -36,7 +36,7 @@ function stateInfo(gc: GcState, withBarriers: boolean, now: number): pdpb.GCStat
   };
 }
 
-/** The legacy methods report errors as a gRPC status, not in the response header. */
+/** Reports a `PdStateError` as a gRPC status, as PD's legacy safe point methods do, and not in the response header. */
 function orStatus<T>(run: () => T): T {
   try {
     return run();

@@ -3,8 +3,9 @@ import type { MemberContext } from './member-context.js';
 import type { RegionReport } from '../placement-driver-link.js';
 
 /**
- * Scatters regions. Replicas never move here, so this only transfers each leader to the replica's store with the fewest
- * leaders, if that improves the balance. Returns the ids of unknown regions, and throws if all are unknown.
+ * Scatters regions. Replicas never move here, so this only transfers each region's leadership to whichever of its
+ * stores has the fewest leaders, if that improves the balance. Returns the ids of unknown regions, and throws if all
+ * are unknown.
  */
 export function scatter(context: MemberContext, regionIds: readonly bigint[]): bigint[] {
   const failed: bigint[] = [];

@@ -37,7 +37,8 @@ function noPeer(): metapb.Peer {
 }
 
 /**
- * The response to a lookup by key or id. If there is no such region, a follower returns an error, as it may be lagging.
+ * The response to a lookup by key or id. If there is no such region, PD's leader returns an empty response. A follower
+ * returns an error, because it may be lagging.
  */
 function single(report: RegionReport | undefined, { header, follower }: PdCall): pdpb.GetRegionResponse {
   if (report !== undefined) {
@@ -115,7 +116,10 @@ function queryRegions(
   return { header, keyIdMap, prevKeyIdMap, regionsById };
 }
 
-/** Any member serves it. Without a leader, followers are not kept up to date, so they report `REGION_NOT_FOUND`. */
+/**
+ * Handles `QueryRegion` on any PD member. While PD has no leader, followers are not kept up to date, so they report
+ * `REGION_NOT_FOUND`.
+ */
 function queryRegion({ state }: MemberContext): StreamHandler {
   return (stream): ServerStreamHandlers => ({
     onMessage(bytes) {

@@ -43,7 +43,10 @@ function withHeader<Res extends WithResponseHeader>(response: Codec<Res>, header
   return message;
 }
 
-/** Builds a unary handler that decodes, admits, runs and encodes. PD's own errors go into the response header. */
+/**
+ * Builds a unary handler that decodes the request, checks the member's role and the cluster id, calls `run` and encodes
+ * the response. A `HeaderError` or `PdStateError` goes into the response header.
+ */
 export function unaryMethod<Req extends WithRequestHeader, Res extends WithResponseHeader>(
   context: MemberContext,
   rules: MethodRules,

@@ -4,9 +4,12 @@ import { PdStateError } from './pd-error.js';
 import type { GcSafePoints } from '../../store/gc/gc-safe-points.js';
 import { TxnSafePoints } from './txn-safe-points.js';
 
-/** Scope of the unified (cluster-wide) GC. */
+/** The keyspace id that selects the unified GC, which covers all data outside keyspaces that have their own GC. */
 export const nullKeyspaceId = 0xff_ff_ff_ff;
-/** The service id under which TiDB's GC worker advances the txn safe point through the legacy methods. */
+/**
+ * The service id under which TiDB's GC worker advances the txn safe point through the legacy methods (the safe point
+ * RPCs that predate GC states).
+ */
 export const gcWorker = 'gc_worker';
 /** The TTL in seconds, and the expiry time, that mean "never expires". */
 export const forever = 2n ** 63n - 1n;
@@ -50,7 +53,7 @@ interface Scope {
 }
 
 export interface GcStatesOptions {
-  /** Barriers per scope. @default 10000 */
+  /** Maximum number of barriers in one GC state. @default 10000 */
   readonly maxBarriers?: number | undefined;
   /** Stores the txn safe points. @default a new `MetaKv` */
   readonly meta?: MetaKv | undefined;
@@ -98,12 +101,15 @@ export class GcStates {
     this.#maxBarriers = options.maxBarriers ?? 10_000;
   }
 
-  /** The state that governs the keyspace: its own, or the unified one. */
+  /** The GC state that applies to the keyspace: its own if it has keyspace-level GC, or else the unified state. */
   state(keyspaceId: number): GcState {
     return this.#show(this.#redirect(keyspaceId, true));
   }
 
-  /** The GC safe points of all scopes. Returns the same object until one changes. */
+  /**
+   * The GC safe points of the unified GC and of each keyspace with keyspace-level GC. Returns the same object until a
+   * safe point or a keyspace changes.
+   */
   gcSafePoints(): GcSafePoints {
     const { changes } = this.#keyspaces;
     if (this.#points?.changes === changes) return this.#points.safePoints;
@@ -116,7 +122,7 @@ export class GcStates {
     return safePoints;
   }
 
-  /** The unified state and those of the enabled keyspaces. */
+  /** The unified GC state, followed by the state of each enabled keyspace. */
   states(): GcState[] {
     const enabled = this.#keyspaces.list(0, 0).filter((keyspace) => keyspace.state === 'ENABLED');
     return [this.#show(nullKeyspaceId), ...enabled.map((keyspace) => this.#show(keyspace.id))];
@@ -205,8 +211,9 @@ export class GcStates {
   }
 
   /**
-   * The legacy update, which ignores a smaller value. Legacy clients do not know the txn safe point, so this advances
-   * it too instead of failing. Returns the resulting GC safe point.
+   * The legacy update of the GC safe point, which ignores a smaller value. Legacy clients do not know the txn safe
+   * point, so if `target` is above it, this advances the txn safe point too instead of failing. Returns the resulting
+   * GC safe point.
    */
   updateGcSafePoint(keyspaceId: number, target: bigint): bigint {
     const scope = this.#scope(this.#redirect(keyspaceId, false));
@@ -265,9 +272,9 @@ export class GcStates {
   }
 
   /**
-   * The legacy update of a service safe point. Sets it for `ttlSeconds`, or deletes it if that is 0 or less, and
-   * returns the minimum. A value below the minimum is ignored. Updating `gc_worker`, whose TTL must be `forever`,
-   * advances the txn safe point.
+   * The legacy update of a service safe point. Sets it for `ttlSeconds`, or deletes it if `ttlSeconds` is 0 or less. A
+   * value below the txn safe point is ignored. Updating `gc_worker`, whose TTL must be `forever`, advances the txn safe
+   * point. Returns the txn safe point as the minimum service safe point.
    */
   updateServiceSafePoint(
     keyspaceId: number,
@@ -350,8 +357,8 @@ export class GcStates {
   }
 
   /**
-   * Maps a keyspace to its GC scope. Out-of-range ids mean the unified GC. So does a keyspace without keyspace-level GC
-   * if `userCall` is true. Otherwise such a keyspace is an error.
+   * Maps a keyspace id to the id of its GC state. An id above `maxKeyspaceId` maps to the unified GC. A keyspace
+   * without keyspace-level GC maps to the unified GC if `userCall` is true, and is an error otherwise.
    */
   #redirect(keyspaceId: number, userCall: boolean): number {
     if (keyspaceId > maxKeyspaceId) {

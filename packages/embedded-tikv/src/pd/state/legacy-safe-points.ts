@@ -9,8 +9,8 @@ const noEnd = new Uint8Array(0);
 /**
  * The service safe points of a PD without GC states (up to 8.5), kept where that PD keeps them in its etcd.
  *
- * They are only advisory. `gc_worker` is an ordinary service, and a collector learns the minimum by updating it.
- * `UpdateGCSafePoint` neither reads nor moves them. Times are Unix seconds.
+ * They are only advisory: `UpdateGCSafePoint` neither reads nor moves them. `gc_worker` is an ordinary service, and a
+ * garbage collector learns the minimum safe point by updating that service. Times are Unix seconds.
  */
 export class LegacySafePoints {
   readonly #meta: MetaKv;
@@ -29,7 +29,10 @@ export class LegacySafePoints {
     return kvs.map(({ value }) => decode(Buffer.from(value).toString()));
   }
 
-  /** Returns the minimum of all services. A value below it is ignored without an error. `ttlSeconds` of 0 or less removes the service. */
+  /**
+   * Sets a service's safe point, and returns the lowest safe point of all services. A value below that minimum is
+   * ignored without an error. A `ttlSeconds` of 0 or less removes the service.
+   */
   update(serviceId: string, safePoint: bigint, ttlSeconds: bigint, now: bigint): ServiceSafePoint {
     if (ttlSeconds <= 0n) this.remove(serviceId);
     const minimum = this.#minimum(now);

@@ -29,7 +29,7 @@ export class MemberTable {
     this.#onLeaderChange = onLeaderChange;
   }
 
-  /** `undefined` while the cluster is forced leaderless or lacks a quorum. */
+  /** `undefined` while `setLeaderless(true)` is in effect, or while fewer than a quorum of members are running. */
   get leader(): PdMember | undefined {
     return this.#leaderless ? undefined : this.#leader;
   }

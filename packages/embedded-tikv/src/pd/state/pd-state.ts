@@ -47,7 +47,7 @@ export class PdState {
   readonly legacySafePoints: LegacySafePoints | undefined;
   readonly meta = new MetaKv();
   readonly resourceGroups: ResourceGroups;
-  /** By name, in milliseconds since the Unix epoch. */
+  /** When the pause of each checker ends, by checker name, in milliseconds since the Unix epoch. */
   readonly checkersPausedUntil = new Map<string, number>();
   /** Set by clients, initially 0. It never decreases and never exceeds the TSO. */
   externalTimestamp = 0n;
@@ -71,7 +71,7 @@ export class PdState {
       else this.oracle.leaderChanged();
     });
     this.keyspaces = new KeyspaceTable(this.unixSeconds(), this.release);
-    // Before GC states, PD does not write the safe point that readers poll in etcd: the collector does.
+    // A PD without GC states does not write the safe point that clients poll in etcd. The garbage collector writes it.
     this.gc = new GcStates(this.keyspaces, { meta: this.release.hasGcStates ? this.meta : undefined });
     this.legacySafePoints = this.release.hasGcStates ? undefined : new LegacySafePoints(this.meta, this.clusterId);
     this.splitReports = new SplitReports(this.#regions, options.splitReportDelayMs, options.monotonic);
@@ -91,7 +91,10 @@ export class PdState {
     return BigInt(Math.floor(this.now() / 1000));
   }
 
-  /** Moves the safe points up to `target` where the holds allow it, as TiDB's GC worker does. */
+  /**
+   * Moves the safe points up to `target`, as far as service safe points and GC barriers allow, as TiDB's GC worker
+   * does.
+   */
   collectBelow(target: bigint): void {
     this.gc.collectBelow(this.legacySafePoints?.advance(target, this.unixSeconds()) ?? target, this.now());
   }

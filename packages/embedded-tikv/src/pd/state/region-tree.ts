@@ -119,7 +119,7 @@ export class RegionTree {
   }
 
   /**
-   * Scans several sorted, disjoint ranges. A region that spans two of them is listed once. With `complete`, returns
+   * Scans several sorted, disjoint ranges. A region that spans two ranges is listed once. With `complete`, returns
    * `undefined` if some key in the ranges has no region, up to the point where `limit` stops the scan.
    */
   batchScan(ranges: readonly KeyRange[], limit: number, complete: boolean): RegionReport[] | undefined {
@@ -157,7 +157,7 @@ export class RegionTree {
     return low - 1;
   }
 
-  /** Half-open index range of the regions that share a key with this one. */
+  /** The half-open range of indexes in `#sorted` of the regions that overlap `region`. */
   #overlap(region: metapb.Region): [from: number, to: number] {
     let from = Math.max(this.#indexAtOrBefore(region.startKey), 0);
     const first = this.#sorted[from];

@@ -179,7 +179,7 @@ export class ResourceGroups {
   }
 }
 
-/** PD's default prices, by their names in its configuration. */
+/** PD's default costs in request units, by their names in its configuration. */
 function unitCosts({ hasBatchUnitCosts }: Release): Record<string, number> {
   return {
     'read-base-cost': hasBatchUnitCosts ? 1 / 8 : 1 / 4,

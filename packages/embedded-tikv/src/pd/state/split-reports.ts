@@ -9,9 +9,9 @@ interface Pending {
 }
 
 /**
- * Applies region heartbeats to the region tree, and delays those that follow a split. A real PD learns of a split after
- * the client that requested it, and of the new regions only when they have elected a leader. So the tree keeps the old
- * region for `delayMs`, and then has a hole in place of the new regions for another `delayMs`.
+ * Applies region heartbeats to the region tree, and delays the heartbeats that follow a split. A real PD learns of a
+ * split later than the client that requested it, and learns of the new regions only when they have elected a leader. So
+ * the tree keeps the old region for `delayMs`, and then has a gap in place of the new regions for another `delayMs`.
  */
 export class SplitReports {
   readonly #tree: RegionTree;

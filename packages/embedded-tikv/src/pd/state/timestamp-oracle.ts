@@ -18,9 +18,9 @@ export function composeTimestamp(timestamp: Timestamp): bigint {
  * Issues timestamps that never repeat or decrease, whatever the wall clock does, unless `stepBack` injects that fault.
  * One oracle serves all members.
  *
- * As on a real PD, the physical part follows the wall clock only every 50 ms, and the logical part counts in between.
- * A leader persists a time window ahead of its physical time. Its successor starts at the end of that window, which
- * can be seconds ahead of the wall clock, and stays there until the clock catches up.
+ * As on a real PD, the physical part follows the wall clock only every 50 ms, and the logical part counts in between. A
+ * leader persists a time window ahead of its physical time. The next leader's physical time starts at the end of that
+ * window, which can be seconds ahead of the wall clock, and stays there until the clock catches up.
  */
 export class TimestampOracle {
   readonly #now: () => number;
@@ -45,14 +45,18 @@ export class TimestampOracle {
     return this.#newest;
   }
 
-  /** Reserves `count` (1 to 2^18 - 1) timestamps and returns the last; `undefined` if they do not fit into one physical time. */
+  /**
+   * Reserves `count` (1 to 2^18 - 1) timestamps and returns the last. Returns `undefined` if `count` is too large for
+   * the logical part.
+   */
   next(count: number): Timestamp | undefined {
     if (count >= logicalLimit) {
       return undefined;
     }
     this.#tick();
     if (this.#logical + count >= logicalLimit) {
-      // A real PD may wait for its next tick; this one takes the next millisecond at once.
+      // The logical part is used up. A real PD may wait for its next tick, but this oracle moves to the next
+      // millisecond at once.
       this.#moveTo(this.#physical + 1);
     }
     this.#logical += count;

@@ -17,9 +17,12 @@ interface Slot {
   isActive: boolean;
 }
 
-/** As in PD, the first client of a limited bucket starts with this many tokens, so that it does not have to wait. */
+/**
+ * As in PD, the first client of a bucket with a non-zero burst limit starts with this many tokens, so that it does not
+ * have to wait.
+ */
 const openingTokens = 100_000;
-/** Tokens per second by which a moderated group may exceed its fill rate. */
+/** Tokens per second by which a moderated group (burst limit -2) may exceed its fill rate. */
 const moderatedExtra = 10_000;
 /** A client loses its slot after this many milliseconds without a request. */
 const forgetAfterMs = 600_000;
@@ -39,7 +42,7 @@ export class TokenSlots {
     this.#settings = settings;
   }
 
-  /** Applies new settings, and cancels debts incurred under the old ones. */
+  /** Applies new settings, and cancels the debts that clients incurred by borrowing tokens under the old settings. */
   configure(settings: Settings): void {
     this.#settings = settings;
     for (const slot of this.#slots.values()) slot.tokens = Math.max(0, slot.tokens);

@@ -4,8 +4,9 @@ import { PdStateError } from './pd-error.js';
 const unifiedKey = '/tidb/store/gcworker/saved_safe_point';
 
 /**
- * The txn safe points, kept as decimal text in PD's etcd under the keys that TiDB's GC worker has always used: clients and
- * GC workers older than PD's GC states read and write them there, and must see the same value as the newer calls.
+ * The txn safe points, kept as decimal text in PD's etcd under the keys that TiDB's GC worker uses. Clients and GC
+ * workers that predate PD's GC states read and write those keys directly, and must see the same value as callers of the
+ * GC state RPCs.
  */
 export class TxnSafePoints {
   readonly #meta: MetaKv;
@@ -14,7 +15,9 @@ export class TxnSafePoints {
     this.#meta = meta;
   }
 
-  /** The txn safe point of a keyspace, or of the unified GC if `keyspaceId` is undefined. 0 if it was never set. */
+  /**
+   * The txn safe point of a keyspace, or of the cluster-wide GC if `keyspaceId` is undefined. 0 if it was never set.
+   */
   get(keyspaceId: number | undefined): bigint {
     const key = keyOf(keyspaceId);
     const text = Buffer.from(this.#meta.range(key, new Uint8Array(0)).kvs[0]?.value ?? new Uint8Array(0)).toString();

@@ -4,7 +4,10 @@ import type { GcStep } from '@tikv-client/percolator';
 import { tombstoneFamily } from '../../region/region-command.js';
 import { rawTimestampOf } from '../raw-value.js';
 
-/** One step of dropping the tombstones of raw keys below the safe point. It examines at most `limit` of them. */
+/**
+ * One step of dropping the tombstones of raw keys that were deleted before the safe point. Examines at most `limit`
+ * tombstones.
+ */
 export function collectTombstones(
   { reader }: { readonly reader: SyncEngineReader },
   range: EngineRange,

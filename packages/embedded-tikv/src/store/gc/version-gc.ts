@@ -22,8 +22,9 @@ export interface VersionGcDeps {
 }
 
 /**
- * Drops one store's unreadable versions, a step at a time. It bypasses the log, as TiKV's compactions do: no read at or
- * above the safe point can notice. Like TiKV it polls for the safe point, so it can be 10 s behind PD.
+ * Drops one store's versions that the GC safe point has made obsolete, a step at a time. It bypasses the Raft log, as
+ * TiKV's compactions do. That is safe because no read at or above the safe point sees those versions. Like TiKV it
+ * polls for the safe point, so it can be 10 s behind PD.
  */
 export class VersionGc {
   readonly #deps: VersionGcDeps;
@@ -88,7 +89,7 @@ export class VersionGc {
     }
   }
 
-  /** Returns whether the round goes on and the step was idle. */
+  /** Runs one step of the round. Returns true if the step was idle (see `#sweep`), so that the tick may run another. */
   #step(): boolean {
     const step = this.#round?.next();
     if (step?.done === true) this.#round = undefined;

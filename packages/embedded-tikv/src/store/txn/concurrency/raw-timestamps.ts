@@ -10,7 +10,7 @@ export interface RawTimestampsDeps {
 }
 
 /**
- * The timestamps of one store's raw writes under API v2. TiKV fetches them from PD in advance and uses the oldest
+ * The timestamps of one store's raw writes under API v2. TiKV fetches timestamps from PD in advance and uses the oldest
  * first, so a write carries a timestamp that is seconds in the past. This class imitates that without a timer.
  */
 export class RawTimestamps {
@@ -32,7 +32,7 @@ export class RawTimestamps {
     if (ts > this.#last) this.#last = ts;
   }
 
-  /** Returns the timestamp of a new write. It holds back `resolved` until it is passed to `finish`. */
+  /** Returns the timestamp of a new write. `resolved()` stays below that timestamp until it is passed to `finish`. */
   begin(): bigint {
     const ts = this.#next();
     this.#inFlight.add(ts);

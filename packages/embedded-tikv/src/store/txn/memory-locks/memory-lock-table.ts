@@ -57,7 +57,7 @@ export class MemoryLockTable implements LockView {
     return this.#locks.get(keyText(key));
   }
 
-  /** Stores copies, because a request's bytes are views into its frame. */
+  /** Stores copies of the key and the primary key, because a request's bytes are views into its network buffer. */
   put(key: Uint8Array, lock: Lock): void {
     const own = new Uint8Array(key);
     const primary = new Uint8Array(lock.primary);

@@ -92,7 +92,10 @@ export class MemoryLocks {
     };
   }
 
-  /** Adds all of a leader's in-memory locks to a batch, before a leader transfer or a freeze. */
+  /**
+   * Adds a leader's in-memory locks to a batch, except those that an in-flight write removes or replaces. Call it
+   * before a leader transfer, or before the region is frozen for a merge.
+   */
   writeAll(peer: RegionPeer, batch: WriteBatch): void {
     const table = this.#current(peer);
     if (table === undefined) return;
@@ -112,8 +115,8 @@ export class MemoryLocks {
       table.remove(entry);
       let termLocks = this.#byRegion.get(child.region.id);
       if (termLocks === undefined) {
-        // Valid only in the first term. By a later term, another leader may have granted the key to another
-        // transaction.
+        // The moved locks are valid only in the new region's first term. By a later term, another leader may have
+        // granted the key to another transaction.
         termLocks = { term: firstTerm, table: new MemoryLockTable(this.#budget) };
         this.#byRegion.set(child.region.id, termLocks);
       }
@@ -121,7 +124,9 @@ export class MemoryLocks {
     }
   }
 
-  /** Drops the peer's locks if it is no longer the leader of their term. */
+  /**
+   * Drops the peer's locks unless it still leads in the term in which it acquired them, or that term has not begun yet.
+   */
   roleChanged(peer: RegionPeer): void {
     const termLocks = this.#byRegion.get(peer.region.id);
     if (termLocks === undefined || termLocks.term > peer.replica.term) return;

@@ -180,8 +180,8 @@ export class LockWaits {
   }
 
   /**
-   * Wakes the waiters that were already queued when the key's first waiter was woken. It stops after a force-mode
-   * waiter, which runs again and may take the lock.
+   * Wakes the waiters that were already queued when the key's first waiter was woken. Stops after a waiter with
+   * `force`, which runs again and may take the lock.
    */
   #sweep(text: string, queue: Queue): void {
     const { sweep } = queue;
