@@ -22,7 +22,10 @@ export interface CallHost {
   readonly session: ClientSession;
   now(): number;
   bytesReceived(): number;
-  /** Reports that a call has timed out. `bytesBefore` is the value of `bytesReceived` when the call started. */
+  /**
+   * Reports that a call has timed out, so that the connection can check whether the peer is alive. `bytesBefore` is the
+   * value of `bytesReceived` when the call started.
+   */
   suspect(bytesBefore: number): void;
   /** Returns a call that the server did not process to the channel, for a transparent retry. */
   retry(call: Runnable<CallHost>, options: RpcOptions): void;
@@ -186,7 +189,10 @@ export class UnaryCall extends ClientCall {
   }
 }
 
-/** The maximum bytes that a streaming call buffers for a transparent retry. Response headers also end the buffering. */
+/**
+ * A streaming call buffers the messages that it has sent for a transparent retry, until they exceed this many bytes or
+ * the response headers arrive.
+ */
 const maxKeptBytes = 64 * 1024;
 /** The memory overhead of each buffered message, in bytes. */
 const messageOverheadBytes = 64;

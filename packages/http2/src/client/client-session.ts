@@ -41,8 +41,8 @@ export interface SessionCall {
 }
 
 /**
- * The size limit of the header cache. It exceeds the method count of any service, and bounds memory if paths are
- * generated.
+ * The maximum number of method paths whose request headers are cached. It exceeds the method count of any service, and
+ * bounds memory if paths are generated.
  */
 const maxHeads = 4096;
 const maxHeaderListBytes = 64 * 1024;

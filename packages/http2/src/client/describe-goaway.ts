@@ -1,6 +1,8 @@
 import { ErrorCode } from '../frames/connection-error.js';
 
-/** The debug data of a GOAWAY frame is chosen by the peer and may fill a whole frame. */
+/**
+ * The debug data of a GOAWAY frame is truncated to this length, because the peer chooses it and may fill a whole frame.
+ */
 const maxTextLength = 256;
 
 /** Describes a GOAWAY frame for an error message. Returns undefined for a graceful shutdown that gives no reason. */

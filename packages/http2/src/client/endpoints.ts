@@ -23,7 +23,10 @@ interface Endpoint {
   channel: Channel | undefined;
   /** The number of consecutive failed attempts. */
   failures: number;
-  /** The last conclusive error at this endpoint. The next response clears it. */
+  /**
+   * The last error at this endpoint, not counting calls that timed out before they were sent. The next response clears
+   * it.
+   */
   lastError: string | undefined;
 }
 
@@ -119,8 +122,9 @@ export class Endpoints {
   }
 
   /**
-   * Records that the member did not respond. Pass the `channel` of the failed call: failures on a channel that has
-   * already been replaced are ignored, so that they do not replace the new one too.
+   * Records that the member did not respond. Every second consecutive failure replaces the member's channel. Pass the
+   * `channel` of the failed call: failures on a channel that has already been replaced are ignored, so that they do not
+   * replace the new channel too.
    */
   noteFailure(address: string, channel?: Channel): void {
     const endpoint = this.#endpoints.get(address);

@@ -7,7 +7,10 @@ export interface HedgedRound<Target, Result> {
   readonly hedgeMs: number;
   /** Sends the request to one target. Resolves to `undefined` if there is no response, and never rejects. */
   readonly ask: (one: Target) => Promise<Result | undefined>;
-  /** Whether a response ends the round. If none does, the first response is used after all targets have been tried. */
+  /**
+   * Whether a response is returned at once. If no response is final, the first one is returned after all targets have
+   * been tried.
+   */
   readonly isFinal: (result: Result) => boolean;
 }
 

@@ -31,8 +31,8 @@ export interface DialTarget {
 }
 
 /**
- * The maximum number of consecutive liveness probes. gRPC servers close a connection that sends more pings while they
- * have sent no data (gRFC A8).
+ * The maximum number of consecutive liveness probes, which are pings that are sent after a call times out. gRPC servers
+ * close a connection that sends more pings while they have sent no data (gRFC A8).
  */
 const maxProbes = 3;
 

@@ -8,7 +8,8 @@ import { StatusCode } from '../protocol/status.js';
 import type { Status } from '../protocol/status.js';
 
 /**
- * The minimum time between the starts of two attempts, and the time without progress after which an attempt is hedged.
+ * `attemptSpacingMs` is the minimum time between the starts of two connection attempts. After `hedgeAfterMs` without
+ * progress, another attempt starts in parallel.
  */
 const attemptSpacingMs = 100;
 const hedgeAfterMs = 200;
@@ -74,7 +75,7 @@ export interface DialEvents<C> {
   /** Called when a ready connection may be dead and is being probed. `onReady` or `onLost` follows soon. */
   onDoubted(connection: C): void;
   /**
-   * Called when the peer reports that it did not process a call, which may therefore be retried once. Not called for a
+   * Called when the peer reports that it did not process a call, which is therefore safe to retry. Not called for a
    * call that has ended.
    */
   onReturned(call: Runnable<C>, options: RpcOptions): void;
@@ -91,7 +92,7 @@ export interface Runnable<C> {
 /** The callback through which a call notifies its channel that it has ended. */
 export type OnOver<C> = (call: Runnable<C>) => void;
 
-/** The wire-specific part of a `ReconnectingChannel`. */
+/** The part of a `ReconnectingChannel` that depends on the gRPC implementation: it creates connections and calls. */
 export interface Driver<C extends Dialed> {
   /** The reason why no connection attempt can succeed, such as an invalid address, or `undefined`. */
   readonly refusal: string | undefined;
@@ -114,8 +115,8 @@ interface Waiting {
 /**
  * A `Channel` that connects on demand through a `Driver`.
  *
- * It connects only while a call is waiting. Only an attempt that started after a call arrived can fail that call. The
- * first call after a fault heals therefore succeeds, even if older attempts are stuck.
+ * It connects only while a call is waiting. A failed connection attempt fails only the calls that were waiting when the
+ * attempt started. The first call after a fault heals therefore succeeds, even if older attempts are stuck.
  */
 export class ReconnectingChannel<C extends Dialed> implements Channel {
   /** The address that the channel was opened with. */
@@ -315,8 +316,8 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
   }
 
   /**
-   * Starts the idle timeout after the last call. One timer checks periodically, so that sequential calls do not each
-   * set one.
+   * Starts the idle timeout after the last call. One timer is shared and re-armed when it fires, so that sequential
+   * calls do not each set a timer.
    */
   #startIdleTimeout(): void {
     const { idleTimeoutMs } = this.#driver;

@@ -33,8 +33,8 @@ export interface ConnectionEvents {
   /** Called when there are bytes to send. It is not called again until `sender.take` has collected them. */
   onOutput(): void;
   /**
-   * Called when the ack of a BDP ping has been deferred. Call `answerOwedPing` within about a second. Without this
-   * callback, all pings are acknowledged immediately.
+   * Called when the ack of a BDP (bandwidth-delay product) ping has been deferred. Call `answerOwedPing` within about a
+   * second. Without this callback, all pings are acknowledged immediately.
    */
   onPingOwed?(): void;
   /**
@@ -61,9 +61,14 @@ const maxFrameBytes = 16_384;
 const firstStreamWindowBytes = 256 * 1024;
 /** The limit of concurrent streams until the server's SETTINGS announce the real one. */
 const streamsBeforeSettings = 100;
-/** DATA frames shorter than this cost a token of the `FrameBudget`. A complete message earns a token back. */
+/**
+ * DATA frames shorter than this cost a token of the `FrameBudget`, which limits floods of tiny frames. A stream's last
+ * frame is free, and complete messages earn tokens back.
+ */
 const shortBytes = 256;
-/** A stream that is reset within this many milliseconds counts as a rapid reset. */
+/**
+ * A stream that the client resets within this many milliseconds of opening it counts towards the limit on rapid resets.
+ */
 const rapidMs = 100;
 
 /**

@@ -1,7 +1,9 @@
 const firstBytes = 8 * 1024;
 const maxBytes = 64 * 1024;
 
-/** The output buffer of a connection. Bytes written in one event-loop iteration are sent together. */
+/**
+ * The output buffer of a connection. It accumulates frames until `take` collects them, so that they are sent together.
+ */
 export class Output {
   /** The buffer in which `reserve` allocates. */
   bytes: Buffer = Buffer.allocUnsafeSlow(firstBytes);

@@ -79,7 +79,10 @@ export class ReceiveWindows {
     return stream.receiveWindow >= 0;
   }
 
-  /** Withholds window updates until `release`. The stream loses its place in the queue. */
+  /**
+   * Withholds the stream's window updates until `release`. The stream loses its place among the streams that wait for
+   * an update.
+   */
   hold(stream: Stream): void {
     stream.isHeld = true;
     if (this.#waiting.delete(stream)) this.#grantWaiting();
@@ -95,8 +98,8 @@ export class ReceiveWindows {
   }
 
   /**
-   * Accounts for `change` more, or fewer, buffered bytes of an incomplete message. Returns false if the total exceeds
-   * the limit and this stream is not first in the queue.
+   * Accounts for `change` more, or fewer, buffered bytes of an incomplete message. Returns false if the connection's
+   * total exceeds `keptBytes`, unless this stream has waited longest for a window update.
    */
   keep(stream: Stream, change: number): boolean {
     if (stream.keptBytes === 0 && change > 0) this.#unfinished += 1;
@@ -104,7 +107,7 @@ export class ReceiveWindows {
     this.#kept += change;
     if (stream.keptBytes === 0 && change < 0) this.#unfinished -= 1;
     if (change <= 0) {
-      // A stream with no buffered bytes must not stay in the queue, because nothing else would wake it.
+      // A stream with no buffered bytes must not stay in `#waiting`, because nothing else would send its window update.
       if (stream.keptBytes === 0 && this.#waiting.delete(stream)) this.#grant(stream);
       if (this.#waiting.size > 0) this.#grantWaiting();
       return true;

@@ -13,7 +13,7 @@ const largestWindow = 2 ** 31 - 1;
 
 /** The size limit of the output buffer. Further data stays queued in its streams, where backpressure applies. */
 const outputBytes = 256 * 1024;
-/** Longer pieces are not copied into the output. */
+/** Data longer than this many bytes is referenced by the output buffer instead of copied into it. */
 const copiedBytes = 2048;
 
 export interface SenderEvents {
@@ -86,7 +86,8 @@ export class Sender {
   }
 
   /**
-   * Defers the ack of a BDP ping whose payload begins at `start`. Returns false if the ping must be acknowledged now.
+   * Defers the ack of a BDP (bandwidth-delay product) ping whose payload begins at `start`. Returns false if the ping
+   * must be acknowledged now.
    */
   owePing(bytes: Buffer, start: number): boolean {
     return this.#pings.defer(bytes, start);

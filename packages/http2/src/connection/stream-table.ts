@@ -3,7 +3,8 @@ import type { Stream } from './stream.js';
 const slots = 1024;
 
 /**
- * The open streams by ID. Most streams are short-lived and sequential, so they fit in a ring. Collisions go to a map.
+ * The open streams by ID. Most streams are short-lived and have sequential IDs, so they fit in a ring indexed by ID. A
+ * stream whose slot is taken goes into a map.
  */
 export class StreamTable {
   readonly #ring: (Stream | undefined)[] = [];

@@ -262,7 +262,10 @@ export class Streams {
   }
 }
 
-/** An oversized block has lost its fields. It is accepted here, so that the gRPC layer can respond with an error. */
+/**
+ * Whether a header block is a valid request. An oversized block has lost its fields, but is accepted so that the gRPC
+ * layer can respond with an error.
+ */
 function isRequest(block: HeaderBlock): boolean {
   const needed = FieldRole.method | FieldRole.scheme | FieldRole.path;
   return block.isTooLarge || (block.isWellFormed && (block.pseudo & ~FieldRole.authority) === needed);

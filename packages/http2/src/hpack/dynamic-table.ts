@@ -31,7 +31,9 @@ export class DynamicTable {
     return this.#capacity;
   }
 
-  /** The number of fields inserted so far, which is the ordinal of the next one. */
+  /**
+   * The number of fields inserted so far. A field's ordinal is the value that this had before the field was inserted.
+   */
   get inserted(): number {
     return this.#inserted;
   }

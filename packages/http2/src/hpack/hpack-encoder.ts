@@ -19,7 +19,10 @@ const secrets: ReadonlySet<string> = new Set(['authorization', 'cookie', 'proxy-
 
 /** The default of SETTINGS_HEADER_TABLE_SIZE. A larger table is never used. */
 const largestTable = 4096;
-/** A full table changes at most once in this many blocks, because each change invalidates every cached block. */
+/**
+ * A field is added to a full dynamic table at most once in this many header blocks, because each change of the table
+ * invalidates every cached encoding.
+ */
 const blocksPerChange = 1024;
 
 /** A set of header fields that one connection sends repeatedly, with their cached HPACK encoding. */
@@ -38,7 +41,7 @@ export class HeaderTemplate {
 
 /** A name in the dynamic table. */
 interface KnownName {
-  /** Ordinals in the table, by value. */
+  /** For each value, its entry's ordinal: the number of insertions into the table before that entry. */
   readonly ordinals: Map<string, number>;
   /** The value that was sent most recently. */
   last: string;

@@ -32,8 +32,8 @@ export interface Status {
   /** The trailing metadata, if any. */
   readonly metadata?: Metadata | undefined;
   /**
-   * Set if no part of the call left this process, so that a retry cannot apply it twice. If absent, the server may have
-   * received the call.
+   * Set if the server is known not to have processed the call, because the call never left this process or the server
+   * refused its stream. A retry then cannot apply it twice. If absent, the server may have received the call.
    */
   readonly unsent?: true | undefined;
 }

@@ -192,8 +192,8 @@ export interface ServerOptions {
    */
   readonly handshakeTimeoutMs?: number | undefined;
   /**
-   * The interval between keepalive pings in milliseconds, from 10 to 86,400,000. Pings detect clients that vanished,
-   * and sessions that Node keeps open without reading after a protocol error.
+   * The interval between keepalive pings in milliseconds, from 10 to 86,400,000. Pings detect clients that vanished.
+   * With grpc-js, they also detect HTTP/2 sessions that Node keeps open without reading after a protocol error.
    * @default 10000
    */
   readonly keepaliveTimeMs?: number | undefined;

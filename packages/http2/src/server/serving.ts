@@ -12,7 +12,10 @@ import { statusOfThrown } from '../protocol/status-error.js';
 import { StatusCode } from '../protocol/status.js';
 import type { Status } from '../protocol/status.js';
 
-/** The wire-specific side of a served call. Nothing is sent after `sendStatus` or a cancellation. */
+/**
+ * The transport's side of a call on a server: an HTTP/2 stream, a grpc-js call or an in-memory call. Nothing is sent
+ * after `sendStatus` or a cancellation.
+ */
 export interface ServerWire {
   /** The client's address. */
   readonly peer: string;
@@ -44,7 +47,7 @@ export interface ServingDeps {
   readonly logger: Logger;
 }
 
-/** A served call, as driven by an HTTP/2 front or the in-memory network. */
+/** A call on a server, as driven by an HTTP/2 implementation or the in-memory network. */
 export interface ServedCall {
   /** Receives a request message. */
   onMessage(message: Uint8Array): void;
@@ -123,7 +126,7 @@ abstract class Serving implements ServerCall {
     this.#wire.sendMessage(message, written);
   }
 
-  /** Reports to the wire that the handler has finished. */
+  /** Reports to the transport that the handler has finished. */
   protected handled(): void {
     this.#wire.onHandled?.();
   }

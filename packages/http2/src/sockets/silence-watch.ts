@@ -59,7 +59,7 @@ export class SilenceWatch {
     this.#last = traffic();
     this.#hasPinged = false;
     if (this.#limitMs === answerMs) this.#ping();
-    // A pending timer fires soon enough, so sequential calls do not each set one.
+    // An existing timer fires soon enough, so sequential calls do not each set a new timer.
     if (this.#timer === undefined) this.#arm();
   }
 

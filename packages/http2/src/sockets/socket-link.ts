@@ -12,7 +12,8 @@ const pauseBytes = 1024 * 1024;
 const lingerMs = 500;
 
 /**
- * Moves bytes between a socket and a `Connection`. All output of one event-loop iteration is sent in one system call.
+ * Moves bytes between a socket and a `Connection`. Output is batched until the pending microtasks have run, and then
+ * sent in one system call.
  */
 export class SocketLink {
   readonly socket: Socket;

@@ -34,7 +34,7 @@ export function createHttp2Listener(deps: PortListenerDeps = {}): Listener {
   return createPortListener((handlers, options, servingDeps) => new Front(handlers, options, servingDeps), deps);
 }
 
-/** The longest delay of a deferred BDP ping ack, in milliseconds. */
+/** The longest delay of a deferred ack of a BDP (bandwidth-delay product) ping, in milliseconds. */
 const owedPingMs = 1_000;
 
 class Front implements Http2Front {

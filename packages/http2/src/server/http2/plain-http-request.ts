@@ -98,7 +98,8 @@ export class PlainHttpRequest {
       clientName: this.#host.clientName,
       isSecure: this.#host.isSecure,
     };
-    // A separate async context, as for a gRPC call: the socket's is shared by all its requests.
+    // Run the handler in a separate async context, as for a gRPC call, because all requests on a socket share the
+    // socket's context.
     await this.#send(await new AsyncResource('HttpRequest').runInAsyncScope(this.#handler, undefined, request));
   }
 

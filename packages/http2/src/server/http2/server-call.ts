@@ -125,8 +125,8 @@ export class ServerCall extends MessageStream implements ServerWire {
   }
 
   /**
-   * Called when the stream has closed, for any reason. With a response, that is only once all of it has passed flow
-   * control.
+   * Called when the stream has closed, for any reason. A stream that sends a response closes only once flow control has
+   * let the whole response through.
    */
   onClosed(): void {
     if (this.#timer !== undefined) this.#session.unwatch(this.#timer);

@@ -4,8 +4,9 @@ import type { Socket } from 'node:net';
 const maxBytes = 256 * 1024;
 
 /**
- * The connections that wait, without a response, until gRPC is served. They are still read, to detect clients that have
- * disconnected. Otherwise each retry of a client would leave another connection open.
+ * The HTTP/2 connections that arrive before the server starts serving gRPC (`grpcFrom`), and wait without a response.
+ * They are still read, to detect clients that have disconnected. Otherwise each retry of a client would leave another
+ * connection open.
  */
 export class EarlyConnections {
   /** Each waiting socket, with the function that starts serving it. */

@@ -65,7 +65,10 @@ export function createHttpFront(
   return server;
 }
 
-/** The limit of Go's servers. Signed tokens and domain-wide cookies can exceed Node's 16 KiB. */
+/**
+ * The maximum size of a request's headers, as in Go's servers. Signed tokens and domain-wide cookies can exceed Node's
+ * 16 KiB.
+ */
 const maxHeadBytes = 1024 * 1024;
 const headSeen = 'tikv-client.head';
 /**

@@ -16,7 +16,10 @@ export class KeptPort {
     this.#partner = partner;
   }
 
-  /** Call it while the server still listens, so that `take` can follow the close immediately. */
+  /**
+   * Opens the private listener. Call it while the server still listens, so that `take` can reserve the port as soon as
+   * the server has closed.
+   */
   static async prepare(host: string): Promise<KeptPort> {
     const partner = createServer();
     const kept = new KeptPort(partner);

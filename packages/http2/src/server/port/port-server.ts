@@ -34,7 +34,7 @@ export interface PortListenerDeps {
 export function createPortListener(createFront: CreateHttp2Front, deps: PortListenerDeps = {}): Listener {
   checkDeps(deps, { clock: true, logger: true });
   const clock = deps.clock ?? systemClock;
-  // Clients cause nearly every line that a server logs, and they retry.
+  // Rate-limit the log: clients cause nearly every line that a server logs, and repeat it with each retry.
   const logger = rateLimitedLogger(deps.logger ?? silentLogger, clock);
   return {
     listen: async (handlers: Handlers, options: ServerOptions): Promise<Server> => {
