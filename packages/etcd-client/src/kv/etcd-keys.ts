@@ -28,7 +28,7 @@ export type ScanOptions = Pick<RangeOptions, 'revision' | 'serializable' | 'keys
 
 const scanOptionNames = ['revision', 'serializable', 'keysOnly', 'descending'] as const;
 
-/** A part of a scan. The first part has the revision and cluster of the whole scan. */
+/** A page of a scan. The first page has the revision and cluster ID of the whole scan. */
 interface ScanPage {
   readonly kvs: readonly KeyValue[];
   readonly revision: bigint;

@@ -3,8 +3,9 @@ import { isUtf8 } from 'node:buffer';
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /**
- * Decodes UTF-8 so that different bytes never become the same string. A leading U+FEFF is kept. A byte that is not valid UTF-8 becomes
- * the lone surrogate U+DC00 + byte, which prints as U+FFFD and which calls reject. With U+FFFD itself, a call would address another key.
+ * Decodes UTF-8 so that different bytes never become the same string. A leading U+FEFF is kept. A byte that is not
+ * valid UTF-8 becomes the lone surrogate U+DC00 + byte, which prints as U+FFFD and which the client rejects in
+ * arguments. If the byte became U+FFFD, passing the string back to the client would silently address another key.
  */
 export function exactText(bytes: Uint8Array): string {
   if (isUtf8(bytes)) return utf8.decode(bytes);

@@ -13,9 +13,12 @@ export type StreamPages = (request: Request) => AsyncIterable<Page>;
 const firstPage = 100;
 const pageBytes = 2 ** 20;
 const maxPageKeys = 10_000;
-/** Pages that a descending scan reads before it lists the remaining keys. A scan that ends earlier avoids the listing. */
+/**
+ * The number of pages that a descending scan reads before it lists the remaining keys (see `scanPages`). A scan that
+ * ends earlier avoids the listing.
+ */
 const pagesBeforeListing = 4;
-/** A shorter range takes too few pages to gain from a stream. */
+/** A range with fewer keys than this takes too few pages to gain from a stream. */
 const minKeysToStream = 1_000n;
 
 /**
@@ -24,8 +27,9 @@ const minKeysToStream = 1_000n;
  * etcd reads and sorts the whole range for each descending page, whatever its limit. A long descending scan therefore lists the keys
  * once in ascending order, keeps one of them per page as a boundary, and requests the short ranges between the boundaries.
  *
- * etcd also counts the rest of the range for each page. A long ascending scan therefore continues with `stream` after its first page,
- * which fixes the revision. Pages take over wherever the stream ends, so an old server or a broken connection needs no other handling.
+ * etcd also counts the rest of the range for each page. A long ascending scan therefore reads only its first page,
+ * which fixes the revision, and continues with `stream` (etcd's `RangeStream` RPC). Paging resumes wherever the stream
+ * ends, so an old server or a broken connection needs no other handling.
  */
 export async function* scanPages(
   first: Request,

@@ -53,9 +53,9 @@ export class KeepAlive {
   }
 
   /**
-   * Sends a renewal. If the previous one is still pending and the stream has been silent since, switches to another
-   * member. If the stream has responded to other leases, keeps waiting, because thousands of renewals may be queued
-   * ahead.
+   * Sends a renewal of the lease. If its previous renewal is still pending and the stream has been silent since,
+   * switches to another member. If the stream has responded to other leases, keeps waiting, because thousands of
+   * renewals may be queued ahead.
    */
   renew(id: bigint): void {
     const lease = this.#leases.get(id);

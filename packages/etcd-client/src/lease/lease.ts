@@ -26,8 +26,9 @@ export interface Lease extends AsyncDisposable {
    */
   revoke(options?: CallOptions): Promise<void>;
   /**
-   * Stops renewing the lease without revoking it, and aborts `lost`. Its keys stay until the TTL expires, unless a client adopts or
-   * renews it. Afterwards `await using` leaves it alone, but `revoke` still revokes it.
+   * Stops renewing the lease without revoking it, and aborts `lost`. Its keys stay until the TTL expires, unless a
+   * client adopts or renews the lease. Afterwards `await using` does not revoke the lease, but an explicit `revoke`
+   * does.
    */
   release(): void;
 }
@@ -145,7 +146,7 @@ export class KeptLease implements Lease {
   }
 
   #finish(): void {
-    // Run only once: another object may have adopted the same ID since, and its renewals must continue.
+    // Run only once: a new `KeptLease` may have adopted the same lease ID since, and its renewals must continue.
     if (this.#over) return;
     this.#over = true;
     this.#renewal?.cancel();

@@ -12,7 +12,10 @@ export interface ClaimDeps {
   readonly watches: Watches;
 }
 
-/** A position in the queue for a lock or election. The oldest claim is the holder. */
+/**
+ * A client's key in the queue for a lock or election. The queue is ordered by create revision, and the oldest claim is
+ * the holder.
+ */
 export interface Claim {
   readonly key: Uint8Array;
   /** The revision at which the key was created. It increases from each holder to the next. */
@@ -107,8 +110,8 @@ export async function joinEmptyQueue(
 }
 
 /**
- * Takes the key with which the npm package `etcd3` locks, on behalf of the first claim in the queue. `etcd3` has no
- * queue, so its callers may overtake the claim.
+ * Takes the key with which the npm package `etcd3` locks, once this claim is first in the queue. `etcd3` does not use
+ * the queue, so its clients may take the key first.
  */
 export async function takeEtcd3Key(
   deps: ClaimDeps,
@@ -170,9 +173,9 @@ function checkEtcd3Leased({ keyText, lease }: KeyValue): void {
 }
 
 /**
- * Throws if a key in the queue has no lease. Every real claim has one, including those of etcd's recipes. Skipping the
- * key would be unsafe: etcd's recipes wait behind it until it is deleted, so the queue would split in two. It may also
- * be the holder's key, overwritten by hand.
+ * Throws if a key in the queue has no lease. Every real claim has a lease, including the claims of etcd's recipes.
+ * Skipping the key would be unsafe: etcd's recipes wait behind it until it is deleted, so they and this client would
+ * disagree about the holder. The key may also be the holder's, overwritten by hand.
  */
 export function checkLeased({ keyText, lease }: KeyValue, prefix: Uint8Array): void {
   if (lease !== 0n) return;
@@ -184,8 +187,8 @@ export function checkLeased({ keyText, lease }: KeyValue, prefix: Uint8Array): v
 }
 
 /**
- * A waiter keeps waiting through outages. Only the signal stops it, when the lease is lost or the caller's limits are
- * reached.
+ * Returns call options without a timeout, so that a waiter keeps waiting through outages. Only the signal stops it:
+ * when the lease is lost, the caller aborts, or the caller's timeout expires.
  */
 function untilAborted(signal: AbortSignal): { readonly signal: AbortSignal; readonly timeoutMs: number } {
   return { signal, timeoutMs: Infinity };

@@ -148,7 +148,8 @@ export class Claims {
       return { key, held: this.#heldBy(claim, lease), lease, release: (limits) => lease.revoke(limits) };
     } finally {
       forget();
-      // Leave the queue, so that an abandoned claim blocks no other client. If this fails, the lease expires.
+      // Leave the queue by revoking the lease, so that the abandoned key blocks no other client. If this fails, the
+      // lease expires.
       if (claim === undefined) void lease.revoke().catch(() => {});
     }
   }

@@ -10,8 +10,8 @@ export interface ClaimOptions extends CallOptions {
 /** Options of `lock` and `tryLock`. */
 export interface LockOptions extends ClaimOptions {
   /**
-   * Whether the holder also takes the key `name` itself, which is how the npm package `etcd3` locks. The lock then excludes holders
-   * of both kinds.
+   * Whether the holder also takes the key `name` itself, which is how the npm package `etcd3` locks. The lock then
+   * excludes both users of this client and users of `etcd3`.
    * @default false
    */
   readonly etcd3Compatible?: boolean | undefined;

@@ -8,7 +8,10 @@ import { checkLeased } from './claim.js';
 
 type Leader = KeyValue | undefined;
 
-/** Yields the leader of the election whose keys begin with `prefix`, and again whenever it or its value has changed. */
+/**
+ * Yields the leader of the election whose keys begin with `prefix`, and yields again whenever the leader or its value
+ * has changed.
+ */
 export function observeLeader(
   deps: MirrorDeps,
   prefix: Uint8Array,

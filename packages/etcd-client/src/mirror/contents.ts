@@ -10,7 +10,10 @@ export function sizeOf(kv: KeyValue | undefined): number {
   return kv === undefined ? 0 : entryOverheadBytes + kv.key.length + kv.value.length;
 }
 
-/** The contents of a mirror. An update is applied completely or not at all. */
+/**
+ * The contents of a mirror, which is an in-memory copy of the keys under a prefix. An update is applied completely or
+ * not at all.
+ */
 export class Contents<V> {
   readonly values = new Map<string, V>();
   readonly invalid = new Map<string, unknown>();
@@ -35,7 +38,7 @@ export class Contents<V> {
     throw new EtcdError({ kind: 'mirrorTooLarge', message });
   }
 
-  /** Replaces everything with a listing, and returns the differences. */
+  /** Replaces the contents with `listing`, a full read of the prefix, and returns the differences. */
   replace(listing: ReadonlyMap<string, KeyValue>, revision: bigint): MirrorChange<V>[] {
     const updates = new Map<string, KeyValue | undefined>();
     for (const key of this.#stored.keys()) if (!listing.has(key)) updates.set(key, undefined);

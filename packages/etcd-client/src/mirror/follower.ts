@@ -45,7 +45,10 @@ const maxOutagePauseMs = 2_000;
 const maxRejectionPauseMs = 30_000;
 const firstLoadAttempts = 3;
 
-/** Resolves with a mirror once it is current. */
+/**
+ * Opens a mirror (a live in-memory copy of the keys under a prefix), and resolves once it is loaded and receives
+ * changes.
+ */
 export async function openMirror<V>(
   deps: MirrorDeps,
   prefix: Uint8Array,
@@ -77,7 +80,10 @@ export async function openMirror<V>(
   return view;
 }
 
-/** Whether an error is a rejection of the mirror, so that a retry succeeds only after an operator has intervened. */
+/**
+ * Whether an error is not a transient interruption, but for example a denied permission or an exceeded size limit. A
+ * retry then succeeds only after an operator has intervened.
+ */
 export function isRejection(error: unknown): boolean {
   return error instanceof EtcdError && !isInterruption(error);
 }
@@ -88,8 +94,9 @@ function isInterruption(error: unknown): boolean {
 }
 
 /**
- * Watches a prefix and lists it. After any interruption it lists again instead of resuming the watch. A resumed watch
- * does not report when it has caught up, and cannot detect a restore that kept the cluster ID and has passed its
+ * Keeps a mirror up to date: it opens a watch on the prefix, lists (reads) all of its keys, and applies the watch's
+ * events. After any interruption it lists the keys again instead of resuming the watch. A resumed watch does not report
+ * when it has caught up. It also cannot detect a restored cluster that kept its ID and has since passed the watch's
  * revision.
  */
 class Follower<V> {
@@ -136,8 +143,9 @@ class Follower<V> {
   }
 
   /**
-   * Replaces the contents with a listing, and returns a watch that covers the changes after it. The watch is opened first, because only
-   * its unbroken stream shows that the cluster was not restored during or after the listing.
+   * Replaces the contents with a listing, and returns a watch that covers the changes after it. The watch is opened
+   * first, because only an uninterrupted watch stream shows that the cluster was not restored during or after the
+   * listing.
    */
   async #load(): Promise<Watch> {
     const { prefix, timeoutMs, closed } = this.#source;

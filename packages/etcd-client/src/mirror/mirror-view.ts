@@ -5,7 +5,10 @@ import type { Mirror, MirrorChange } from './mirror.js';
 
 type Iterator<V, Method extends 'keys' | 'values' | 'entries'> = ReturnType<ReadonlyMap<string, V>[Method]>;
 
-/** The user's side of a mirror: read access to its contents, its status and its listeners. */
+/**
+ * The public object of a mirror (a live in-memory copy of a prefix): read access to its contents, its status and its
+ * listeners.
+ */
 export class MirrorView<V> implements Mirror<V> {
   readonly #contents: Contents<V>;
   readonly #close: () => void;

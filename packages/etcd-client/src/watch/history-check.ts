@@ -3,13 +3,16 @@ import type { Clock } from '@tikv-client/runtime';
 import type { EtcdCaller } from '../call/etcd-caller.js';
 import { EtcdError } from '../call/etcd-error.js';
 
-/** A watch that a member has accepted, and that may not be able to continue in this cluster's history. */
+/**
+ * A watch that a member has accepted, but whose next revision is ahead of that member's, or that began in another
+ * cluster.
+ */
 export interface Suspect {
   /** A key that the client may read. */
   readonly key: Uint8Array;
   /** The first revision that the watch needs. */
   readonly next: bigint;
-  /** Set when the cluster is not the one that the watch began in. */
+  /** The two cluster IDs, if the member belongs to another cluster than the watch began in. */
   readonly clusters: { readonly expected: bigint; readonly found: bigint } | undefined;
   readonly fail: (error: EtcdError) => void;
 }

@@ -26,7 +26,7 @@ export interface WatchHubDeps {
 
 /** The parameters of a watch, apart from its start revision. */
 export interface WatchSubject {
-  /** The stored keys, which begin with `prefix`. */
+  /** The watched range in full keys, which include the namespace's `prefix`. */
   readonly range: WireRange;
   readonly prefix: KeyPrefix;
   readonly prevKv: boolean;
@@ -85,8 +85,9 @@ const maxPauseMs = 1_000;
 const maxDoublings = 6;
 
 /**
- * Multiplexes all watches of a client on one stream. If the stream breaks, each watch resumes from its position on the
- * next member. A watch with a slow consumer is cancelled on the server, and later recreated from the same position.
+ * Multiplexes all watches of a client on one stream. If the stream breaks, each watch resumes on the next member, from
+ * its first undelivered revision. A watch with a slow consumer is cancelled on the server, and later recreated in the
+ * same way.
  */
 export class WatchHub {
   readonly #deps: WatchHubDeps;
@@ -113,7 +114,8 @@ export class WatchHub {
   }
 
   /**
-   * Opens a watch. `onCreated` is called whenever a member has created it. A `from` of 0 selects only future changes.
+   * Opens a watch. `onCreated` is called each time a member creates the watch, so also after a reconnection. A `from`
+   * of 0 selects only future changes.
    */
   open(subject: WatchSubject, from: bigint, onCreated: () => void): Opened {
     const queue = new WatchQueue({
@@ -259,8 +261,9 @@ export class WatchHub {
   }
 
   /**
-   * Whether a live watch has reached another cluster than the one it began in. The first such response starts the check that fails it.
-   * An id of 0 proves nothing: etcd's gRPC proxy omits the id when it coalesces watches.
+   * Whether a live watch has reached another cluster than the one it began in. The first response from another cluster
+   * starts a `HistoryCheck`, which fails the watch. A cluster ID of 0 proves nothing: etcd's gRPC proxy omits the ID
+   * when it coalesces watches.
    */
   #isForeign(watched: Watched, { header }: etcdserverpb.WatchResponse): boolean {
     const { state, queue } = watched;

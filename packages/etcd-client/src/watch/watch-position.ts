@@ -64,7 +64,7 @@ export class WatchPosition {
   }
 
   #advance(revision: bigint, events: readonly mvccpb.Event[]): WatchBatch | undefined {
-    // A member that lags behind the previous one may report a revision that has already been delivered.
+    // After a switch to a member that lags behind, a response may report a revision that has already been delivered.
     if (revision < this.#next) return undefined;
     this.#next = revision + 1n;
     return jsonReady({ revision, events: events.map(eventOf) });

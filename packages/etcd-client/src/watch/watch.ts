@@ -15,7 +15,7 @@ export interface Watch extends AsyncIterableIterator<WatchBatch>, AsyncDisposabl
   readonly position: bigint;
   /**
    * The first revision that the consumer has not finished with. It moves past a batch only when the next one is
-   * requested, so a watch `from` here repeats the batch that was being handled when the loop threw or was left.
+   * requested, so a new watch with this as `from` repeats the batch that was being handled when the loop threw or was left.
    */
   readonly resumeFrom: bigint;
   /**
@@ -86,7 +86,7 @@ export class WatchQueue implements Watch {
     this.#resumeFrom = position;
   }
 
-  /** Keeps the first id that is not 0. */
+  /** Records the cluster ID of a response. Only the first ID that is not 0 is kept. */
   noteCluster(clusterId: bigint): void {
     if (this.#clusterId === 0n) this.#clusterId = clusterId;
   }
