@@ -4,7 +4,7 @@ import { parseConnectionUrl } from 'tikv-client';
 import type { ConnectionUrlOptions } from 'tikv-client';
 import type { FlagName, FrontEndFlags } from './flags.js';
 
-/** The flags that suggest data that outlives the process, or that other processes share. */
+/** Flags which show that the user expects durable or shared data. Without `--pd`, they are an error. */
 const durableFlags: readonly FlagName[] = [
   'data-dir',
   'wal-dir',
@@ -55,7 +55,7 @@ function mistakeOf(
   { args, environment }: Pick<CommandProcess, 'args' | 'environment'>,
 ): string | undefined {
   if (given.has('pd')) return '--pd is empty';
-  // The flags of a file replace those of the command line, so `given` does not show whether there is one.
+  // A configuration file replaces the command-line flags, so `given` does not show whether `--config-file` was set.
   if (environment['ETCD_CONFIG_FILE'] || args.some((argument) => /^--?config-file(?:=.|$)/.test(argument))) {
     return 'the configuration file must set pd, because flags and environment variables are ignored with it';
   }

@@ -90,7 +90,7 @@ function configOf(flags: FrontEndFlags, tikv: ConnectionUrlOptions | undefined):
       name: values.name,
       store: values.store,
       mustExist: values['initial-cluster-state'] === 'existing',
-      // The front end fills in the port that it is given.
+      // With port 0, the front end builds the URL from the port that the operating system assigns.
       peerUrl: peerUrl.endsWith(':0') ? undefined : peerUrl,
       retention: compactionOf({ ...flags, values }, warnings),
       garbageCollector: isTrue(values.gc) && { retentionMs: gcRetentionMs(values['gc-retention']) },
@@ -118,7 +118,7 @@ function peerUrlOf(values: FrontEndFlags['values'], warnings: string[]): string 
   return url;
 }
 
-/** A wildcard address or a Unix socket also reaches only the caller's own host. */
+/** Returns whether a URL reaches only the caller's own host. That includes wildcard addresses and Unix sockets. */
 function isLoopback(url: string): boolean {
   return url.startsWith('unix') || /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|::1?)$/i.test(hostOf(url));
 }

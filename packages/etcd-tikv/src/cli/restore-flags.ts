@@ -64,7 +64,7 @@ export interface RestoreConfig extends Pick<FrontEndSettings, 'maxCommandBytes' 
 }
 
 const variables = ['ETCD_PD', 'ETCD_STORE', 'ETCD_MAX_COMMAND_BYTES'];
-/** It outlasts the election of a region's leader, because a failed restore starts from the beginning. */
+/** Long enough to outlast the election of a region's leader, because a failed restore starts from the beginning. */
 const tikvTimeoutMs = 60_000;
 
 /** Parses the arguments after `snapshot restore`. @throws FlagError, ConfigError */

@@ -1,7 +1,10 @@
 import { BinaryReader, BinaryWriter } from '@tikv-client/wire';
 import { EtcdStoreError } from './store-error.js';
 
-/** The counters of a store. Every batch and every takeover rewrites them, which makes those serial. */
+/**
+ * The head: the metadata row that holds a store's counters. Every committed batch of commands and every takeover by a
+ * new sequencer rewrites this row, so TiKV's conflict detection serializes them.
+ */
 export interface Head {
   readonly clusterId: bigint;
   /** Counts takeovers. Clients see it as the Raft term. */
@@ -13,7 +16,7 @@ export interface Head {
   readonly compactRevision: number;
   /** The number of live keys. */
   readonly keyCount: number;
-  /** The total size of their records. */
+  /** The total size of the live keys' records (encoded `mvccpb.KeyValue` messages), in bytes. */
   readonly bytes: number;
 }
 
@@ -22,7 +25,7 @@ export interface Position extends Head {
   readonly readTs: bigint;
 }
 
-/** The front end that is, or may at once become, the sequencer. */
+/** The owner row. It names the front end that is the sequencer, or that may become the sequencer without waiting. */
 export interface Owner {
   /** 0 if any front end may take over. */
   readonly memberId: bigint;

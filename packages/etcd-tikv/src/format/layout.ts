@@ -31,7 +31,7 @@ export class Table {
   }
 }
 
-/** The name of the small row that holds the key for signing tokens. No other small row may sort after it. */
+/** The name of the row in `Layout.small` that holds the key for signing tokens. It must sort last in that table. */
 export const tokenSecretName = 't';
 
 /** The limit of `maxRequestBytes`. A record has to fit in one TiKV entry of 6 MiB. */
@@ -42,10 +42,15 @@ export class Layout {
   readonly name: string;
   readonly prefix: string;
   readonly all: Table;
-  /** It sorts first, which makes it the primary key of every batch. */
+  /**
+   * The key of the store's metadata row. It sorts first, which makes it the primary key of every batch's transaction.
+   */
   readonly head: Uint8Array;
   readonly owner: Uint8Array;
-  /** It exists only while a snapshot is being restored, and holds the ID of that run. All tables sort after it. */
+  /**
+   * The key of a row that exists only while a snapshot is being restored, and holds that restore's ID. All tables sort
+   * after it.
+   */
   readonly restoreMarker: Uint8Array;
   readonly leases: Table;
   readonly keys: Table;
@@ -90,7 +95,10 @@ export function leaseName(id: bigint): KeyString {
   return keyToString(bytes);
 }
 
-/** Returns the name of the log row that ends with a change. Names sort as changes do. */
+/**
+ * Returns the name of a change-log row, given the revision and sub-revision of its last change. Names sort in revision
+ * order.
+ */
 export function logName(revision: number, sub: number): KeyString {
   const bytes = Buffer.allocUnsafe(12);
   bytes.writeBigUInt64BE(BigInt(revision));

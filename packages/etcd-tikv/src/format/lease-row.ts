@@ -24,7 +24,10 @@ export function decodeLeaseRow(bytes: Uint8Array): LeaseRow {
   };
 }
 
-/** Encodes the row that attaches a key to a lease. It holds the record's size, so that a revocation reads no values. */
+/**
+ * Encodes the row that attaches a key to a lease. The row holds the size of the key's stored record, so that revoking
+ * the lease reads no values.
+ */
 export function encodeAttachment(recordBytes: number): Uint8Array {
   return new BinaryWriter().uint32(recordBytes).finish();
 }

@@ -3,18 +3,21 @@ import type { Change, KeyString } from '@tikv-client/etcd-server/internal';
 import { BinaryReader, BinaryWriter } from '@tikv-client/wire';
 import { logName } from './layout.js';
 
-/** The start of a batch. A TiKV snapshot at `baseTs` is exactly the store at `baseRevision`. */
+/**
+ * The state before a batch of commands was committed. A TiKV snapshot at `baseTs` is exactly the store at
+ * `baseRevision`.
+ */
 export interface BatchBase {
   readonly baseTs: bigint;
   readonly baseRevision: number;
 }
 
-/** Consecutive changes of one batch. */
+/** A row of the store's change log: consecutive changes of one batch. */
 export interface LogRow extends BatchBase {
   readonly changes: readonly Change[];
 }
 
-/** The size above which a row takes no further change. */
+/** The limit on the total size of a row's records. A single larger change gets a row to itself. */
 const maxRowBytes = 64 * 1024;
 
 /** Encodes the changes of a batch as rows, each named after its last change. */

@@ -1,8 +1,8 @@
 import type { Timing } from '../sequencer/timing.js';
 
 /**
- * Remembers why a front end last gave up the sequencer's role, so that it lets the others try first. Without that, front
- * ends that all have the same problem would pass the role around forever.
+ * Remembers when a front end last had to give up the sequencer's role, so that it lets the other front ends try first.
+ * Without that, front ends that all have the same problem would pass the role around forever.
  */
 export class Candidacy {
   readonly #timing: Timing;
@@ -13,22 +13,28 @@ export class Candidacy {
     this.#timing = timing;
   }
 
-  /** Whether it has given up recently. It then offers no takeover, and waits longer for a stalled head. */
+  /**
+   * Whether this front end gave up the role recently. It then does not offer to take over, and waits longer before it
+   * replaces a sequencer that has stopped committing.
+   */
   isBackingOff(now: number): boolean {
     return now - Math.max(this.#failedAt, this.#outnumberedAt) < this.#timing.backoffMs;
   }
 
-  /** Records that its batches kept failing. */
+  /** Records that this front end stepped down because its commits kept failing. */
   failed(now: number): void {
     this.#failedAt = now;
   }
 
-  /** Records that most front ends were cut off from it. */
+  /** Records that this front end stepped down because most front ends could not reach it. */
   outnumbered(now: number): void {
     this.#outnumberedAt = now;
   }
 
-  /** Records how long it has followed a sequencer. Only one that has a majority lasts for `failingMs`. */
+  /**
+   * Records how long this front end has followed another sequencer. A sequencer that lasts for `failingMs` must be
+   * reachable by a majority, so the backoff from `outnumbered` is then cleared.
+   */
   followed(ms: number): void {
     if (ms >= this.#timing.failingMs) this.#outnumberedAt = -Infinity;
   }

@@ -22,7 +22,10 @@ export interface ElectionDeps extends Omit<SequencerDeps, 'onStop' | 'publish'>,
 
 /** Receives the events of an election. */
 export interface ElectionListener {
-  /** Called when a route has opened, and with `undefined` when it has ended. */
+  /**
+   * Called with the route to the sequencer (the local sequencer, or a stream to a remote one) when it opens, and with
+   * `undefined` when it closes.
+   */
   routeChanged(route: Sequencer | SequencerLink | undefined): void;
   /** Called once if the store can no longer be served. */
   failed(error: EtcdStoreError): void;
@@ -30,9 +33,9 @@ export interface ElectionListener {
 }
 
 /**
- * Keeps a front end connected to the sequencer, and makes it the sequencer if the store's head stops moving or the
- * sequencer names it as its heir. It only decides which front end does the work: TiKV's conflict detection keeps the store safe
- * whatever it decides.
+ * Keeps a front end connected to the sequencer. It makes this front end the sequencer if the store's head (its metadata
+ * row) stops changing, or if the sequencer names this front end as its successor (`heir`). The election only decides
+ * which front end does the work: TiKV's conflict detection keeps the store safe whatever the result.
  */
 export class Election {
   /** The members, as the latest sequencer listed them. */
@@ -46,11 +49,11 @@ export class Election {
   #majority: MajorityCheck | undefined;
   #followers: Followers | undefined;
   #link: SequencerLink | undefined;
-  /** The latest batch number that was seen, and since when. */
+  /** The highest batch number seen in the head, and the monotonic time from which a stall is measured. */
   #seen = { batch: -1, at: 0 };
   /** Settles when the latest takeover has ended, and has been undone if the front end is leaving. */
   #takeover: Promise<void> | undefined;
-  /** The epoch whose sequencer cannot be reached, and when to complain about that next. */
+  /** The epoch whose sequencer cannot be reached, and when to report that through TiKV next. */
   #cutOff: { readonly epoch: bigint; complainAt: number } | undefined;
   #isLeaving = false;
 
@@ -79,7 +82,9 @@ export class Election {
     return true;
   }
 
-  /** Leaves the cluster, so that the others need not wait for a timeout. It gives up after one itself. */
+  /**
+   * Leaves the cluster, so that the other front ends need not wait for a timeout. Gives up and closes after `stallMs`.
+   */
   async leave(): Promise<void> {
     const { clock, timing } = this.#deps;
     this.#isLeaving = true;
@@ -109,7 +114,7 @@ export class Election {
         if (signal.aborted) return;
         if (error instanceof EtcdStoreError) return this.#listener.failed(error);
         logger.warn('failed to find or become the sequencer', { error: String(error) });
-        // The sequencer may have been unable to reach TiKV too.
+        // The sequencer may have been unable to reach TiKV too, so restart the stall timer.
         this.#seen.at = clock.monotonic();
       }
       await clock.sleep(pauseMs, signal).catch(() => undefined);

@@ -179,10 +179,11 @@ function tikvOptions(given: TikvClientOptions | string, timing: Timing): FrontEn
   const options: TikvClientOptions = typeof given === 'string' ? parseConnectionUrl(given) : given;
   const txn = {
     timeoutMs: timing.requestMs,
-    // A batch that lies in one region is then one request, which commits in one phase.
+    // With these limits, a batch of commands that lies in one region is usually one request, which commits in one
+    // phase.
     commitBatchBytes: 2 * mib,
     commitBatchKeys: 4096,
-    // `maxCommandBytes` is the limit that counts.
+    // Set high, so that `maxCommandBytes` is the effective limit.
     maxTxnBytes: 1024 * mib,
     snapshotCacheBytes: 4 * mib,
   };

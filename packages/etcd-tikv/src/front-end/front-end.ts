@@ -104,7 +104,7 @@ export class EtcdFrontEnd {
     );
     const listener = deps.clients ?? createGrpcListener({ clock, logger });
     const ports = new ClientPorts(settings, { ...served, services, listener, registry });
-    // etcd's alerts compare the size with the quota, so a negative one would always be exceeded.
+    // etcd's alerts compare the size with the quota metric, so a negative quota (no limit) would always look exceeded.
     const quotaBytes = limits.quotaBytes < 0 ? Infinity : limits.quotaBytes;
     const metrics = new MemberMetrics({ ...served, registry, services: services.stats, quotaBytes });
     const stopCompaction =

@@ -17,12 +17,15 @@ export interface SameStoreDeps {
 }
 
 /**
- * Detects that a store was deleted or restored under a running front end. Its clients have seen the adopted position, so
- * serving another history would break their watches silently.
+ * Detects that a store was deleted or restored under a running front end. The front end's clients have already seen the
+ * revisions up to its current (`adopted`) position, so serving another history would break their watches silently.
  */
 export class SameStoreCheck {
   readonly #deps: SameStoreDeps;
-  /** The owner under which the log was last checked. A restored store gets a new one before its first write. */
+  /**
+   * The epoch and secret of the sequencer under which the change log was last checked. A restored store gets a new
+   * sequencer before its first write.
+   */
   #checkedOwner = '';
 
   constructor(deps: SameStoreDeps) {
@@ -36,7 +39,8 @@ export class SameStoreCheck {
       if (found.head.batch >= adopted.batch && found.head.revision >= adopted.revision) {
         if (!(await this.#isRewritten(adopted, found))) return;
       } else if (found.readTs < adopted.readTs) {
-        // A commit can be ahead of PD, if another client has read at a timestamp that PD had not issued.
+        // A commit timestamp can be ahead of PD's clock, if another client has read at a timestamp that PD had not
+        // issued.
         throw new FutureTimestampError(adopted.readTs, found.readTs);
       }
     }
@@ -48,7 +52,7 @@ export class SameStoreCheck {
   async #isRewritten({ readTs, revision }: Position, found: Ownership): Promise<boolean> {
     const { layout, tikv, timing } = this.#deps;
     const owner = `${found.head.epoch} ${Buffer.from(found.owner.secret).toString('hex')}`;
-    // Watchers that are behind the compact revision list again in any case.
+    // Watchers that are behind the compact revision are cancelled and must reread their range in any case.
     if (owner === this.#checkedOwner || revision <= Math.max(found.head.compactRevision, 1)) return false;
     const range = { start: layout.log.keyOf(logName(revision, 0)), end: layout.log.end };
     const reader = await readAt(tikv, found.readTs);

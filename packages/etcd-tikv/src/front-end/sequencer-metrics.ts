@@ -3,7 +3,7 @@ import type { Registry } from 'prom-client';
 import { logicalBits } from '../read/tikv-access.js';
 import type { SequencerMeter } from '../sequencer/sequencer.js';
 
-/** Adds the metrics of a front end's time as the sequencer to a registry. */
+/** Adds to a registry the metrics that a front end reports while it is the sequencer. */
 export function sequencerMetrics(registry: Registry): SequencerMeter {
   const registers = [registry];
   const durations = new Histogram({

@@ -187,8 +187,8 @@ export class TikvBackend implements Backend {
     this.#route = route;
     this.#forgetLeader?.cancel();
     if (route === undefined && former instanceof SequencerLink) {
-      // As a Raft follower does, it names the former leader until a successor is overdue. Otherwise every takeover would
-      // end the watches that require a leader, and Kubernetes would list everything again.
+      // Like a Raft follower, keep reporting the former leader until a successor is overdue. Otherwise every takeover
+      // would cancel the watches that require a leader, and Kubernetes would list everything again.
       this.#forgetLeader = clock.setTimer(Math.max(0, timing.stallMs - former.silentMs), () =>
         this.#setLeader(undefined),
       );

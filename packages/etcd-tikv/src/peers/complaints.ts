@@ -14,7 +14,10 @@ export interface ComplaintDeps {
   readonly timing: Timing;
 }
 
-/** The row in which a front end reports that it reaches TiKV, but not the sequencer of an epoch. */
+/**
+ * A complaint: the row in which a front end reports that it can reach TiKV, but not the sequencer of an epoch (the
+ * period between two takeovers).
+ */
 export interface Complaint {
   readonly memberId: bigint;
   readonly epoch: bigint;
@@ -65,7 +68,7 @@ export async function collectComplaints(
   return { complaints, readTs };
 }
 
-/** The rows follow the owner, so they are usually in the head's region. */
+/** The complaint rows sort right after the store's metadata and owner rows, so they are usually in the same region. */
 function tableOf(layout: Layout): Table {
   return layout.all.within('P');
 }

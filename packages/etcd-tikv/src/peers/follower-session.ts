@@ -13,7 +13,7 @@ export interface FollowerSessionDeps {
   readonly sequencer: Route;
   readonly clock: Pick<Clock, 'monotonic'>;
   readonly nextTurn: NextTurn;
-  /** Serves a request of the follower's lease keeper. */
+  /** Serves a lease request, such as a renewal, that the follower forwards. */
   readonly onLeaseRequest: PeerHandler;
 }
 
@@ -23,7 +23,10 @@ const maxBacklogBytes = 64 * 1024 * 1024;
 /** The sequencer's end of the stream to one other front end. */
 export class FollowerSession {
   readonly member: Member;
-  /** The number of checks since the last message. Undefined for a follower of a release that sends no `alive` frames. */
+  /**
+   * The number of liveness checks since the follower's last message. `undefined` if its liveness is not checked: it has
+   * sent no `alive` frame (older releases send none), or the session is finishing.
+   */
   silentChecks: number | undefined;
   readonly #deps: FollowerSessionDeps;
   readonly #stream: ServerStream;
@@ -53,7 +56,7 @@ export class FollowerSession {
     }
   }
 
-  /** Ends the stream without the responses that are still open. */
+  /** Ends the stream with an error status, without waiting for the pending responses. */
   abort(code: StatusCode, message: string): void {
     if (this.#isClosed) return;
     this.closed();
@@ -68,7 +71,10 @@ export class FollowerSession {
     this.#isClosed = true;
   }
 
-  /** Ends the stream once the open commands have their responses. The status OK means that no other one was started. */
+  /**
+   * Ends the stream once every submitted command has been responded to or rerouted. The status OK tells the follower
+   * that commands without a response were not applied, so it can send them to the next sequencer.
+   */
   finish(): void {
     this.#isFinishing = true;
     this.silentChecks = undefined;
@@ -84,7 +90,7 @@ export class FollowerSession {
     if (kind === frameKinds.propose) {
       this.#propose(id, timeoutMs, payload);
     } else if (kind === frameKinds.confirm) {
-      // If the sequencer stops instead, the end of the stream is the response.
+      // If the sequencer stops first, no response is sent: the follower fails the request when the stream ends.
       sequencer.confirm().then(
         () => this.#respond(id),
         () => undefined,

@@ -17,22 +17,31 @@ export interface FollowersDeps extends FollowerSessionDeps {
   readonly clock: Clock;
   readonly timing: Timing;
   readonly self: Member;
-  /** The secret of this epoch. */
+  /** The secret in the store's owner row. A follower must present it to connect. */
   readonly secret: Uint8Array;
   readonly onMembers: (members: readonly Member[]) => void;
 }
 
-/** The changes of a larger batch are not sent. Followers with watchers read them from TiKV. */
+/**
+ * The changes of a batch that takes more bytes of memory than this are not sent. Followers with watchers read those
+ * changes from TiKV.
+ */
 const maxSentBatchCost = 4 * 1024 * 1024;
 
-/** A follower sends a message between any two checks. It counts as silent after this many checks without one. */
+/**
+ * A healthy follower sends a message between any two liveness checks. It counts as silent after this many checks
+ * without a message.
+ */
 const maxSilentChecks = 3;
 
 /** The front ends that follow one sequencer. They and the sequencer are the members of the cluster. */
 export class Followers {
   readonly #deps: FollowersDeps;
   readonly #sessions = new Set<FollowerSession>();
-  /** Members without a stream, and when they are dropped. Clients that sync their endpoints should keep them for now. */
+  /**
+   * Members that have no stream, and when each is dropped from the member list. They stay listed for a while, so that
+   * clients that sync their endpoints do not forget them during a short disconnection.
+   */
   readonly #absent = new Map<bigint, { readonly member: Member; readonly until: number }>();
   #timer: Timer;
 
@@ -121,7 +130,10 @@ export class Followers {
     this.#membersChanged();
   }
 
-  /** A follower that still receives pings would otherwise never notice that its own messages are lost. */
+  /**
+   * Ends the streams of followers that have sent nothing for `stallMs`. A follower that still receives pings would
+   * otherwise never notice that its own messages are lost.
+   */
   #dropSilent(): void {
     const { probeMs, stallMs } = this.#deps.timing;
     for (const session of this.#sessions) {

@@ -8,11 +8,17 @@ export interface MajorityCheckDeps extends ComplaintDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly followers: Pick<Followers, 'contacts'>;
-  /** Called once, if more front ends are cut off from the sequencer than are on its side. */
+  /**
+   * Called once, with a front end that offers to take over, if more front ends are cut off from the sequencer than can
+   * reach it. The sequencer counts as one that can.
+   */
   readonly onOutnumbered: (heir: bigint) => void;
 }
 
-/** Compares the front ends that complain about a sequencer with those on its side, which includes itself. */
+/**
+ * Detects that most front ends cannot reach the sequencer. Each such front end writes a row to TiKV (a complaint). This
+ * check compares their number with that of the connected front ends, including the sequencer.
+ */
 export class MajorityCheck {
   readonly #deps: MajorityCheckDeps;
   readonly #closing = new AbortController();
@@ -59,7 +65,10 @@ export class MajorityCheck {
     }
   }
 
-  /** A majority has to renew its complaints after it was first seen. Some may have reconnected or stopped since. */
+  /**
+   * Returns the front end to hand over to, if any. The majority must have renewed its complaints since it was first
+   * seen, because some front ends may have reconnected or stopped after they complained.
+   */
   #findHeir(complaints: readonly Complaint[], readTs: bigint): bigint | undefined {
     this.#complaints = complaints;
     const since = this.#isMajority(complaints) ? (this.#outnumberedAt ?? readTs) : undefined;
@@ -68,7 +77,9 @@ export class MajorityCheck {
     return this.#isMajority(renewed) ? renewed.find(({ isCandidate }) => isCandidate)?.memberId : undefined;
   }
 
-  /** A complaint overrides a stream, which may work in only one direction. */
+  /**
+   * A front end that complains counts as cut off even if it has a live stream, which may work in only one direction.
+   */
   #isMajority(complaints: readonly Complaint[]): boolean {
     const { live } = this.#deps.followers.contacts();
     const side = live.filter((id) => !complaints.some(({ memberId }) => memberId === id));

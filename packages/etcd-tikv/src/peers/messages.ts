@@ -9,8 +9,9 @@ import type { SmallRows } from '../state/small-tables.js';
 import type { Update } from '../store/update.js';
 
 /**
- * The one stream between a front end and the sequencer. The sequencer sends a batch's update before its responses, so
- * a front end has adopted a write when it responds to its client. The path carries the protocol's version.
+ * The gRPC path of the one stream between a front end and the sequencer. The sequencer sends the state update of a
+ * batch before the batch's responses, so a front end's reads include a write by the time it responds to its client. The
+ * path carries the protocol's version.
  */
 export const followPath = '/etcdtikv.v1.Sequencer/Follow';
 
@@ -114,7 +115,8 @@ export function decodeUpdate(bytes: Uint8Array): Update {
 }
 
 function decodeBatch(reader: BinaryReader): BatchChanges {
-  // Watchers may hold the changes for longer than the previous records, so those must not share their memory.
+  // Copy the row: watchers may hold the changes for longer than the previous records, and a view would retain the whole
+  // message.
   const row = decodeLogRow(Buffer.from(reader.bytes()));
   const previous = row.changes.map(() => {
     const record = reader.bytes();

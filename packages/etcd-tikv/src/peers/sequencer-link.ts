@@ -30,7 +30,7 @@ export interface SequencerLinkDeps {
   readonly clock: Clock;
   readonly timing: Timing;
   readonly self: Member;
-  /** Adopts an update. Returns false if the store is already past it. */
+  /** Moves the local view of the store to the update's state. Returns false if the view is already newer. */
   readonly adopt: (update: Update) => boolean;
   readonly onMembers: (members: readonly Member[]) => void;
   /** Called with the first update. From then on the link takes calls. */
@@ -62,7 +62,10 @@ export class SequencerLink implements Route {
   #isLeaving = false;
   #nextId = 0;
   #pendingBytes = 0;
-  /** The number of checks since the last message. Counting them ignores the time in which this process was paused. */
+  /**
+   * The number of liveness checks since the sequencer's last message. Counting checks instead of elapsed time ignores
+   * periods in which this process was paused.
+   */
   #silentChecks = 0;
   #timer: Timer;
 
@@ -89,7 +92,7 @@ export class SequencerLink implements Route {
     return this.#state === 'open';
   }
 
-  /** How long nothing has arrived, in milliseconds. */
+  /** How long the sequencer has sent nothing, in milliseconds. */
   get silentMs(): number {
     return this.#silentChecks * this.#deps.timing.probeMs;
   }
@@ -111,7 +114,7 @@ export class SequencerLink implements Route {
     return this.#confirmations.next();
   }
 
-  /** Sends a request to the sequencer's lease keeper. */
+  /** Forwards a lease request, such as a renewal, to the sequencer, which tracks the leases' TTLs. */
   callLeaseKeeper(request: Uint8Array): Promise<Uint8Array> {
     return this.#isFull ? Promise.reject(tooManyRequests()) : this.#call(frameKinds.leaseRequest, request);
   }

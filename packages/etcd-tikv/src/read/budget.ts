@@ -3,7 +3,10 @@ import { StatusCode, StatusError } from '@tikv-client/transport';
 /** The memory that a key takes in addition to its bytes, while a request is served. */
 const rowOverheadBytes = 512;
 
-/** A scan awaits `nextTurn` after rows of this cost. It then queues behind other long reads, and notices a cancellation. */
+/**
+ * A scan yields to the event loop (`nextTurn`) each time it has read this many bytes, as `rowCost` estimates them. It
+ * then queues behind other long reads, and notices a cancellation.
+ */
 export const costPerTurn = 8 * 1024 * 1024;
 
 /** Estimates the memory of `count` rows with a total of `bytes`. */
@@ -18,7 +21,7 @@ export class OverLimitError extends StatusError {
   }
 }
 
-/** The memory that one read, or one batch, may fill with rows from TiKV. */
+/** The memory that one read, or one batch of write commands, may fill with rows from TiKV. */
 export class Budget {
   readonly #limit: number;
   readonly #kind: 'command' | 'read';

@@ -10,7 +10,7 @@ import type { RowReader } from './tikv-access.js';
 /** An empty store is at revision 1, which has no changes. */
 const firstChangedRevision = 2;
 
-/** Returns the start of the batch that wrote a revision. */
+/** Returns the timestamp and revision of the store just before the batch of commands that wrote `revision`. */
 export async function findBatch(reader: RowReader, { log }: Layout, revision: number): Promise<BatchBase> {
   const [pair] = await reader.scan({ start: log.keyOf(logName(revision, 0)), end: log.end }, { limit: 1 });
   const row = pair === undefined ? undefined : decodeLogRow(pair.value);
@@ -19,8 +19,8 @@ export async function findBatch(reader: RowReader, { log }: Layout, revision: nu
 }
 
 /**
- * Passes the changes of the revisions `from` to `to` to `take`, until that returns false. Revisions are dense, so it
- * rejects instead of skipping a gap.
+ * Passes the changes of the revisions `from` to `to` to `take`, until `take` returns false. Every revision has at least
+ * one change, so a gap in the log is an error and is not skipped.
  */
 export async function readLog(
   reader: RowReader,
@@ -47,7 +47,10 @@ export async function readLog(
   if (last?.main !== to) throw missing((last?.main ?? first - 1) + 1);
 }
 
-/** Reads the rows that can hold these revisions. A row is named after its last change, so one may lie beyond them. */
+/**
+ * Reads the log rows that can hold these revisions. A row is named after its last change, so the first row named after
+ * `to` is read too.
+ */
 async function* logRows(reader: RowReader, log: Table, from: number, to: number): AsyncGenerator<Row[]> {
   const end = logName(to + 1, 0);
   yield* scanRows(reader, log, { start: logName(from, 0), end, firstPageRows: 8, hasLargeRows: true });

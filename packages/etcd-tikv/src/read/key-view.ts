@@ -4,16 +4,19 @@ import { scanRows } from './scan-rows.js';
 import type { Row, ScanOptions } from './scan-rows.js';
 import type { RowReader } from './tikv-access.js';
 
-/** The records that replace those of a snapshot. `undefined` marks a deleted key. */
+/**
+ * Changes to apply on top of a TiKV snapshot. Each changed etcd key maps to its record (an encoded `mvccpb.KeyValue`),
+ * or to `undefined` if it was deleted.
+ */
 export type Overlay = ReadonlyMap<KeyString, Uint8Array | undefined>;
 
-/** A range of etcd keys. `end` is exclusive, and `undefined` is open. */
+/** A range of etcd keys. `end` is exclusive, and `undefined` means no upper bound. */
 export interface Span {
   readonly start: KeyString;
   readonly end: KeyString | undefined;
 }
 
-/** The etcd keys at one revision: a TiKV snapshot, and the changes of a batch up to that revision. */
+/** The etcd keys at one revision: a TiKV snapshot, overlaid with the changes between that snapshot and the revision. */
 export class KeyView {
   readonly #reader: RowReader;
   readonly #layout: Layout;

@@ -5,10 +5,13 @@ import type { KeyView } from './key-view.js';
 /** Passes the changes of the revisions `from` to `to` to `take`, until that returns false. */
 export type ReadChanges = (from: number, to: number, take: (change: Change) => boolean) => Promise<void>;
 
-/** The state before a page. A key has it until its first change in the page. */
+/**
+ * The store's state just before a page (a cached run of revisions from the change log). It holds a key's previous
+ * record for the key's first change in the page.
+ */
 export interface PageBase {
   readonly revision: number;
-  /** The view that was last opened for it, which all watchers share. */
+  /** The view of that state that was last opened. All watchers share it. */
   opened?: { readonly revision: number; readonly view: Promise<KeyView> } | undefined;
 }
 
@@ -24,13 +27,16 @@ const pageCost = 2 * 1024 * 1024;
 const maxCost = 16 * 1024 * 1024;
 const maxPages = 1024;
 
-/** The parts of the log that watchers have read last. Watchers that resume one after the other share them. */
+/**
+ * An LRU cache of the parts of the change log that watchers have read. Watchers that resume one after the other share
+ * the cached pages.
+ */
 export class LogPages {
   /** In order of last use. */
   #pages: LogPage[] = [];
   readonly #origins = new WeakMap<Change, Change | PageBase>();
 
-  /** Like `ReadChanges`. It calls `readLog` for the pages that are not here. */
+  /** Like `ReadChanges`. Calls `readLog` for the revisions that are not cached. */
   async read(from: number, to: number, take: (change: Change) => boolean, readLog: ReadChanges): Promise<void> {
     for (let next = from; next <= to;) {
       const page = this.#find(next) ?? (await this.#load(next, to, readLog));
@@ -40,7 +46,10 @@ export class LogPages {
     }
   }
 
-  /** Returns where the record is that a change replaced, if the change is from `read`. */
+  /**
+   * Returns where to find the record that a change replaced: in an earlier change of its page, or in the state before
+   * the page. Returns `undefined` for a change that did not come from `read`.
+   */
   originOf(change: Change): Change | PageBase | undefined {
     return this.#origins.get(change);
   }

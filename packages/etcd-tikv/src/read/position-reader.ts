@@ -29,7 +29,10 @@ export interface ReadLimits {
   readonly nextTurn: NextTurn;
 }
 
-/** Reads a store as it was at one position, including its history. Later batches do not affect it. */
+/**
+ * Reads a store as it was at one position (the state after one commit), including its history. Later commits do not
+ * affect it.
+ */
 export class PositionReader {
   readonly position: Position;
   readonly #parts: ReadParts;
@@ -83,7 +86,10 @@ export class PositionReader {
     await readLog(await this.rows(), layout, { from, to }, take);
   }
 
-  /** Like `changes`, for watchers. They share what they read, and it leads to the previous records without a replay. */
+  /**
+   * Like `changes`, for watchers. What it reads from TiKV goes into a shared page cache, which also lets
+   * `previousRecords` find the previous records without replaying the log.
+   */
   async events(from: number, to: number, take: (change: Change) => boolean): Promise<void> {
     const { pages, recent } = this.#parts;
     if (from > to || recent.read(from, to, take)) return;
@@ -109,7 +115,10 @@ export class PositionReader {
     return changes.map((change) => found.get(change));
   }
 
-  /** A key is unchanged from a page's base to its first change, so the compact revision serves if the base is older. */
+  /**
+   * Opens the state before a cached log page. If that state has been compacted, it opens the compact revision instead,
+   * which is equivalent because a key is unchanged until its first change in the page.
+   */
   #viewOf(base: PageBase): Promise<KeyView> {
     const revision = Math.max(base.revision, this.position.compactRevision);
     if (base.opened?.revision !== revision) {
@@ -119,7 +128,10 @@ export class PositionReader {
     return base.opened.view;
   }
 
-  /** For live changes whose previous records are not in memory. All calls of one task share a replay. */
+  /**
+   * Finds the previous records of changes that are not from the page cache. Calls made before the next microtask share
+   * one replay of the log.
+   */
   async #replayShared(changes: readonly Change[]): Promise<(Uint8Array | undefined)[]> {
     this.#previous ??= { changes: [], read: Promise.resolve().then(() => this.#readRequested()) };
     for (const change of changes) this.#previous.changes.push(change);

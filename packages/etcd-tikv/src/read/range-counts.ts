@@ -2,7 +2,7 @@ import type { NextTurn } from '@tikv-client/etcd-server/internal';
 import { costPerTurn, rowCost } from './budget.js';
 import type { KeyView, Span } from './key-view.js';
 
-/** The page of a list that has been read: the number of its keys, and the range that follows it. */
+/** One page of a paginated range read: the number of its keys, and the range that remains after it. */
 export interface Page {
   readonly keys: number;
   readonly rest: Span;
@@ -14,17 +14,18 @@ interface CountedSpan extends Span {
 
 interface KnownCount extends CountedSpan {
   readonly revision: number;
-  /** The range after the page that was read, which the next page of the list requests. */
+  /** The range after the page that was read. The client is expected to request it next. */
   readonly rest: CountedSpan | undefined;
 }
 
-/** The number of paged lists that can be in progress before one has to be counted again. */
+/** The number of paginated range reads whose counts are remembered. An evicted read has to count its range again. */
 const maxKnownCounts = 256;
 const keysPerTurn = costPerTurn / rowCost(0);
 
 /**
- * Counts the keys of ranges. Every page of a list must report the exact count of the rest, and TiKV can only count by
- * scanning. A count is therefore derived from that of an earlier page, so that a list costs one pass in total.
+ * Counts the keys of ranges. Each page of a paginated range read must report the exact number of keys in the remaining
+ * range, and TiKV can only count by scanning. A page's count is therefore derived from an earlier page's count, so that
+ * all pages together cost one counting scan.
  */
 export class RangeCounts {
   /** In order of last use. */
@@ -45,7 +46,10 @@ export class RangeCounts {
   }
 }
 
-/** Returns whether `span` is a later page of an ascending or descending list of `known`. */
+/**
+ * Returns whether the second range can be a later page of a paginated read of `known`, in ascending or descending
+ * order.
+ */
 function isPageOf(known: Span, { start, end }: Span): boolean {
   if (end !== undefined && end <= start) return false;
   if (known.end === end) return known.start <= start;

@@ -10,8 +10,9 @@ export interface ReadHealthDeps {
 }
 
 /**
- * Detects that a front end cannot read a part of its store. A successful read proves nothing about other regions, and a
- * front end that is not ready may get no further request. It therefore repeats a failed read until that succeeds.
+ * Detects that a front end cannot read a part of its store, by repeating a failed read until it succeeds. Later client
+ * reads cannot show recovery: they may go to other regions, and a front end that reports itself as not ready may get
+ * none.
  */
 export class ReadHealth {
   readonly #deps: ReadHealthDeps;
@@ -50,7 +51,10 @@ export class ReadHealth {
     });
   }
 
-  /** It gives up `failingMs` after the last failure of a caller's read, because a read can be too slow on its own. */
+  /**
+   * Repeats a failed read. Gives up `failingMs` after the last failure of a caller's read, because this particular read
+   * may be too slow to ever succeed, even on a healthy cluster.
+   */
   async #repeat(read: () => Promise<unknown>): Promise<void> {
     const { clock, timing } = this.#deps;
     this.#failingSince = this.#lastFailureAt;

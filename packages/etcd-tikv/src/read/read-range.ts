@@ -29,7 +29,7 @@ export interface RangeRead {
   readonly view: KeyView;
   /** The revision for the header. */
   readonly revision: number;
-  /** Counts the keys of a range. Without it, only those that were read are counted. */
+  /** Counts all keys of a range. If it is `undefined`, the response counts only the keys that were scanned. */
   readonly count: ((span: Span, page?: Page) => Promise<number>) | undefined;
   readonly budget: Budget;
   readonly nextTurn: NextTurn;

@@ -2,7 +2,7 @@ import type { Change } from '@tikv-client/etcd-server/internal';
 import type { LogRow } from '../format/log-row.js';
 import { rowCost } from './budget.js';
 
-/** All changes of a batch. */
+/** All changes of a batch: the commands that one TiKV transaction committed. */
 export interface BatchChanges extends LogRow {
   /** For each change, the key's record in the revision before, if the sequencer had it. */
   readonly previous: readonly (Uint8Array | undefined)[];
@@ -17,9 +17,9 @@ export function batchCost({ changes, previous }: BatchChanges): number {
 
 const maxCost = 8 * 1024 * 1024;
 
-/** The latest batches, without gaps. They serve watchers and reads that are slightly behind. */
+/** An in-memory cache of the latest batches, without gaps. It serves watchers and reads that are slightly behind. */
 export class RecentBatches {
-  /** Those before `#first` have been evicted. */
+  /** The entries before the index `#first` have been evicted. */
   #batches: (BatchChanges | undefined)[] = [];
   #first = 0;
   #cost = 0;
@@ -44,14 +44,14 @@ export class RecentBatches {
     this.#cost = 0;
   }
 
-  /** Returns the batch that wrote a revision, if it is here. */
+  /** Returns the batch that wrote a revision, if it is cached. */
   find(revision: number): BatchChanges | undefined {
     const after = firstIndex(this.#first, this.#batches.length, (at) => this.#batches[at]!.baseRevision >= revision);
     const batch = this.#batches[after - 1];
     return batch !== undefined && revision <= batch.changes.at(-1)!.main ? batch : undefined;
   }
 
-  /** Returns the record that a change replaced, if it is here. */
+  /** Returns the record that a change replaced, if it is cached. */
   previousOf({ main, sub }: Change): Uint8Array | undefined {
     const batch = this.find(main);
     if (batch === undefined) return undefined;
@@ -59,7 +59,7 @@ export class RecentBatches {
     return previous[firstIndex(0, changes.length, (at) => changes[at]!.main >= main) + sub];
   }
 
-  /** Like `readLog`. Returns false, without a call of `take`, if the revision `from` is not here. */
+  /** Like `readLog`. Returns false, without calling `take`, if the revision `from` is not cached. */
   read(from: number, to: number, take: (change: Change) => boolean): boolean {
     let batch = this.find(from);
     if (batch === undefined) return false;

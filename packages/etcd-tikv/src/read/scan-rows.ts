@@ -9,9 +9,9 @@ export interface Row {
 }
 
 export interface ScanOptions {
-  /** The first name. @default the table's */
+  /** The name of the first row. @default the start of the table */
   readonly start?: KeyString | undefined;
-  /** The exclusive upper bound. @default the table's */
+  /** The exclusive upper bound. @default the end of the table */
   readonly end?: KeyString | undefined;
   readonly reverse?: boolean | undefined;
   readonly keyOnly?: boolean | undefined;
@@ -28,7 +28,10 @@ export interface ScanOptions {
 /** TiKV limits a scan by rows and not by size, so each page is sized from the rows of the one before. */
 const pageBytes = 2 * 1024 * 1024;
 const maxSmallRows = 4096;
-/** Small values say nothing about those that follow, so only this limit bounds a page of values. */
+/**
+ * The row limit for pages that hold clients' values. Large values can follow small ones, so the previous page's size is
+ * not a safe guide.
+ */
 const maxLargeRows = 100;
 
 /** Reads the rows of a range page by page. No page is empty. */

@@ -31,11 +31,14 @@ export async function readLatest(tikv: TikvAccess): Promise<Pick<RowReader, 'get
 
 /** Begins a transaction on a store. */
 export function beginTransaction(tikv: TikvAccess, { causalConsistency = false } = {}): Promise<Transaction> {
-  // After an async commit, the lock on the head would outlive the response, and the next batch would run into it.
+  // After an async commit, the lock on the store's metadata row would outlive the response, and block the next commit.
   return tikv.begin({ asyncCommit: false, causalConsistency });
 }
 
-/** Runs `work` with a transaction and a snapshot at its start. It is rolled back unless `work` has committed it. */
+/**
+ * Runs `work` with a transaction and a snapshot at its start timestamp. Rolls the transaction back unless `work` has
+ * committed it.
+ */
 export async function withTransaction<Result>(
   tikv: TikvAccess,
   work: (txn: Transaction, reader: RowReader) => Promise<Result>,

@@ -7,8 +7,8 @@ import type { RowReader } from './tikv-access.js';
 const pageRows = 16;
 
 /**
- * Yields the attachments of a lease whose keys a caller may not write. It skips over the ranges that the caller may
- * write, so its cost grows with the caller's permissions and not with the lease.
+ * Yields the keys attached to a lease that a caller may not write. It skips over the ranges that the caller may write,
+ * so its cost grows with the number of the caller's permissions and not with the number of the lease's keys.
  */
 export async function* unwritableKeys(
   reader: RowReader,

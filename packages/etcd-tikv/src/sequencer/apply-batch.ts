@@ -15,7 +15,7 @@ import type { TikvStore } from '../store/tikv-store.js';
 import { Ledger } from './ledger.js';
 
 export interface ApplyBatchDeps {
-  /** It is at the position that the batch follows. */
+  /** The store, in the state just before this batch. */
   readonly store: Pick<TikvStore, 'leases' | 'reader' | 'tables'>;
   readonly layout: Layout;
   readonly random: Random;
@@ -31,16 +31,16 @@ export interface AppliedBatch {
   readonly ledger: Ledger;
   /** The changed lease rows. `undefined` marks a revoked lease. */
   readonly leases: ReadonlyMap<bigint, LeaseRow | undefined>;
-  /** The small tables, if they changed. */
+  /** The users, roles, alarms and other tables that every front end holds in memory, if they changed. */
   readonly tables: SmallTables | undefined;
 }
 
 export const secretBytes = 32;
 
 /**
- * Loads what the commands can touch from `reader`, and applies them in order. `costs` receives the memory that each
- * has loaded, also if the batch is too large.
- * @throws OverLimitError if together they exceed `maxCommandBytes`
+ * Loads what the commands can touch from `reader`, and applies the commands in order. `costs` receives the bytes that
+ * each command has loaded, even if the batch turns out to be too large.
+ * @throws OverLimitError if the commands together exceed `maxCommandBytes`
  */
 export async function applyBatch(
   { store, layout, random, nextTurn, maxCommandBytes }: ApplyBatchDeps,
@@ -56,7 +56,8 @@ export async function applyBatch(
   const tables = mayChangeTables ? new SmallTables(store.tables.rows) : store.tables;
 
   const budget = new Budget('command', maxCommandBytes);
-  // A lease is limited when keys are attached to it, and its revocation must never be rejected.
+  // A command that loads only one lease's keys is exempt from the limit, because a revocation must never be rejected.
+  // The size of a lease is limited when keys are attached to it instead.
   const isLeaseExempt = commands.length === 1 && new Set(footprints[0]!.leasesWithKeys).size === 1;
   const keys = await loadKeys(reader, layout, footprints, (cost, at, source) => {
     if (source === 'lease' && isLeaseExempt) return;
@@ -66,7 +67,8 @@ export async function applyBatch(
   await loadUnwritableKeys(reader, layout, { auth: store.tables.auth, checks: leaseChecks }, keys);
   const leaseIds = new Set(footprints.flatMap((footprint) => footprint.leases));
   for (const { lease } of keys.values()) if (lease !== 0n) leaseIds.add(lease);
-  // All writes wait for a range at an old revision, so the rows that it only passes over count too.
+  // A range read at an old revision blocks all writes, so rows that it scans but does not return count towards the
+  // limit too.
   const limits = { budget, nextTurn: async () => budget.charge(costPerTurn) };
   const turns = new TurnBudget(nextTurn);
   const state = await partialState(
@@ -90,7 +92,7 @@ export async function applyBatch(
       const result = overLimit ?? applyCommand(command, context);
       results.push(result instanceof Promise ? await result : result);
     } catch (error) {
-      // Only a refusal is known to have left the state unchanged.
+      // Only a `Refusal` (an etcd error for the client) is known to have left the state unchanged.
       if (!(error instanceof Refusal)) throw error;
       results.push(error);
     }

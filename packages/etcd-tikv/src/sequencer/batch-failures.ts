@@ -1,27 +1,31 @@
 import type { Timing } from './timing.js';
 
 /**
- * Measures the time that a sequencer has lost to failed batches. A heartbeat writes only the head, so its success proves
- * nothing about the regions that a write needs. A write that succeeds proves nothing about the regions of other keys.
+ * Measures the time that a sequencer has lost to failed batches (TiKV transactions). One success does not reset the
+ * total: a heartbeat writes only the store's metadata row, and a successful write proves nothing about the regions of
+ * other keys.
  */
 export class BatchFailures {
   readonly #timing: Timing;
-  /** The failures since the last commit that showed that they are over. */
+  /** The current run of failures. If it includes client commands, only a commit that changes data ends it. */
   #streak: { since: number; hasCommands: boolean } | undefined;
   #failedAt = -Infinity;
-  /** The length of the earlier streaks. A quiet period of `failingMs` resets it. */
+  /** The total duration of the earlier runs of failures. A period of `failingMs` without a failure resets it. */
   #earlierMs = 0;
 
   constructor(timing: Timing) {
     this.#timing = timing;
   }
 
-  /** Whether another front end should get a chance. */
+  /** Whether batches have failed for so long that another front end should become the sequencer. */
   get isExhausted(): boolean {
     return this.#earlierMs + this.#streakMs >= this.#timing.failingMs;
   }
 
-  /** Whether writes are failing now. It wears off, because a front end that is not ready may get no further write. */
+  /**
+   * Whether writes are failing now. This becomes false some time after the last failure, because a front end that
+   * reports itself as not ready may get no further write to show that it has recovered.
+   */
   isFailing(now: number): boolean {
     const { requestMs, stallMs } = this.#timing;
     return this.#streakMs >= stallMs && now - this.#failedAt < 2 * requestMs;

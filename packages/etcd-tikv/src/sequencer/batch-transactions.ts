@@ -43,7 +43,10 @@ export class BatchTransactions {
     return undefined;
   }
 
-  /** The head orders the batches, so a one-phase commit needs no second timestamp. */
+  /**
+   * Every batch writes the store's metadata row, which orders the batches. Causal consistency is therefore enough, and
+   * a one-phase commit needs no second timestamp from PD.
+   */
   #begin(): Promise<Transaction> {
     return beginTransaction(this.#tikv, { causalConsistency: true });
   }

@@ -36,8 +36,9 @@ const staleBarrierMs = 24 * 3_600_000;
 const rowsPerDelete = 1024;
 
 /**
- * Makes TiKV keep exactly the uncompacted history. It holds a GC barrier at the oldest snapshot that a read can need,
- * and deletes the log rows before it. Both follow from a committed position, so a former sequencer does no harm.
+ * Makes TiKV keep the store's uncompacted history, and lets it drop the rest. It holds a GC barrier at the oldest
+ * snapshot that a read can need, and deletes the change-log rows before that snapshot. Both are computed from committed
+ * state, so a replaced sequencer that still runs this does no harm.
  */
 export class HistoryKeeper {
   readonly #deps: HistoryKeeperDeps;
@@ -52,7 +53,7 @@ export class HistoryKeeper {
     this.#trimmedTo = deps.layout.log.keyOf('');
   }
 
-  /** Runs a round now, and periodically from then on. */
+  /** Updates the barrier and trims the log now, and periodically from then on. */
   wake(): void {
     void this.#rounds.next();
   }
@@ -99,7 +100,10 @@ export class HistoryKeeper {
     return this.#trim(layout.log.keyOf(logName(Math.min(oldest, baseRevision + 1), 0)));
   }
 
-  /** Compacts to the revision that the head had one retention ago. That needs no state, so restarts do not delay it. */
+  /**
+   * Compacts to the revision that the store had `retentionMs` ago. That revision is read from a TiKV snapshot and not
+   * remembered, so restarts do not delay compaction.
+   */
   async #applyRetention({ compactRevision, readTs }: Position, barrier: bigint): Promise<void> {
     const { compact, layout, logger, retentionMs, tikv } = this.#deps;
     const heldMs = Number((readTs - barrier) >> logicalBits);
@@ -114,7 +118,10 @@ export class HistoryKeeper {
     }
   }
 
-  /** Deletes transactionally, so that the snapshots of earlier positions keep the rows. */
+  /**
+   * Deletes log rows before `end`, and returns whether more may remain. It uses a transaction, so that reads at earlier
+   * timestamps still see the rows.
+   */
   #trim(end: Uint8Array): Promise<boolean> {
     return withTransaction(this.#deps.tikv, async (txn, reader) => {
       const rows = await reader.scan({ start: this.#trimmedTo, end }, { keyOnly: true, limit: rowsPerDelete });

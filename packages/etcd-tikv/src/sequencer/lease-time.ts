@@ -1,8 +1,9 @@
 import type { Clock } from '@tikv-client/runtime';
 
 /**
- * The time against which leases expire. A renewal needs a confirmation from TiKV, so this time stops while
- * there is none. An outage of any length costs a lease at most `slackMs`.
+ * The clock against which leases expire. A lease can be renewed only while TiKV confirms that this front end is the
+ * sequencer, so the clock stops `slackMs` after the last confirmation. An outage of any length therefore takes at most
+ * `slackMs` from a lease's TTL.
  */
 export class LeaseTime {
   readonly #clock: Pick<Clock, 'monotonic'>;

@@ -69,10 +69,10 @@ export class Ledger implements ApplyEvents {
     if (user === undefined) this.hasRevokedTokens = true;
   }
 
-  /** The head records the compaction. */
+  /** Does nothing, because the compact revision is stored in the store's metadata row. */
   compacted(): void {}
 
-  /** Tokens are signed, and no command issues one. */
+  /** Does nothing, because this store uses signed tokens, which no command issues. */
   assigned(): void {}
 
   /** Returns a lease whose revocation would cost more than `maxCost` after these puts. */

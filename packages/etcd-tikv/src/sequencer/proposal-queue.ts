@@ -74,8 +74,8 @@ export class ProposalQueue {
   }
 
   /**
-   * Puts back, in two parts, a batch that cannot be applied as a whole. If one command has loaded most of its rows,
-   * that one runs alone and last.
+   * Puts back, in two parts, a batch that cannot be applied as a whole. If one command accounts for more than half of
+   * `costs` (the bytes loaded), that command runs alone and last.
    */
   split(batch: readonly Queued[], costs: readonly number[]): void {
     const total = costs.reduce((sum, cost) => sum + cost, 0);

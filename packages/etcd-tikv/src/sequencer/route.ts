@@ -12,8 +12,8 @@ export interface Route {
   readonly ended: Promise<void>;
   submit(proposal: Proposal): void;
   /**
-   * Resolves when this front end has adopted every write that was acknowledged before the call. Rejects only if the
-   * route ends first.
+   * Resolves when this front end's view of the store includes every write that was acknowledged before the call.
+   * Rejects only if the route ends first.
    */
   confirm(): Promise<void>;
 }

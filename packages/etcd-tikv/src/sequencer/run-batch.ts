@@ -44,10 +44,16 @@ export interface FinishedBatch extends AppliedBatch {
   readonly commitTs: bigint | undefined;
 }
 
-/** The error for a head that another front end has written. */
+/**
+ * The error for a head (the store's metadata row) that differs from the one that this sequencer last saw, usually
+ * because another front end has taken over.
+ */
 export class FencedError extends Error {
   override readonly name = 'FencedError';
-  /** Whether the head is the next one of this epoch. A commit that was reported as failed must then have succeeded. */
+  /**
+   * Whether the stored head is the next batch of this sequencer's own epoch. A commit that was reported as failed must
+   * then have succeeded.
+   */
   readonly isOwnCommit: boolean;
 
   constructor(isOwnCommit: boolean) {
@@ -77,9 +83,10 @@ export async function runBatch(
   };
   const run = async (txn: Transaction, reader: RowReader): Promise<FinishedBatch> => {
     attempt.signal.throwIfAborted();
-    // The last commit can be ahead of PD, and this transaction would not see it.
+    // The last commit timestamp can be ahead of PD's clock, and this transaction would then not see that commit.
     if (txn.startTs < before.readTs) throw new FutureTimestampError(before.readTs, txn.startTs);
-    // Both run to their end, so that rows which a newer sequencer wrote cannot be blamed on a command.
+    // Wait for both, and report a takeover first: an error caused by a newer sequencer's rows must not be blamed on a
+    // command.
     const [fence, applying] = await Promise.allSettled([
       checkHead(reader),
       applyBatch(deps, reader, attempt.commands, attempt.costs),
@@ -89,13 +96,15 @@ export async function runBatch(
     const batch = applying.value;
     const { startTs } = txn;
     if (!attempt.isHeartbeat && !hasEffect(batch, before)) {
-      // A takeover between the start of the transaction and the arrival of the commands would show only in a commit.
+      // The transaction may have started before the commands arrived. Without a commit, only a fresh read of the head
+      // reveals a takeover in between.
       if (isEarly) await checkHead(await readLatest(tikv));
       return { ...batch, startTs, commitTs: undefined };
     }
     await writeBatch(txn, layout, batch, before, new TurnBudget(deps.nextTurn));
     attempt.signal.throwIfAborted();
-    // A one-phase commit usually gets a timestamp below the one that PD issues in the meantime.
+    // Open the next transaction now. A one-phase commit usually gets a timestamp below the one that PD issues
+    // meanwhile, so that transaction will see this commit.
     transactions.prepare(startTs);
     attempt.mayCommit = true;
     try {
@@ -115,7 +124,10 @@ export async function runBatch(
   }
 }
 
-/** Commits. After a lost response it waits for the outcome, because reading the head could pass a live lock. */
+/**
+ * Commits. After a lost response it waits for the transaction's outcome. Reading the head would not settle it, because
+ * a read can bypass the lock of a transaction that is still committing.
+ */
 async function commit(
   { clock, logger, timing }: RunBatchDeps,
   txn: Transaction,

@@ -43,7 +43,10 @@ export interface SequencerDeps extends RunBatchDeps {
   readonly onStop: () => void;
 }
 
-/** The front end that executes all writes of one epoch, one batch at a time. */
+/**
+ * The front end that executes all writes of one epoch (the period between two takeovers). It commits them in batches,
+ * one TiKV transaction at a time.
+ */
 export class Sequencer implements Route {
   readonly owner: Owner;
   readonly ended: Promise<void>;
@@ -67,7 +70,7 @@ export class Sequencer implements Route {
   /** The start of the running batch, if its commit has got no response. */
   #undeterminedSince: number | undefined;
 
-  /** Moves the store to the term's position and starts serving. */
+  /** Moves the store to the state that the takeover committed, and starts serving. */
   constructor(deps: SequencerDeps, { position, owner, tables, leases }: Term) {
     const { clock, meter, store } = deps;
     this.#deps = deps;
@@ -238,7 +241,7 @@ export class Sequencer implements Route {
       if (this.#undeterminedSince !== undefined) {
         this.#failures.failed(this.#undeterminedSince, clock.monotonic(), this.#running!.batch.length > 0);
       }
-      // Another front end may reach the stores that this one cannot.
+      // Step down, because another front end may reach the TiKV stores that this one cannot.
       if (this.isExhausted) this.stop('batches keep failing');
       else this.#ownership.probe();
       if (!this.isOpen) return;
@@ -247,7 +250,7 @@ export class Sequencer implements Route {
     });
   }
 
-  /** Its outcome needs no handling, because the next round of the history keeper checks again. */
+  /** Submits a compaction. Its outcome is ignored, because the history keeper checks again in its next round. */
   #compact(revision: number): void {
     const request = { revision: BigInt(revision), physical: false };
     const data = encodeCommand({ kind: 'compact', request, caller: anonymous });

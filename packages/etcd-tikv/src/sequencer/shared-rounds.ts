@@ -1,4 +1,4 @@
-/** Runs a check one at a time. All callers that arrive during one round share the next. */
+/** Runs an async function without overlap. All callers that arrive during one run (a round) share the next run. */
 export class SharedRounds {
   readonly #run: () => Promise<void>;
   #running: Promise<unknown> = Promise.resolve();

@@ -34,7 +34,7 @@ export interface OpeningDeps extends TakeoverDeps {
   readonly keyHistory: (key: Uint8Array) => Promise<KeyHistory>;
 }
 
-/** The head and the owner of a store, read together. */
+/** A store's head (its metadata row) and owner (the row that names the sequencer), read from one snapshot. */
 export interface Ownership {
   readonly head: Head;
   readonly owner: Owner;
@@ -83,7 +83,7 @@ export function takeOver(
     // A restored store can have the batch number of the one that it replaced.
     if (!isDeepStrictEqual(stored && decodeHead(stored), seen)) return undefined;
     if (seen === undefined && mustExist) throw missing(layout);
-    // Everything is loaded before the commit, because from then on the head has to keep moving.
+    // Load everything before the commit. After it, the other front ends take over unless the head keeps changing.
     const tables = new SmallTables(await loadSmallRows(reader, layout));
     const leases = await loadLeases(reader, layout);
     if (seen === undefined) tables.setTokenSecret(random.bytes(secretBytes));
@@ -109,7 +109,7 @@ export function takeOver(
   });
 }
 
-/** Ends an epoch, so that the front end `heir`, or any one for 0, takes over without waiting. */
+/** Ends an epoch, so that the front end `heir` takes over without waiting. If `heir` is 0, any front end may. */
 export function release({ tikv, layout }: TakeoverDeps, epoch: bigint, heir: bigint): Promise<void> {
   return withTransaction(tikv, async (txn, reader) => {
     const stored = await reader.get(layout.head);
@@ -170,7 +170,10 @@ async function hasHistory(deps: OpeningDeps, reader: RowReader, head: Head): Pro
   return false;
 }
 
-/** A restore rewrites every row. So if the oldest log row is still the one that its batch wrote, all later ones are too. */
+/**
+ * Returns whether the history after the revision `oldest` can still be read. A restore rewrites every row, so if the
+ * oldest log row is still the version that its batch wrote, all later rows are too.
+ */
 async function isReadable(
   { keyHistory, layout, tikv }: OpeningDeps,
   reader: RowReader,

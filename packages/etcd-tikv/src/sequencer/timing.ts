@@ -4,7 +4,10 @@ export interface Timing {
   readonly heartbeatMs: number;
   /** How often a sequencer checks that it still owns the store, and pings the other front ends. */
   readonly probeMs: number;
-  /** How long a head, a stream or a sequencer's checks may make no progress before a takeover or a step-down. */
+  /**
+   * How long the sequencer's commits, a peer stream or the sequencer's ownership checks may make no progress. After
+   * that, a follower takes over, the stream is closed, or the sequencer steps down.
+   */
   readonly stallMs: number;
   /** How long a sequencer's batches may keep failing before it steps down. */
   readonly failingMs: number;
@@ -14,7 +17,9 @@ export interface Timing {
   readonly requestMs: number;
   /** How long a front end that has disconnected stays in the member list. */
   readonly absentMs: number;
-  /** How long the complaint of a front end that is cut off from the sequencer counts without being renewed. */
+  /**
+   * How long a front end's report that it cannot reach the sequencer (a complaint) stays valid without being renewed.
+   */
   readonly complaintMs: number;
   /** How long a front end that had to give up the sequencer's role lets the others go first. */
   readonly backoffMs: number;

@@ -17,11 +17,14 @@ const logBytesPerRecord = 32;
 /** Returns whether a batch has anything to commit. */
 export function hasEffect({ head, leases, ledger, tables }: AppliedBatch, before: Head): boolean {
   const isCompacted = head.compactRevision !== before.compactRevision;
-  // A lease that is revoked and granted again may have the same row, and must still be timed from the start.
+  // Lease events count too: a lease that is revoked and granted again may have the same row, but its TTL must restart.
   return ledger.changes.length + ledger.leaseEvents.length + leases.size > 0 || tables !== undefined || isCompacted;
 }
 
-/** Adds the rows of a batch to its transaction. `before` is the head that the transaction has read. */
+/**
+ * Adds the rows of a batch to its transaction. `before` is the head (the store's metadata row) that the transaction has
+ * read.
+ */
 export async function writeBatch(
   txn: Writes,
   layout: Layout,
@@ -52,7 +55,7 @@ export async function writeBatch(
   if (tables !== undefined) writeTables(txn, layout, tables);
 }
 
-/** Adds the changed rows of the small tables to a transaction. */
+/** Adds the changed users, roles, alarms and other `SmallTables` rows to a transaction. */
 export function writeTables(txn: Writes, { small }: Layout, { changed, rows }: SmallTables): void {
   for (const name of changed) write(txn, small.keyOf(name), rows.get(name));
 }

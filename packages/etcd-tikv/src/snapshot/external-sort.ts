@@ -142,7 +142,10 @@ function byName(a: Row, b: Row): number {
   return a.name < b.name ? -1 : Number(a.name > b.name);
 }
 
-/** Keeps `runs` in descending order. Of equal names, that of the earlier run is read first. */
+/**
+ * Inserts a run, keeping `runs` in descending order of their current row's name. For equal names, the row of the
+ * earlier run is read first.
+ */
 function insert(runs: RunReader[], run: RunReader): void {
   let [low, high] = [0, runs.length];
   while (low < high) {

@@ -31,7 +31,7 @@ export interface RestoreProgress {
 
 /** The options of `restoreStore`. */
 export interface RestoreOptions {
-  /** The limit of the front ends that will serve the store. */
+  /** The `maxCommandBytes` of the front ends that will serve the store. It limits the keys of one lease. */
   readonly maxCommandBytes: number;
   /** The amount to add to the revision. @default 0 */
   readonly bump?: number | undefined;
@@ -49,8 +49,9 @@ export interface Restored extends Pick<RestoredRows, 'alarmCount' | 'leaseCount'
 const maxTransaction = { rows: 4096, bytes: 2 * 1024 * 1024 };
 
 /**
- * Loads a snapshot into a new store, compacted at its revision. The prefix must be empty, or hold an unfinished restore,
- * which is discarded. The owner row is written last, and no front end serves a store without it.
+ * Loads a snapshot into a new store, compacted at its revision. The store's key prefix must be empty, or hold an
+ * unfinished restore, which is discarded. The owner row, which names the sequencer, is written last, and no front end
+ * serves a store without that row.
  */
 export async function restoreStore(
   deps: RestoreDeps,
@@ -95,7 +96,10 @@ export async function restoreStore(
   }
 }
 
-/** The writes of one restore. Each transaction reads and rewrites the marker, so a later restore fences this one. */
+/**
+ * The writes of one restore. Each transaction reads and rewrites the marker row, which holds the restore's ID, so a
+ * later restore fences this one.
+ */
 class RestoreRun {
   readonly #deps: RestoreDeps;
   readonly #id: Buffer;
@@ -107,7 +111,10 @@ class RestoreRun {
     this.#signal = signal;
   }
 
-  /** Writes the marker and the head. A front end that creates the store at the same time conflicts on the head. */
+  /**
+   * Writes the marker row and the head (the store's metadata row). A front end that creates the store at the same time
+   * conflicts on the head.
+   */
   static claim(deps: RestoreDeps, head: Head, signal: AbortSignal | undefined): Promise<RestoreRun> {
     const { layout, random, tikv } = deps;
     return withTransaction(tikv, async (txn, reader) => {

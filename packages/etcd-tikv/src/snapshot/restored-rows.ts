@@ -112,7 +112,10 @@ export class RestoredRows {
     throw new Error(["the snapshot exceeds the store's limits, and nothing was written:", ...problems].join('\n  '));
   }
 
-  /** Iterates over the rows of the live keys, the leases and the small tables. `onProgress` gets the number of keys so far. */
+  /**
+   * Iterates over the rows of the live keys, leases, users, roles and alarms. `onProgress` gets the number of keys so
+   * far.
+   */
   async *rows(onProgress: (count: number) => void): AsyncGenerator<readonly TikvRow[]> {
     const layout = this.#layout;
     let count = 0;

@@ -71,7 +71,7 @@ export async function saveStore(
     };
     await addRecords(records, deps, scan, head);
     const others = await otherPairs(deps, scan, head);
-    // A collector that ignores holds may have removed versions without failing a read.
+    // A garbage collector that ignores service safe points may have removed versions without failing a read.
     await admin.checkHistory(readTs);
     return {
       async *pairs() {
@@ -113,7 +113,7 @@ async function addRecords(records: ExternalSort, { layout }: SaveDeps, scan: Sca
   }
 }
 
-/** Numbers the records of each revision. */
+/** Converts the sorted records to snapshot pairs, assigning sub-revisions within each revision. */
 async function* recordPairs(records: ExternalSort): AsyncGenerator<readonly StoredPair[]> {
   let [last, sub] = ['', 0];
   for await (const rows of records.sorted()) {

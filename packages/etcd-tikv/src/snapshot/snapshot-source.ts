@@ -27,7 +27,8 @@ export function snapshotSource(
     try {
       const { batch, clusterId } = store.position;
       const found = await readOwnership(deps);
-      // The caller was authorized by the store that this front end serves.
+      // The caller was authorized against the store that this front end serves, so do not send a store that has
+      // replaced it.
       if (found?.head.clusterId !== clusterId || found.head.batch < batch) {
         throw new Error(`the store ${JSON.stringify(layout.name)} was deleted or restored`);
       }

@@ -23,7 +23,10 @@ export function liveKey(record: Uint8Array): LiveKey {
   return { record, bytes: record.length, lease: readRecordFields(record).lease };
 }
 
-/** Accounts for the memory of rows that a footprint has loaded. It throws to end the load. */
+/**
+ * Accounts for the memory of the rows loaded for one footprint (the keys and leases that a command can touch), given by
+ * its index. It throws to end the load.
+ */
 export type Charge = (cost: number, footprint: number, source: 'key' | 'range' | 'lease') => void;
 
 /** The number of requests to TiKV that one load has in flight. */
@@ -39,7 +42,7 @@ export async function loadKeys(
 ): Promise<Map<KeyString, LiveKey>> {
   const view = new KeyView(reader, layout);
   const loaded = new Map<KeyString, LiveKey>();
-  // Each is read once, and charged for every use, because each use can put it into a response.
+  // Each key or range is read once, but charged for every use, because each use can put it into a response.
   const keyUses = new Uses<KeyString>();
   const spanUses = new Uses<Span>();
   const leaseUses = new Uses<bigint>();
@@ -84,8 +87,8 @@ export async function loadKeys(
 }
 
 /**
- * Adds to `loaded`, for each check, a key of the lease that the caller may not write, if there is one. It passes over
- * keys that are loaded already, because an earlier command of the batch may detach those.
+ * Adds to `loaded`, for each check, a key of the lease that the caller may not write, if there is one. It skips keys
+ * whose records are loaded already, because an earlier command of the batch may detach those keys from the lease.
  */
 export function loadUnwritableKeys(
   reader: RowReader,
@@ -103,7 +106,7 @@ export function loadUnwritableKeys(
   return runAll(checks.map((check) => () => read(check)));
 }
 
-/** Something to read, and the footprints that name it, once for each time that they do. */
+/** A key, range or lease to read. `users` has the index of each footprint that names it, once per mention. */
 interface Use<Item> {
   readonly item: Item;
   readonly users: number[];

@@ -29,7 +29,9 @@ export interface LoadedRows {
   readonly readElsewhere: ExternalRanges;
 }
 
-/** The changes are taken from the events and the final state instead. */
+/**
+ * A sink that drops writes. The sequencer derives its TiKV writes from the apply events and the final state instead.
+ */
 const discard: WriteSink = { put: () => undefined, delete: () => undefined };
 
 function notLoaded(): never {
@@ -50,7 +52,7 @@ export async function partialState(
   const keys = new KeyValueStore(new KeyIndex(), records, leases);
   keys.revision = head.revision;
   keys.compactRevision = head.compactRevision;
-  /** TiKV does not keep a record's place within its revision, and any distinct number will do. */
+  /** The next sub-revision of each revision. The rows do not store sub-revisions, and any distinct numbers will do. */
   const nextSub = new Map<number, number>();
   for (const [key, { record, bytes, lease }] of loaded) {
     const { created, modified: main, version } = record === undefined ? unread : readRecordFields(record);

@@ -11,9 +11,11 @@ export interface LeaseCheck {
 export interface BatchPlan {
   /** One for each command. */
   readonly footprints: readonly Footprint[];
-  /** Without duplicates, and without the leases whose keys a footprint loads. */
+  /** Without duplicates, and without the leases whose keys are all loaded anyway. */
   readonly leaseChecks: readonly LeaseCheck[];
-  /** Whether the batch must work on a copy of the small tables. */
+  /**
+   * Whether a command may change users, roles, alarms or the like. The batch must then work on a copy of `SmallTables`.
+   */
   readonly mayChangeTables: boolean;
 }
 
@@ -24,13 +26,15 @@ export function planBatch(commands: readonly Command[], auth: AuthTable, isExter
   const mayChangeRoles = changing.some(({ caller }) => auth.isAdmin(caller));
   const checks = new Map<string, LeaseCheck>();
   const footprints = commands.map((command, at) => {
-    // Applying rejects it before it looks at any key. Loading would let any client stall writes, and learn a range's size.
+    // A denied command is rejected before it reads any key, so load nothing for it. Loading would let any client stall
+    // writes, and learn a range's size.
     if (!mayChangeRoles && auth.enabled && isDenied(command, auth)) return new Footprint();
     const footprint = declared[at]!;
     const { caller } = command;
     for (const { lease } of footprint.puts) {
       if (lease === 0n) continue;
-      // The permissions that will apply are not known yet.
+      // If the batch may change roles, the permissions that will apply are not known yet, so load all keys of the
+      // lease.
       if (mayChangeRoles) footprint.leasesWithKeys.push(lease);
       else if (!auth.isAdmin(caller)) checks.set(`${lease} ${caller.user}`, { lease, caller });
     }

@@ -2,7 +2,7 @@ import { AlarmTable, AuthTable, DowngradeTarget, keyFromString, keyToString } fr
 import type { KeyString, WriteSink } from '@tikv-client/etcd-server/internal';
 import { tokenSecretName } from '../format/layout.js';
 
-/** The stored form of the small tables. */
+/** The stored form of `SmallTables`: the value of each row, by name. */
 export type SmallRows = ReadonlyMap<KeyString, Uint8Array>;
 
 /** The first byte of a row's name, by the column family that `EtcdStore` keeps it in. */
@@ -28,7 +28,7 @@ export class SmallTables {
     this.load(rows);
   }
 
-  /** The rows. A `load` replaces the map, and does not change it. */
+  /** The rows. `load` creates a new map, and leaves a map that was returned earlier unchanged. */
   get rows(): SmallRows {
     return this.#rows;
   }

@@ -17,13 +17,13 @@ const maxRemembered = 100_000;
 const tokenPattern = /^(([\w-]*)\.(\d{1,15})\.(\d{1,15}))\.([\w-]{43})$/;
 
 /**
- * Tokens that behave like etcd's simple ones, and that every front end accepts without having seen them issued. The
- * signature covers the user's password hash, so a new password or a deleted user invalidates them. Each front end
+ * Auth tokens that behave like etcd's simple tokens, and that every front end accepts without having seen them issued.
+ * The signature covers the user's password hash, so a new password or a deleted user invalidates them. Each front end
  * restarts a token's TTL when it is used there.
  */
 export class StoreTokens implements SignedTokens {
   readonly #deps: StoreTokensDeps;
-  /** By signature, in order of last use. */
+  /** The time of each token's last use, by signature, least recently used first. */
   readonly #lastUse = new Map<string, number>();
 
   constructor(deps: StoreTokensDeps) {

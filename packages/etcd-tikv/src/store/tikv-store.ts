@@ -70,8 +70,8 @@ const unknown: Position = {
 };
 
 /**
- * A front end's view of a store in TiKV. It moves only to positions that a sequencer has published, and never back.
- * Its memory does not depend on the number of keys.
+ * A front end's view of a store in TiKV. It moves only to positions (committed states) that a sequencer has published,
+ * and never back. Its memory does not depend on the number of keys.
  */
 export class TikvStore implements ServedStore {
   readonly tables = new SmallTables();
@@ -103,7 +103,8 @@ export class TikvStore implements ServedStore {
       auth,
       alarms,
       downgrade,
-      // Only writes check the keys of a lease this way, and the sequencer checks those.
+      // The keys of a lease are not needed here: only writes check them through this object, and the sequencer checks
+      // writes separately.
       permission: new PermissionCheck(auth, { keysOf: () => [] }),
     };
   }
@@ -231,7 +232,10 @@ export class TikvStore implements ServedStore {
   /** There is no file to rewrite. */
   async defragment(): Promise<void> {}
 
-  /** Loads only the conditions and single keys. Ranges are read as they are outside a transaction. */
+  /**
+   * Runs a read-only transaction. It preloads only the keys of the comparisons and of single-key reads. Ranges and old
+   * revisions are read in the same way as outside a transaction.
+   */
   async #readTxn(reader: PositionReader, request: etcdserverpb.TxnRequest, limits: ReadLimits): Promise<StoredTxn> {
     const isExternal = ({ rangeEnd, revision }: etcdserverpb.RangeRequest): boolean =>
       rangeEnd.length > 0 || revision > 0n;

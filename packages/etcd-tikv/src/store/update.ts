@@ -7,6 +7,6 @@ export interface Update {
   readonly position: Position;
   /** The changes that led to the position. Without them, a front end that is behind reads the log in TiKV. */
   readonly batch?: BatchChanges | undefined;
-  /** The small tables, unless the receiver has them already. */
+  /** The users, roles, alarms and other `SmallTables` rows, unless the receiver has them already. */
   readonly tables?: SmallRows | undefined;
 }
