@@ -12,9 +12,9 @@ export interface FileFlags {
 
 /** The ways to read one file. Each throws `FlagError` if the file is invalid when read that way. */
 export interface FileReadings {
-  /** With the file's own spaces, as etcd reads it. */
+  /** The file as written, with any Unicode spaces kept, as etcd reads it. */
   readonly exact: () => FileFlags;
-  /** The file with Unicode spaces, which copying from a web page leaves, replaced by plain ones. */
+  /** The file with its Unicode spaces replaced by ASCII spaces. Text copied from a web page often contains them. */
   readonly repaired: () => FileFlags;
   /** As release 0.2 read it: UTF-8 with invalid bytes replaced, only lower-case keys, and no `socket-options`. */
   readonly earlier: () => FileFlags;
@@ -94,7 +94,7 @@ export function flagsOfFile(text: string, keys: KeySet = 'all keys', table: Flag
   const warn = (warning: string): void => void warnings.push(`the configuration file ${warning}`);
 
   const takeAll = (section: Readonly<Record<string, unknown>>, sectionName?: string): void => {
-    // Where a key is also given in lower case, that one wins, as in etcd.
+    // If a key is given in several spellings, the lower-case spelling wins, as in etcd.
     const isLower = (key: string): number => Number(key === key.toLowerCase());
     for (const [written, value] of Object.entries(section).toSorted(([a], [b]) => isLower(a) - isLower(b))) {
       const key = keys === 'all keys' ? written.toLowerCase() : written;

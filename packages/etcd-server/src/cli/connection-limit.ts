@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 
-/** File descriptors reserved for the member's data, log and peers. etcd reserves the same number. */
+/** File descriptors reserved for the member's data files, WAL and peer connections. etcd reserves the same number. */
 const reserved = 150;
 
 /**

@@ -303,7 +303,7 @@ export const flagGroups = {
   Deprecated: deprecated,
 } as const;
 
-/** The server's flags. Those that etcd has too keep its names. */
+/** The server's flags. A flag that etcd also has uses etcd's name. */
 export const flags = {
   ...member,
   ...storage,

@@ -14,8 +14,8 @@ export type ParseReading<Name extends string> = (
 ) => GivenFlags<Name> | FlagError;
 
 /**
- * Reads the settings of a server command: those of the configuration file if one is named, and otherwise the flags and
- * environment variables. `choose` selects among the readings of the file.
+ * Reads the settings of a server command: from the configuration file if one is named, and otherwise from the flags and
+ * environment variables. `choose` selects among the ways to parse the file (see `FileReadings`).
  * @throws FlagError
  */
 export async function readFlagsOf<Name extends string>(

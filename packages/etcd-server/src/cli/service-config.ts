@@ -28,7 +28,7 @@ export function maxRequestBytesOf(values: GivenFlags['values']): number {
   return Math.min(Number(values['max-request-bytes']), 2 ** 31 - 1);
 }
 
-/** @throws FlagError if it is longer than etcd allows */
+/** @throws FlagError if the election timeout is longer than etcd allows */
 export function checkElectionTimeout(electionMs: number): void {
   if (electionMs > 50_000)
     throw new FlagError(`--election-timeout[${electionMs}ms] is too long, and should be set less than 50000ms`);

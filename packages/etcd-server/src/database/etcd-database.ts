@@ -73,11 +73,14 @@ export class EtcdDatabase {
     yield Buffer.concat(parts);
   }
 
-  /** Iterates over the same contents as pairs: the records in revision order, then the other families, and last the status. */
+  /**
+   * Iterates over the same contents as `chunks`, as key-value pairs: the key history in revision order, then leases,
+   * alarms and auth data, and last the store's counters (`StoreStatus`).
+   */
   async *pairs(): AsyncGenerator<readonly StoredPair[]> {
     // The revision of an empty store.
     let revision = 1;
-    // Both stores use the same record format.
+    // etcd and this store both keep each revision of a key as an encoded `mvccpb.KeyValue`, so it needs no conversion.
     for await (const pairs of this.#file.pairs('key')) {
       for (const { key } of pairs) {
         const main = key.length < 17 ? Infinity : decodeRevisionKey(key).main;

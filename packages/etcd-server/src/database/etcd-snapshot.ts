@@ -12,7 +12,8 @@ const noBytes = new Uint8Array();
 
 /**
  * Serializes the store as an etcd database, so that `etcdutl` can inspect and restore a backup. Call `size` before
- * `chunks`. It makes a full pass over the data, because the meta pages at the start point to the last page.
+ * `chunks`. `size` makes a full pass over the data, because the meta pages at the start of the file point to its last
+ * page.
  */
 export class EtcdSnapshot {
   readonly #store: Pick<StoreSnapshot, 'close' | 'pairs'>;
@@ -79,7 +80,8 @@ export class EtcdSnapshot {
     const index = Buffer.alloc(8);
     index.writeBigUInt64BE(appliedIndex);
     add('meta', Buffer.from('consistent_index'), index);
-    // Mark it as scheduled, not finished. Compacted records may remain, and etcd then removes them at startup.
+    // Mark the compaction as scheduled, not finished. Compacted records may remain, and etcd then removes them at
+    // startup.
     if (compactRevision > 0) add('meta', Buffer.from('scheduledCompactRev'), revisionKey(compactRevision, 0, false));
     add('meta', Buffer.from('storageVersion'), Buffer.from(this.#storageVersion));
   }

@@ -4,7 +4,7 @@ import type { Field } from './message-fields.js';
 
 /** Messages of up to this many bytes are converted in one step, which takes negligible time. */
 export const shortBytes = 64 * 1024;
-/** The number of characters at which a piece is emitted. */
+/** The number of characters at which the accumulated JSON text is yielded as a piece. */
 export const pieceLength = 64 * 1024;
 /** The bytes that are base64-encoded into one piece. It is a multiple of 3, so pieces need no padding. */
 const bytesPerPiece = 48 * 1024;

@@ -45,7 +45,8 @@ export class StreamResponses implements ServerStream {
   }
 
   /**
-   * Waits for the first response, because a call that fails before it gets an HTTP error status.
+   * Builds the HTTP response. It waits for the first message, because a call that fails before sending a message gets
+   * an HTTP error status.
    * @param onClose Called when the call has ended, for any reason.
    */
   async respond(signal: AbortSignal, onClose: () => void): Promise<HttpResponse> {

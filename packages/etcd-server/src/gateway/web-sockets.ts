@@ -18,7 +18,7 @@ export function webSockets(
   let loading: Promise<WebSocketServer> | undefined;
   return (head) =>
     async ({ request, socket, head: first }) => {
-      // Node has removed its listener, and `ws` has not added one yet.
+      // Node has removed its error listener from the upgraded socket, and `ws` has not added its own yet.
       socket.on('error', () => socket.destroy());
       const server = await (loading ??= createServer(maxMessageBytes));
       await new Promise<void>((resolve, reject) => {

@@ -23,7 +23,7 @@ export class BufferedCounter {
     this.#counter = new Counter({ name, help, labelNames, registers: [registry], collect });
   }
 
-  /** Returns a new cell for these labels. Keep it, because every call creates another. */
+  /** Returns a new buffer of increments for these labels. Keep it, because every call creates another. */
   of(labels: Readonly<Record<string, string>> = {}): CounterCell {
     // Export the series from the start, because rates need a first value.
     this.#counter.inc(labels, 0);

@@ -90,7 +90,7 @@ export class ClientPorts {
     return clientUrls ?? this.#endpoints.map((endpoint) => `${clientScheme}://${endpoint}`);
   }
 
-  /** Starts or stops admitting calls. Until they are first admitted, gRPC connections wait. */
+  /** Starts or stops admitting calls. gRPC connections wait until the first call of `setReady(true)`. */
   setReady(isReady: boolean): void {
     this.#isReady = isReady;
     if (isReady) this.#onFirstReady();

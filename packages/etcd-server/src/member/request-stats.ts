@@ -42,7 +42,8 @@ function countsOf(path: string, request: Uint8Array, response: Uint8Array | unde
 }
 
 /**
- * Reads `count`, `deleted` or `succeeded` from a response. Decoding a million keys for it would block the event loop.
+ * Reads `count`, `deleted` or `succeeded` from a response without decoding the rest. Decoding a million keys would
+ * block the event loop.
  */
 function numberAt(field: number, response: Uint8Array | undefined): number {
   return response === undefined ? 0 : Number(numberFields(response, field)[field - 1]);

@@ -8,7 +8,10 @@ import { observeLeaders } from './observe-leaders.js';
 import type { ObserveDeps } from './observe-leaders.js';
 import type { CallContext } from './served-member.js';
 
-/** The `v3electionpb.Election` service. The oldest claim is the leader, and observers see its value. */
+/**
+ * The `v3electionpb.Election` service. Each candidate writes a key (its claim) under the election's name. The oldest
+ * claim is the leader, and observers see its value.
+ */
 export function electionHandlers(
   claims: Claims,
   observe: ObserveDeps,
@@ -70,7 +73,7 @@ export function electionHandlers(
     },
     stream: gate.stream(electionMethods.Observe, (stream, call) => ({
       onMessage: ({ name }) => {
-        // As in etcd, an error such as a denied permission ends the stream without a status.
+        // As in etcd, an error such as a denied permission ends the stream with the status OK, and is not reported.
         const end = (): void => stream.raw.end();
         void observeLeaders(name, claims, observe, stream, call).then(end, end);
       },

@@ -11,8 +11,9 @@ import { maxNumberBytes } from './encode-fields.js';
 import { maxHeaderBytes } from './encode-header.js';
 
 /**
- * Encodes a response made of stored records, without decoding them and with one copy of each. A large response is
- * encoded in chunks, awaiting `nextTurn` between them.
+ * Encodes a response whose key-values are still in their stored form (records: encoded `mvccpb.KeyValue` messages).
+ * Each record is copied once and never decoded. A large response is encoded in chunks, awaiting `nextTurn` between
+ * them.
  */
 export function encodeResponse(stored: StoredResponse, nextTurn: NextTurn): Awaitable<Uint8Array> {
   const out = new BackwardWriter(maxBytesOf(stored));

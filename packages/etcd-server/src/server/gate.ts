@@ -47,8 +47,8 @@ export interface MessageStream<Response> {
 }
 
 /**
- * Admission control for every call. It decodes the request, and rejects it if this member is a learner, or has no
- * leader and the client requires one.
+ * Admission control for the calls of etcd's services. It decodes the request, and rejects it if this member is a
+ * learner and learners do not serve that request, or if there is no leader and the client requires one.
  */
 export class Gate {
   readonly #member: ServedMember;
@@ -82,7 +82,7 @@ export class Gate {
     return { [method.path]: async (bytes, call) => method.response.encode(await serve(bytes, call)) };
   }
 
-  /** Like `unary`, for a handler that encodes its own response, into memory that it never changes again. */
+  /** Like `unary`, for a handler that encodes its own response. The handler must not change those bytes afterwards. */
   encoded<Request>(
     { path, request: codec }: Pick<ServedMethod<Request, unknown>, 'path' | 'request'>,
     handle: (request: Request, call: ServerCall) => Promise<Uint8Array>,
@@ -155,7 +155,7 @@ export class Gate {
     if (status.leader === undefined && requiresLeader(call)) throw new Refusal('no-leader');
   }
 
-  /** Returns the error of a member whose storage has failed, so that it applies no more changes. */
+  /** Returns the error to report if this member's storage has failed, and otherwise `undefined`. */
   #failure(): unknown {
     const { failure } = this.#member.backend.status;
     return failure && toEtcdError(new ReplicationError('storage-failed', `the member has failed: ${failure.message}`));

@@ -98,7 +98,10 @@ export class KvService {
     }
   }
 
-  /** Returns the yield function of one call. From its first yield on, the call queues behind other long reads. */
+  /**
+   * Returns the function with which one call yields to the event loop. From its first yield until `end`, the call
+   * queues behind other long reads.
+   */
   #turnsOf(call: CallContext): { readonly nextTurn: NextTurn; readonly end: () => void } {
     let entered: Promise<() => void> | undefined;
     return {
@@ -212,7 +215,8 @@ function bytesOf({ records }: StoredRange): number {
 }
 
 /**
- * Decodes a response for the lock and election services. It copies the bytes, because a lock waiter retains the result.
+ * Decodes a response for the lock and election services. It copies the bytes, because a lock waiter keeps the result
+ * for long, and a view would retain the response's whole buffer.
  */
 function decodeCopy<Message>(codec: { decode(bytes: Uint8Array): Message }, bytes: Uint8Array): Message {
   return codec.decode(Uint8Array.from(bytes));

@@ -26,7 +26,7 @@ const renewalElectionTimeouts = 3;
 const confirmationReuseMs = 300;
 /**
  * The number of election timeouts after which a confirmation of leadership is too old to trust. Electing a new leader
- * takes one election timeout, and the new leader extends all leases by a second one.
+ * takes one election timeout, and the new leader extends all leases by another election timeout.
  */
 const confirmationElectionTimeouts = 2;
 
@@ -155,8 +155,8 @@ export class LeaseKeeper {
   /** Returns `undefined` unless this member is the confirmed leader. */
   async #serveAsLeader({ kind, id }: LeaseRequest, call: CallContext): Promise<LeaseResponse | undefined> {
     if (!(await this.#confirmLeadership(call)) || !this.#clock.isPrimary) return undefined;
-    // A recent grant may be committed but not applied, or applied but not written. The lease clock does not have it
-    // yet.
+    // A recent grant may be committed but not applied, or applied but not yet written to the storage engine. The lease
+    // clock does not have that lease yet, so catch up first.
     if (this.#clock.remainingMs(id, this.#leaseTime()) === undefined || kind === 'timeToLive')
       await this.#member.catchUp(call);
     // Leadership may have been lost during the catch-up, and only the leader is guaranteed to have the leases.

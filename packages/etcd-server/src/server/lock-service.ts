@@ -7,7 +7,10 @@ import type { Claims } from './claim.js';
 import type { Gate } from './gate.js';
 import type { KvService } from './kv-service.js';
 
-/** The `v3lockpb.Lock` service. The oldest claim holds the lock. */
+/**
+ * The `v3lockpb.Lock` service. Each contender writes a key (its claim) under the lock's name, and the oldest claim
+ * holds the lock.
+ */
 export function lockHandlers(claims: Claims, kv: KvService, gate: Gate): NonNullable<Handlers['unary']> {
   const lock = async ({ name, lease }: v3lockpb.LockRequest, original: ServerCall): Promise<v3lockpb.LockResponse> => {
     const call = await claims.lasting(original);
@@ -34,8 +37,8 @@ export function lockHandlers(claims: Claims, kv: KvService, gate: Gate): NonNull
 
 /**
  * Replaces the status code of an etcd error with UNKNOWN, and keeps its text. etcd does the same, because its lock and
- * election services call the server through an internal client, which drops the code. DEADLINE_EXCEEDED comes from gRPC
- * itself there, so it stays unchanged.
+ * election services call the server through an internal client, which drops the code. In etcd, DEADLINE_EXCEEDED comes
+ * from gRPC itself, so that code stays unchanged.
  */
 export async function withPlainErrors<Value>(result: Promise<Value>): Promise<Value> {
   try {

@@ -32,7 +32,7 @@ export async function observeLeaders(
     const revision = Number(header?.revision ?? 0n);
     const [owner] = kvs;
     if (owner === undefined) {
-      // Wait for any claim on the name, then read again to find the oldest.
+      // There is no leader. Wait for any candidate's key under the name, then read again to find the oldest key.
       if (!(await follow(deps, stream, keyRange(key, rangeEnd), revision, call, ({ deleted }) => !deleted))) return;
       continue;
     }

@@ -39,7 +39,10 @@ export class Quota {
     void this.#raiseIfFull().finally(() => (this.#isRaising = false));
   }
 
-  /** Uses `bytesInUse` instead of the allocated size, which reaches its historical peak when the log is replayed. */
+  /**
+   * Uses `bytesInUse` instead of the allocated size. Replaying the Raft log raises the allocated size to its historical
+   * peak, which would raise the alarm again.
+   */
   #isFull(): boolean {
     const { options, store } = this.#member;
     return (

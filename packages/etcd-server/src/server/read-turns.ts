@@ -47,8 +47,8 @@ export class ReadTurns {
   }
 
   /**
-   * Yields within a long read, which continues in a dedicated later iteration, after the reads that are already
-   * waiting.
+   * Yields to the event loop within a long read. The read continues after the reads that are already waiting, in an
+   * event-loop iteration that it shares with no later read.
    */
   async next(): Promise<void> {
     this.#spend(bytesPerTurn);

@@ -12,7 +12,7 @@ export interface EtcdServiceOptions {
   /** The maximum size of one write as proposed, in bytes. @default 1.5 MiB */
   readonly maxRequestBytes?: number | undefined;
   /**
-   * The space quota in bytes, above which only reads and deletes are served. A negative value means no limit.
+   * The space quota in bytes, above which puts and lease grants are rejected. A negative value means no limit.
    * @default 2 GiB
    */
   readonly quotaBytes?: number | undefined;

@@ -16,7 +16,7 @@ export interface EncodedEvents {
   readonly previousBytes: number;
 }
 
-/** Where a change's previous record is, in a read that may still be in flight. */
+/** Locates a change's previous value: at index `at` of a batched read, which may still be in flight. */
 interface PreviousRead {
   readonly records: Awaitable<PreviousRecords>;
   readonly at: number;
@@ -32,8 +32,8 @@ export class SharedEvents {
   readonly #store: Pick<ServedStore, 'previousRecords'>;
   readonly #nextTurn: NextTurn;
   /**
-   * The encoded events, by array of changes. The hub passes one array to all watchers of a range, and drops it after
-   * that delivery.
+   * The encoded events, by array of changes. `WatchHub` passes the same array to all watchers of a range, and drops the
+   * array after that delivery.
    */
   readonly #plain = new WeakMap<readonly Change[], Awaitable<EncodedEvents>>();
   readonly #withPrevious = new WeakMap<readonly Change[], Awaitable<EncodedEvents>>();

@@ -6,7 +6,7 @@ import { DeletedKeys } from './deleted-keys.js';
 
 const { RangeRequest_SortOrder: SortOrder, RangeRequest_SortTarget: SortTarget } = rpc;
 
-// Validates a request. Like the other checks in this file, it runs before anything is proposed and throws a `Refusal`.
+// The checks in this file run before anything is proposed, and throw a `Refusal` for an invalid request.
 
 export function checkRangeRequest({ key, sortOrder, sortTarget }: rpc.RangeRequest): void {
   if (key.length === 0) throw new Refusal('empty-key');
@@ -24,7 +24,7 @@ export function checkDeleteRequest({ key }: rpc.DeleteRangeRequest): void {
   if (key.length === 0) throw new Refusal('empty-key');
 }
 
-/** Validates a transaction. A nested transaction may use what its parent leaves of `maxOps`. */
+/** Validates a transaction. The limit of a nested transaction is `maxOps` minus the operations of its parent. */
 export function checkTxnRequest(txn: rpc.TxnRequest, maxOps: number): void {
   checkTxnSize(txn, maxOps);
   changesOf(txn.success);
@@ -62,8 +62,10 @@ interface Changes {
 }
 
 /**
- * Rejects a key that is put twice, or put and deleted, in any order and at any depth. The two branches of a nested
- * transaction may put the same key, because only one of them runs.
+ * Rejects a key that is put twice, or both put and deleted, including in nested transactions. The exceptions are:
+ * - The two branches of a nested transaction may change the same key, because only one of them runs.
+ * - A nested transaction may delete a key that an earlier nested transaction puts.
+ * - A delete without an upper bound conflicts with nothing.
  */
 function changesOf(operations: readonly rpc.RequestOp[]): Changes {
   const puts = new Set<KeyString>();

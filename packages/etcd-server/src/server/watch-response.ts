@@ -7,8 +7,8 @@ import type { TurnBudget } from '../store/work-in-turns.js';
 import { numberBytes, writeNumber } from './encode-fields.js';
 import { maxHeaderBytes, writeBigNumber, writeHeader } from './encode-header.js';
 
-// A stored record has the form of a `KeyValue`, so events are assembled from stored bytes. `events` is the last field of a
-// response, so the same encoded events can follow the head of each watcher's response.
+// A stored record is an encoded `KeyValue`, so events are assembled from stored bytes. `events` is the last field of a
+// response, so the same encoded events can follow each watcher's own leading fields (the head of its response).
 const watchIdTag = 0x10;
 const fragmentTag = 0x38;
 const eventsTag = 0x5a;

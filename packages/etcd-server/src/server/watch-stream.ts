@@ -21,8 +21,8 @@ const noWatcher = -1n;
 /** The memory limit for changes that wait to be encoded. Above it, watchers pause and later catch up from history. */
 const maxUnwrittenBytes = 2 * 1024 * 1024;
 /**
- * The size at which a batch's events are split into several responses, because many clients accept at most 4 MiB per
- * message. Previous values can make the events this large.
+ * The size at which the events of one delivery are split into several responses, because many clients accept at most 4
+ * MiB per message. Previous values can make the events this large.
  */
 const maxResponseBytes = 3 * 1024 * 1024;
 

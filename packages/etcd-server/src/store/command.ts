@@ -28,7 +28,7 @@ const commands = {
   leaseGrant: row(5, rpc.LeaseGrantRequest),
   leaseRevoke: row(6, rpc.LeaseRevokeRequest),
   expireLease: row(7, ExpiredLease),
-  // 8 was a checkpoint without its term.
+  // Number 8 is retired: it was a lease checkpoint without a term.
   leaseCheckpoint: row(28, LeaseTimes),
   alarm: row(9, rpc.AlarmRequest),
   authEnable: row(10, rpc.AuthEnableRequest),

@@ -76,7 +76,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
   /** The queue of compactions and hash computations, which run one at a time. */
   #maintenance: Promise<unknown> = Promise.resolve();
   #epoch = 0;
-  /** The work since the last write to the engine. */
+  /** The work since the last write to the engine, in the unit of `recordsPerSlice`. */
   #sliceRecords = 0;
   /** The hashes of the latest compactions, oldest first. */
   #hashes: readonly StoreHash[] = [];
@@ -122,7 +122,10 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     return this.#state;
   }
 
-  /** Returns a snapshot of the engine's records of all revisions. The caller must close it. */
+  /**
+   * Returns a snapshot of the engine's records: the encoded key-values of all stored revisions. The caller must close
+   * it.
+   */
   records(): SpaceSnapshot {
     return this.#space.snapshot();
   }
@@ -366,7 +369,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
       const { keys } = this.#state;
       if (epoch !== this.#epoch) return;
       if (before !== undefined) {
-        // This hash lets members be compared at the compacted revision, even after some have moved on.
+        // This hash lets members be compared at the compacted revision, even after some have applied later writes.
         const history = { revision, compactRevision: before, isCompaction: true };
         const hash = await hashKeys(this.#space, keys, history, this.#nextTurn);
         this.#hashes = [...this.#hashes, hash].slice(-rememberedHashes);

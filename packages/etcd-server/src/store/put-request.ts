@@ -34,7 +34,7 @@ export function readPut(data: Uint8Array, start: number): rpc.PutRequest {
     if (length >= 0x80) {
       length = (length & 0x7f) | (data[from]! << 7);
       from += 1;
-      // Longer than 16 KiB.
+      // A length of 16 KiB or more takes more than two varint bytes, so leave it to the generated decoder.
       if (length >= 0x4000) return readAny(data, start);
     }
     at = from + length;

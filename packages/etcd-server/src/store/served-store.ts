@@ -34,7 +34,7 @@ export interface StoreSnapshot {
 /** The part of a store's state that is in memory, and can be read synchronously. */
 export interface ServedState {
   readonly keys: { readonly revision: number; readonly compactRevision: number };
-  /** The leases. Only the leader, which times them, must have them. */
+  /** The leases. Only the leader needs them, to track their expiry, so this may be empty on other members. */
   readonly leases: { get(id: bigint): LeaseTtl | undefined; all(): Iterable<LeaseTtl> };
   readonly auth: AuthTable;
   readonly alarms: Pick<AlarmTable, 'has' | 'list'>;
@@ -74,8 +74,8 @@ export interface ServedStore {
   /** Returns a snapshot of the changes since the last compaction. The caller must close it. */
   history(): ChangeHistory;
   /**
-   * Returns the record that each key had in the revision before its change. There is none for a new key, or if that
-   * revision has been compacted. `changes` are in revision order.
+   * Returns the record (the encoded `mvccpb.KeyValue`) that each key had in the revision before its change. There is
+   * none for a new key, or if that revision has been compacted. `changes` are in revision order.
    */
   previousRecords(changes: readonly Change[]): Awaitable<readonly (Uint8Array | undefined)[]>;
 

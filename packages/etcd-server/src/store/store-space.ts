@@ -43,7 +43,7 @@ export interface SpaceSnapshot extends SpaceReader {
   close(): void;
 }
 
-/** One of the two sets of column families in which an engine can hold a store. */
+/** A space: one of the two sets of column families in which an engine can hold a store. */
 export class StoreSpace implements SpaceReader {
   readonly #engine: OrderedEngine;
   readonly #slot: 0 | 1;
@@ -103,9 +103,9 @@ export class StoreSpace implements SpaceReader {
   }
 
   /**
-   * Like `write`, but splits a large batch and yields to the event loop between the parts. Records are written first.
-   * The last part has everything else, including the `StoreStatus`. After a crash, records that are newer than the
-   * stored status's revision therefore belong to an incomplete batch.
+   * Like `write`, but splits a large batch and yields to the event loop between the parts. Records (the stored
+   * revisions of keys) are written first. The last part has everything else, including the `StoreStatus`. After a
+   * crash, records that are newer than the stored status's revision therefore belong to an incomplete batch.
    */
   writeInTurns(batch: SpaceBatch, nextTurn: NextTurn): Awaitable<void> {
     const { operations } = batch.operations;

@@ -21,7 +21,7 @@ export interface StoreState {
   readonly permission: PermissionCheck;
 }
 
-/** Creates an empty state on a space. `loadState` fills it. */
+/** Creates an empty state on one of the engine's two sets of column families. `loadState` fills it. */
 export function createState(space: StoreSpace): StoreState {
   const writes = new StoreWrites(space);
   const leases = new LeaseTable(writes);

@@ -3,7 +3,7 @@ import type { SpaceBatch, StoreFamily, StoreSpace } from './store-space.js';
 /** The destination of a state's changes, in their stored form. */
 export type WriteSink = Pick<StoreWrites, 'put' | 'delete'>;
 
-/** The engine writes of one `apply` call. They form one batch, together with the applied index. */
+/** Collects the engine writes of applied entries until `take`. They form one batch, together with the applied index. */
 export class StoreWrites {
   readonly #space: StoreSpace;
   #batch: SpaceBatch;

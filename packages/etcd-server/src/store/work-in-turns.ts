@@ -2,7 +2,10 @@ import type { Awaitable } from '@tikv-client/engine';
 import type { Clock } from '@tikv-client/runtime';
 import { continueWith } from './continue-with.js';
 
-/** The number of records read, compared or encoded per event-loop iteration, which is about 10 ms of work. */
+/**
+ * The number of records (stored key-values) read, compared or encoded per event-loop iteration, which is about 10 ms of
+ * work.
+ */
 const recordsPerTurn = 5_000;
 
 /** Copying this many bytes costs as much as the fixed work per record. */

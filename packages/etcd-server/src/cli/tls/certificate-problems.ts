@@ -8,8 +8,8 @@ type Usage = 'serverAuth' | 'clientAuth';
 type Problem = { readonly file: string; readonly reason: string };
 
 /**
- * Finds what will make the other side reject this member's own certificates. A handshake does not always carry the
- * cause back, so the member logs it when it starts.
+ * Finds problems that will make clients or peers reject this member's certificates. A failed handshake does not always
+ * report its cause to this member, so the member logs these problems when it starts.
  * @param now Milliseconds since 1970.
  */
 export function certificateProblems(
@@ -28,7 +28,7 @@ function problemsOf(file: string, usages: readonly Usage[], now: number): Proble
     const blocks = readFileSync(file, 'latin1').match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g);
     chain = (blocks ?? []).map((block) => new X509Certificate(block));
   } catch {
-    // Opening the port reports a file that cannot be read.
+    // An unreadable file is reported later, when the port is opened.
     return [];
   }
   return chain.flatMap((certificate, at) => {

@@ -8,7 +8,7 @@ export interface ClientRules {
   readonly names: readonly string[];
   /** The certificate must be valid for one of these host names or addresses. */
   readonly hosts: readonly string[];
-  /** Whether a certificate that lists hosts must be presented from one of them. */
+  /** Whether a client whose certificate lists hosts must connect from one of those hosts. */
   readonly checksOrigin: boolean;
 }
 

@@ -14,7 +14,10 @@ export class RevocationFile {
     this.#path = path;
   }
 
-  /** Rejects if a certificate of the chain is revoked, or if a list cannot be read. The client's comes first. */
+  /**
+   * Rejects if a certificate of the chain is revoked, or if a CRL cannot be read. The chain starts with the client's
+   * certificate.
+   */
   async check(certificates: readonly X509Certificate[]): Promise<void> {
     const bytes = await readFile(this.#path);
     if (this.#bytes?.equals(bytes) !== true) {
@@ -26,8 +29,8 @@ export class RevocationFile {
   }
 
   /**
-   * Serial numbers are unique only per issuer, so a certificate is looked up in its issuer's lists. If a client's issuer
-   * has none, every list counts, because etcd ignores the issuer.
+   * Serial numbers are unique only per issuer, so a certificate is looked up in its issuer's CRLs. If the issuer of the
+   * client's own certificate has no CRL in the file, all CRLs apply to it, because etcd ignores the issuer.
    */
   #isRevoked(certificate: X509Certificate, isLeaf: boolean): boolean {
     const listing = this.#lists.filter(({ serials }) => serials.has(serial(certificate.serialNumber)));
@@ -41,7 +44,7 @@ export class RevocationFile {
 
 const sequenceTag = 0x30;
 
-/** Returns every list of a file. Throws if one is incomplete, because skipping it would admit what it revokes. */
+/** Splits a file into its CRLs. Throws if a CRL is incomplete, because skipping it would admit revoked certificates. */
 function splitLists(bytes: Buffer): Buffer[] {
   const lists: Buffer[] = [];
   let rest = bytes;
@@ -64,7 +67,7 @@ function splitLists(bytes: Buffer): Buffer[] {
   return [...lists, ...blocks.map(([, base64]) => Buffer.from(base64!, 'base64'))];
 }
 
-/** Compared as a number, because some encoders add a leading zero. */
+/** Parses a serial number. Serials are compared as numbers, because some encoders add a leading zero. */
 function serial(hex: string): bigint {
   return BigInt(`0x${hex}`);
 }

@@ -10,8 +10,9 @@ const tags = { integer: 0x02, bitString: 0x03, utcTime: 0x17, generalizedTime: 0
 const timeTags = [tags.utcTime, tags.generalizedTime];
 
 /**
- * Reads a list in DER (RFC 5280, section 5.1), and throws if it is damaged. The library's parser is not used, because it
- * blocks the event loop for about a millisecond per entry, and rejects lists of more than about a thousand.
+ * Parses a CRL in DER (RFC 5280, section 5.1), and throws if it is damaged. The X.509 library's parser is not used,
+ * because it blocks the event loop for about a millisecond per entry, and rejects CRLs with more than about a thousand
+ * entries.
  */
 export function parseRevocationList(der: Buffer): RevocationList {
   const whole = new DerReader(der);

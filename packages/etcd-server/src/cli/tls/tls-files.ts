@@ -5,7 +5,10 @@ import { isAllowed, notAllowedError, requireOrigin } from './client-rules.js';
 import type { ClientRules, HostNames } from './client-rules.js';
 import { RevocationFile } from './revocation-file.js';
 
-/** The TLS settings of one side. Files are paths of PEM files, and an empty path counts as unset. */
+/**
+ * The TLS settings of the client ports or of the peer ports. Files are given as paths, and an empty path counts as
+ * unset.
+ */
 export interface TlsFiles {
   readonly cert: string;
   readonly key: string;

@@ -13,7 +13,10 @@ import { txnCost } from './quota-cost.js';
 
 const { AlarmType } = rpc;
 
-/** Every kind of command. A new kind does not compile until it has a footprint and can be applied. */
+/**
+ * The handler of each kind of command. A new kind does not compile until it declares its footprint (the keys and leases
+ * that it can touch) and can be applied.
+ */
 const handlers: CommandHandlers<CommandKind> = {
   ...keyCommands,
   ...leaseCommands,
@@ -44,7 +47,10 @@ function handlerOf({ kind }: Command): CommandHandler<CommandKind> {
   return handlers[kind] as CommandHandler<CommandKind>;
 }
 
-/** Rejects commands that need space under the NOSPACE alarm, and all key and lease changes under the CORRUPT alarm. */
+/**
+ * Rejects commands that need space under the NOSPACE alarm, and the commands in `stoppedByCorruption` under the CORRUPT
+ * alarm.
+ */
 function checkAlarms({ alarms }: AppliedState, { kind, request }: Command): void {
   if (alarms.has(AlarmType.CORRUPT)) {
     if (stoppedByCorruption.has(kind)) throw new Refusal('corrupt');

@@ -12,7 +12,7 @@ export type IsExternal = (request: rpc.RangeRequest) => boolean;
  */
 export class Footprint {
   readonly keys: KeyString[] = [];
-  /** Ranges of keys. `end` is exclusive, and `undefined` is open. */
+  /** Ranges of keys. `end` is exclusive, and `undefined` means no upper bound. */
   readonly spans: { readonly start: KeyString; readonly end: KeyString | undefined }[] = [];
   /** The keys that the command may put, each with its lease or 0. */
   readonly puts: { readonly key: KeyString; readonly lease: bigint }[] = [];

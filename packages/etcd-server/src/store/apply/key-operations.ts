@@ -40,7 +40,8 @@ export function put(
 }
 
 /**
- * Checks a read inside a transaction, before any operation runs. There, a negative revision counts as compacted.
+ * Checks a read inside a transaction, before any operation runs. Unlike outside a transaction, a negative revision is
+ * rejected as compacted if it is below the compact revision, which is −1 until the first compaction.
  * @throws Refusal `future-revision` or `compacted`
  */
 export function checkRange(

@@ -21,7 +21,10 @@ type TxnRequest = etcdserverpb.TxnRequest;
 /** The context of a transaction or a delete. */
 export interface TxnWork {
   readonly store: KeyValueStore;
-  /** The caller commits it. Its changes are invisible until then, even across event-loop iterations. */
+  /**
+   * The pending write, which the caller commits. Its changes are invisible until then, even across event-loop
+   * iterations.
+   */
   readonly write: WriteTxn;
   readonly budget: TurnBudget;
   /** False if no caller waits for the response, which then omits what was read. */
@@ -64,7 +67,7 @@ export function isSerializable({ success, failure }: TxnRequest): boolean {
   );
 }
 
-/** A response that still needs records. The records of all operations are fetched together. */
+/** A response that still needs records (stored key-values). The records of all operations are fetched together. */
 interface Unfilled<Response> {
   readonly wanted: readonly KeyState[];
   /** Completes the response. `records` correspond to `wanted`, in order. */

@@ -5,7 +5,7 @@ import type { LeaseTime } from './lease-times.js';
 const retryMs = 3000;
 /** The maximum number of leases that expire in one second after a leader change. The rest are postponed. */
 const expiriesPerSecond = 750;
-/** The clock is polled twice a second, so a longer gap than this means that the process was paused. */
+/** `expired` is polled twice a second, so a longer gap than this between calls means that the process was paused. */
 const pauseThresholdMs = 1000;
 
 /**
@@ -23,7 +23,7 @@ export class LeaseClock {
   readonly #retryAt = new Map<bigint, number>();
   /**
    * Leases that were extended for a pause since their last renewal. Each is extended only once, or a leader that always
-   * lags would never expire it.
+   * lags would never expire the lease.
    */
   readonly #extended = new Set<bigint>();
   /** The time of the last call. */

@@ -6,7 +6,10 @@ import { revisionKey } from './revision.js';
 /** The number of keys examined, or records removed, per event-loop iteration. */
 const keysPerTurn = 2_000;
 
-/** Removes compacted records in chunks, yielding to the event loop so that reads and writes continue. */
+/**
+ * Removes the records (stored revisions of keys) that a compaction has made obsolete. It works in chunks, yielding to
+ * the event loop so that reads and writes continue.
+ */
 export async function removeCompacted(
   space: StoreSpace,
   store: KeyValueStore,

@@ -3,7 +3,10 @@ import { KeyHistory } from './key-history.js';
 import type { DroppedRecord, KeyRevision, KeyState } from './key-history.js';
 import type { KeyRange } from './key-range.js';
 
-/** Consecutive keys. The summary lets a count skip the leaf if it has not changed since the revision that is read. */
+/**
+ * A leaf of consecutive keys. If it has not changed since the revision that is read, a count uses `live` instead of
+ * visiting its keys.
+ */
 interface Leaf {
   /** Lower bound of the keys. The next leaf's `start` is the upper bound. */
   readonly start: KeyString;

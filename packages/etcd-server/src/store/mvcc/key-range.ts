@@ -1,7 +1,7 @@
 import { keyToString } from '../key-string.js';
 import type { KeyString } from '../key-string.js';
 
-/** One key, or the keys from `start` up to `end`, which is exclusive; `end: undefined` is open. */
+/** One key, or the keys from `start` up to `end`, which is exclusive. An `undefined` end means no upper bound. */
 export type KeyRange =
   | { readonly single: true; readonly start: KeyString }
   | { readonly single: false; readonly start: KeyString; readonly end: KeyString | undefined };

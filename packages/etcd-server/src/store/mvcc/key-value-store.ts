@@ -15,7 +15,7 @@ export interface Change {
   readonly deleted: boolean;
   /** The main revision of the put that created the key, or 0 for a delete. */
   readonly created: number;
-  /** The record as it is stored. */
+  /** The encoded `mvccpb.KeyValue`, as it is stored. For a delete it holds only the key. */
   readonly record: Uint8Array;
 }
 

@@ -7,7 +7,10 @@ export function mayHavePrevious({ main, created }: Change, compactRevision: numb
   return created !== main && main - 1 >= compactRevision;
 }
 
-/** Returns the record that each key had before its change. @throws RecordMissing, possibly as a rejection */
+/**
+ * Returns the record (the encoded `mvccpb.KeyValue`) that each key had before its change.
+ * @throws RecordMissing, possibly as a rejection
+ */
 export function readPreviousRecords(
   { index, records, compactRevision }: KeyValueStore,
   changes: readonly Change[],

@@ -31,8 +31,8 @@ export function isDescendingByKey({ sortOrder, sortTarget }: RangeRequest): bool
 }
 
 /**
- * Returns the number of keys to scan. One key beyond the limit shows whether there are more. A filter or sort needs
- * all.
+ * Returns the number of keys to scan: one beyond the limit, which shows whether there are more. With a revision filter,
+ * or a sort by anything but the key, all keys must be scanned.
  */
 export function scanLimit(request: RangeRequest): number {
   const isIndexOrder = hasDefaultOrder(request) || isDescendingByKey(request);

@@ -1,6 +1,6 @@
 import type { Revision } from './revision.js';
 
-/** The default size of the cache in bytes, for both generations together. */
+/** The default size of the cache in bytes, for its young and old generation together. */
 const defaultBytes = 16 * 1024 * 1024;
 /** Longer records are not cached. Copying them costs more than reading the disk, and a few would fill the cache. */
 const maxRecordBytes = 64 * 1024;
@@ -19,11 +19,12 @@ interface Generation {
 }
 
 /**
- * A cache of recently written or read records, for an engine on disk. The record of a revision never changes, so
- * entries stay valid as long as the store is not replaced.
+ * A cache of recently written or read records (encoded key-values), for an engine on disk. The record of a revision
+ * never changes, so entries stay valid as long as the store is not replaced.
  *
- * New and used records go into the young generation. When that is full, the old one is dropped as a whole. Records are
- * copied into the generation's buffer, so they keep no message alive. The budget covers the buffers and the maps.
+ * New and used records go into the young generation. When that is full, the old generation is dropped as a whole.
+ * Records are copied into the generation's buffer, so that the cache does not retain the larger buffers that they came
+ * from. The size limit covers the buffers and the maps.
  */
 export class RecentRecords {
   readonly #memoryBytes: number;

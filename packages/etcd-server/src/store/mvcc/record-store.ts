@@ -24,7 +24,8 @@ const nothing: RecordsByName = new Map();
 export type RecordReader = (revision: Revision) => mvccpb.KeyValue;
 
 /**
- * The records of a store, by revision. They stay in memory until their batch is written to the engine.
+ * The records of a store, by revision. A record is one revision of one key, encoded as `mvccpb.KeyValue`. Records stay
+ * in memory until their batch is written to the engine.
  *
  * Applying a command reads synchronously, from memory and from prefetched records. Other readers may wait for the
  * engine.

@@ -1,6 +1,6 @@
 /**
- * The fields of a record. It is encoded as etcd's `mvccpb.KeyValue`, byte for byte, so that store hashes are
- * comparable.
+ * The fields of a record: one stored revision of one key. It is encoded as etcd's `mvccpb.KeyValue`, byte for byte, so
+ * that store hashes are comparable with etcd's.
  */
 export interface RecordFields {
   readonly key: Uint8Array;
@@ -11,7 +11,9 @@ export interface RecordFields {
   readonly lease: bigint;
 }
 
-/** Encodes a put. Written by hand because every put passes here on every member. */
+/**
+ * Encodes the record of a put. It avoids the slower generated encoder, because every put passes here on every member.
+ */
 export function encodeRecord({ key, created, modified, version, value, lease }: RecordFields): Uint8Array {
   const out = Buffer.allocUnsafe(recordBytes(key, created, modified, version, value, lease));
   let at = bytesField(out, 0, 0x0a, key);

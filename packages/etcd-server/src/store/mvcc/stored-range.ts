@@ -120,7 +120,7 @@ export function readRecords(
 
 /**
  * Finds the first `limit` keys that existed at a revision, or the last ones with `reverse`. `count` covers the whole
- * range.
+ * range, unless `countsAll` is false.
  * @throws RecordMissing, possibly as a rejection, if the revision was compacted meanwhile
  */
 export function findKeys(

@@ -22,7 +22,7 @@ export class KeptHistory {
     return this.#watchers.has(watcher);
   }
 
-  /** Records that a watcher no longer needs it. */
+  /** Records that a watcher no longer needs this history. */
   settle(watcher: Watcher): void {
     if (this.#watchers.delete(watcher) && this.#watchers.size === 0 && !this.#isRead) this.#history.close();
   }

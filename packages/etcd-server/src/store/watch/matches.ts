@@ -42,8 +42,8 @@ export class Matches {
 
   #begin(watchers: Watchers): Match {
     const members = watchers instanceof Set ? [...watchers] : [watchers];
-    // When a second watcher joins a range, the group replaces the single watcher with a set that starts with it. Move
-    // any match that is stored under that watcher to the set.
+    // When a second watcher joins a range, `WatcherGroup` replaces the single watcher with a set whose first element is
+    // that watcher. Move any match that is stored under that watcher to the set.
     const match = this.#byRange.get(members[0]!) ?? { watchers: members.filter(this.#includes), changes: [], bytes: 0 };
     this.#byRange.delete(members[0]!);
     this.#byRange.set(watchers, match);

@@ -1,7 +1,7 @@
 import type { Change } from '../mvcc/key-value-store.js';
 import { memoryOf } from './watcher.js';
 
-/** The limits of each of the two generations. */
+/** The limits of each of the cache's two generations. When the young generation is full, it replaces the old one. */
 const maxChanges = 256;
 const maxBytes = 512 * 1024;
 

@@ -21,7 +21,10 @@ const bytesPerPass = 2 * 1024 * 1024;
  */
 const fanOutBytesPerPass = 64 * 1024 * 1024;
 
-/** The source of an unsynced watcher's events: the cache, history retained at a compaction, or the store. */
+/**
+ * The source of an unsynced watcher's events: the cache of recent changes, history retained at a compaction, or the
+ * store.
+ */
 type Source = 'recent' | 'kept' | 'stored';
 
 export interface WatchHubDeps {
@@ -37,9 +40,10 @@ export interface WatchHubDeps {
 /**
  * The watchers of one member's store.
  *
- * A synced watcher receives the changes of each applied batch in one response. An unsynced one reads history until it
- * has caught up. A watcher becomes unsynced if its client stops reading, or if the event-loop iteration has no budget
- * left for it, so no events are buffered for any watcher. One shared cache holds the latest changes.
+ * A synced watcher receives the changes of each applied batch of entries in one response. An unsynced watcher reads
+ * history until it has caught up. A watcher becomes unsynced if its client stops reading, if the batch is too large, or
+ * if this event-loop iteration has used up its send budget. The hub therefore buffers no events per watcher. One shared
+ * cache holds the latest changes.
  */
 export class WatchHub {
   readonly #deps: WatchHubDeps;
@@ -280,8 +284,8 @@ export class WatchHub {
   }
 
   /**
-   * Serves the watchers that are least behind, if their positions are after `upTo`, where the last read ended. Each
-   * read starts at the oldest position, so watchers that are far behind would otherwise starve them.
+   * Serves the watchers that are least behind, if their next revisions are after `upTo`, where the last read ended.
+   * Each read starts at the oldest revision needed, so watchers that are far behind would otherwise starve the others.
    */
   async #catchUpNewest(upTo: number): Promise<void> {
     const ahead = this.#readersOf('stored').filter(({ nextRevision }) => nextRevision > upTo + 1);

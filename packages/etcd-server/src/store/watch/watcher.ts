@@ -27,7 +27,10 @@ export interface WatchTarget {
   sendEvents(watcher: Watcher, changes: readonly Change[], revision: number): number | void;
   /** Reports that the watcher was cancelled because its next revision has been compacted. */
   sendCompacted(watcher: Watcher, compactRevision: number): void;
-  /** Reports that the watcher was cancelled because history could not be read. Another member may still have it. */
+  /**
+   * Reports that the watcher was cancelled because history could not be read. Another member may still have that
+   * history.
+   */
   sendFailure(watcher: Watcher, error: unknown): void;
   /** Reports that the watcher has caught up, and now receives changes as they are applied. */
   caughtUp(watcher: Watcher): void;
