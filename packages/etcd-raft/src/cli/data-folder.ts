@@ -4,8 +4,8 @@ import { dirname } from 'node:path';
 const options = { mode: 0o700 };
 
 /**
- * Creates a member's data directory and its parents with mode 0700. Other processes may create them concurrently.
- * Node's recursive `mkdir` loops forever where directories cannot be created, such as under /proc.
+ * Creates a member's data directory and its parents with mode 0700. Other processes may create them concurrently. It
+ * avoids Node's recursive `mkdir`, which loops forever where directories cannot be created, such as under /proc.
  */
 export async function makeDataFolder(path: string): Promise<void> {
   if (await make(path)) return;
@@ -31,7 +31,7 @@ async function make(path: string): Promise<boolean> {
 /** Without this sync, a power failure can lose a new directory, including the files that were synced in it. */
 async function syncFolder(path: string): Promise<void> {
   const folder = await open(path, 'r').catch((error: NodeJS.ErrnoException) => {
-    // Write permission on a directory does not imply read permission.
+    // A directory can be writable without being readable. It then cannot be opened, so skip the sync.
     if (error.code === 'EACCES') return undefined;
     throw error;
   });

@@ -18,7 +18,7 @@ async function flagsInFile(parse: ParseReading<FlagName>, file: string): Promise
   const earlier = parse('earlier', serverConfig);
   if (all instanceof FlagError) {
     if (earlier instanceof FlagError) throw all;
-    // An undecodable value is kept only for a member that already runs with it.
+    // Release 0.2 replaced invalid UTF-8 with U+FFFD. Accept such a value only for a member that already has data.
     const isGarbled = Object.values(earlier.values).some((value) => value.includes('\ufffd'));
     if (isGarbled && !(await hasData(dataDirOf(earlier.values)))) throw all;
     return withWarning(

@@ -1,6 +1,6 @@
 /**
- * Suggests a correction for a misspelt name: one within edit distance 2, or else one that is a prefix or an extension
- * of it.
+ * Suggests a correction for a misspelt name: the closest of `names` within edit distance 2, or else a name that starts
+ * with `written` or that `written` starts with.
  */
 export function nearestName(written: string, names: readonly string[]): string | undefined {
   const begun = names.find((name) => written.length > 1 && (name.startsWith(written) || written.startsWith(name)));

@@ -85,7 +85,7 @@ export function serverConfig({ values, given, warnings }: GivenFlags): ServerCon
       node: {
         heartbeatMs,
         electionMs,
-        // 0 is the default, as in etcd.
+        // 0 selects the default, as in etcd.
         snapshotCount: integer('snapshot-count') || undefined,
         snapshotCatchUpEntries: integer('snapshot-catchup-entries') || undefined,
         snapshotCatchUpBytes: integer('snapshot-catchup-bytes') || undefined,

@@ -78,7 +78,10 @@ export function snapshotFlags(args: readonly string[]): SnapshotFlags {
   return { file, options: { ...options, 'write-out': format }, given, bump: bumpOf(options), isTrusted };
 }
 
-/** A bump requires a compaction. Otherwise old watches would resume in a history that differs from the one they saw. */
+/**
+ * Parses `--bump-revision`. It requires `--mark-compacted`, because clients could otherwise resume old watches in a
+ * history that differs from the one they saw.
+ */
 function bumpOf(options: Readonly<typeof defaults>): number {
   const written = options['bump-revision'];
   const bump = /^\d{1,15}$/.test(written) ? Number(written) : undefined;

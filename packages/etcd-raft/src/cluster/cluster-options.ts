@@ -81,7 +81,7 @@ export interface ClusterEnvironment {
   readonly createDisk: (name: string) => Disk;
   /** Opens a member's engine. A persistent engine has the same keys after a restart. */
   readonly openEngine: (name: string) => OrderedEngine | Promise<OrderedEngine>;
-  /** Called once no member runs any more. */
+  /** Frees the cluster's temporary files. It is called after all members have stopped. */
   readonly release: () => Promise<void>;
 }
 

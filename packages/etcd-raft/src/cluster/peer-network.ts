@@ -50,8 +50,8 @@ export class PeerNetwork {
   }
 
   #verdict(from: string, to: string): LinkVerdict {
-    // A member sends its messages on connections that it opens, so the sender is the end that dialed. Only the address
-    // of the listening end has a port.
+    // A member sends its Raft messages on connections that it opens, so the sender is the end that dialed. Only the
+    // address of the listening end has a port, which tells the two ends apart.
     const [sender, receiver] = from.includes(':') ? [to, nameOf(from)] : [from, nameOf(to)];
     if (this.#cannotSend.has(sender) || this.#cannotReceive.has(receiver)) return 'stall';
     const limitOf = (member: string): number => this.#bytesPerSecond.get(member) ?? Infinity;

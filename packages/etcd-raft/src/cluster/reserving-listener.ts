@@ -1,7 +1,8 @@
 import type { Handlers, Listener, Server, ServerOptions, ServerTls } from '@tikv-client/transport';
 
 /**
- * A listener that keeps its addresses reserved after they are closed, so that a restarted member gets the same ones.
+ * A listener that keeps its addresses reserved after its servers are closed, so that a restarted member gets the same
+ * addresses.
  */
 export class ReservingListener implements Listener {
   readonly #inner: Listener;

@@ -5,7 +5,7 @@ export interface MemberHash extends StoreHash {
   readonly member: bigint;
 }
 
-/** Represents all members, when it is unknown which of them are corrupt. */
+/** A pseudo member ID that represents all members, for when it is unknown which of them are corrupt. */
 export const everyMember = 0n;
 
 /**

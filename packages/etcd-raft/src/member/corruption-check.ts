@@ -88,7 +88,7 @@ export class CorruptionCheck {
     for (const timer of this.#timers) timer.cancel();
   }
 
-  /** Only the leader runs a check, so that each member hashes its data once. */
+  /** Runs a check every `ms`, but only on the leader, so that each member hashes its data once per interval. */
   #repeat(ms: number, check: () => Promise<readonly bigint[]>): void {
     if (ms === 0 || this.#isClosed) return;
     const { clock, logger, replicator } = this.#deps;
@@ -143,7 +143,9 @@ export class CorruptionCheck {
     }
   }
 
-  /** Raises the CORRUPT alarm, which makes all members reject requests until an operator disarms it. */
+  /**
+   * Raises the CORRUPT alarm, which makes all members reject writes to keys and leases until an operator disarms it.
+   */
   async #alarm(corrupt: readonly bigint[]): Promise<void> {
     const { replicator, store } = this.#deps;
     const known = new Set(store.state.alarms.list(AlarmType.CORRUPT).map(({ memberID }) => memberID));

@@ -82,7 +82,7 @@ export class EtcdMember {
   readonly store: EtcdStore;
   readonly #options: EtcdMemberOptions;
   readonly #deps: EtcdMemberDeps;
-  /** The node without `seams`, for the health checks and automatic compaction. */
+  /** The backend on the Raft node without the test hooks in `seams`, for the health checks and automatic compaction. */
   readonly #backend: RaftBackend;
   readonly #services: EtcdServices;
   readonly #metrics: MemberMetrics;

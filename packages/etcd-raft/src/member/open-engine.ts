@@ -9,7 +9,10 @@ import { stat } from 'node:fs/promises';
 export const engineNames = ['memory', 'rocksdb'] as const;
 export type EngineName = (typeof engineNames)[number];
 
-/** Half of the engine's default. Records are appended in key order, so smaller tables cause little more compaction. */
+/**
+ * The size of RocksDB's memtable: half of the engine's default. The store's keys are revisions, which are written in
+ * ascending order, so smaller tables cause little more compaction.
+ */
 const writeBufferBytes = 16 * 1024 * 1024;
 
 export function isEngineName(name: string): name is EngineName {

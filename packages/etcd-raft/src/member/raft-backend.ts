@@ -10,8 +10,8 @@ import type {
 } from '@tikv-client/raft-node';
 
 /**
- * A store and its `Replicator` as the backend of etcd's services. It is the only caller of the deprecated `ask` and
- * `answer`, which are the names that every `Replicator` has and that existing wrappers intercept.
+ * A store and its `Replicator` as the backend of etcd's services. It calls the deprecated `ask` and `answer` on
+ * purpose: every `Replicator` has these two methods, and existing wrappers intercept them.
  */
 export class RaftBackend implements Backend {
   readonly store: EtcdStore;

@@ -33,11 +33,11 @@ const permanentTlsError =
   /TLS: (?!.*(?:closed|ECONNRESET|EPIPE))|alert (?:certificate required|unknown ca|bad certificate)/i;
 
 /**
- * The source or destination of a migration.
+ * A client for the source or destination cluster of a migration, or for a discovery service.
  *
- * Calls are idempotent, and are retried until a member responds. If a retry finds that an earlier attempt was applied
- * and only its response was lost, the call resolves with an empty response. A call rejects with a `StatusError` if the
- * server rejects it, if TLS verification fails, or after a minute without a response.
+ * Calls must be safe to repeat, because they are retried until a member responds. If a retry finds that an earlier
+ * attempt was applied and only its response was lost, the call resolves with an empty response. A call rejects with a
+ * `StatusError` if the server rejects it, if TLS verification fails, or after `retryTimeoutMs` without a response.
  */
 export class EtcdEnd {
   readonly #options: EtcdEndOptions;

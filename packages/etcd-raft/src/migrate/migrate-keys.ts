@@ -39,7 +39,7 @@ interface Operation {
   readonly request: NonNullable<DeepPartial<etcdserverpb.RequestOp>['request']>;
 }
 
-/** Safely below the default limits of a server. */
+/** The limits of one transaction. They are safely below a server's default limits. */
 const maxOperations = 100;
 const maxBytes = 512 * 1024;
 

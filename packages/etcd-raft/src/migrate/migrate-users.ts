@@ -16,7 +16,10 @@ export interface UserCopyOptions {
   readonly makePassword: () => string;
 }
 
-/** Copies roles and users, and keeps those that exist only on `to`. The API does not expose passwords. */
+/**
+ * Copies roles and users, and keeps those that exist only on `to`. The API does not expose passwords, so a new user
+ * gets its password from `options`.
+ */
 export async function copyUsers(from: EtcdEnd, to: EtcdEnd, options: UserCopyOptions): Promise<UserDifferences> {
   let changes = await copyRoles(from, to);
   const { users } = await from.call(authMethods.UserList);

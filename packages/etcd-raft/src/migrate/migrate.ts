@@ -17,14 +17,14 @@ export interface MigrationOptions extends UserCopyOptions {
   readonly report: (line: string) => void;
 }
 
-/** If the source changes faster than it is copied, its writers must be stopped. */
+/** The number of passes after which the migration gives up, because the source changes faster than it is copied. */
 const maxPasses = 10;
 const progressIntervalMs = 1_000;
 
 /**
  * Copies keys, leases, roles and users from one cluster to another through the etcd API. Each pass compares everything
- * and writes the differences, until a pass finds none. A migration can therefore be interrupted and rerun, and always
- * ends with a verification. Revisions are not preserved.
+ * and writes the differences, until a pass finds none. A migration can therefore be interrupted and rerun, and the last
+ * pass of a successful migration verifies the copy. Revisions are not preserved.
  *
  * Resolves with whether the clusters are equal. If they are not, the reason has been reported.
  */

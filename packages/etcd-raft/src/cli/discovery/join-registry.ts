@@ -65,7 +65,7 @@ export async function joinRegistry(
   }
 }
 
-/** Fails early on bad credentials, which a retry cannot fix. An unreachable registry is retried later. */
+/** Fails early on bad credentials, which a retry cannot fix. An unreachable discovery service is retried later. */
 async function checkCredentials({ registry }: JoinRegistryDeps): Promise<void> {
   try {
     await registry.metadata();
@@ -108,7 +108,7 @@ async function poll(
   return { size, registration };
 }
 
-/** Retries until the action succeeds, because an operator may not have started the registry yet. */
+/** Retries until the action succeeds, because an operator may not have started the discovery service yet. */
 async function retryForever<T>(reason: string, deps: JoinRegistryDeps, act: () => Promise<T>): Promise<T> {
   for (let pauses = 0; ; pauses += 1) {
     try {

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 
-/** The keys of one new cluster in the discovery registry. */
+/** The keys of one new cluster in the registry: the etcd cluster that serves as the discovery service. */
 export interface RegistryKeys {
   /** The key that holds the cluster size as a decimal number. The operator writes it. */
   readonly size: string;

@@ -7,7 +7,7 @@ const observationBatchSize = 256;
 /** Wraps a disk to measure WAL latency and bytes written. Only WAL files are opened with `durable`. */
 export function measuredDisk(disk: Disk, clock: Clock, registry: Registry): Disk {
   const registers = [registry];
-  // Observations are buffered. Recording each one at once cost about 1% of a single put.
+  // Observations are buffered, because recording each one at once costs about 1% of the time of a single put.
   let buffered: number[] = [];
   const flush = (): void => {
     for (const ms of buffered) seconds.observe(ms / 1_000);

@@ -26,7 +26,7 @@ class PeerMetrics {
   readonly #received: BufferedCounter;
   readonly #failures: Counter;
   readonly #active: Gauge;
-  /** The number of connected control streams, by member ID. */
+  /** The number of connected control streams, by member ID. See `#control`. */
   readonly #streams = new Map<string, number>();
   readonly #disconnected: Counter;
   readonly #roundTrips: Histogram;
@@ -155,14 +155,20 @@ class PeerMetrics {
     };
   }
 
-  /** The control stream decides whether a member counts as connected. */
+  /**
+   * Opens the control stream to a peer: the Raft message stream that is not the separate data stream for log entries. A
+   * peer counts as connected while this stream is open.
+   */
   #control(channel: Channel, options: RpcOptions, handlers: StreamHandlers): ClientStream {
     const To = idIn(options.metadata, 'to');
     const peers = { Local: idIn(options.metadata, 'from'), Remote: To };
     let timer: Timer | undefined;
     let isEnded = false;
     let isConnected = false;
-    /** Counts streams, because a replaced link's stream can close after its successor has opened. */
+    /**
+     * Counts streams instead of setting a flag, because an old stream to a peer can close after its replacement has
+     * opened.
+     */
     const connected = (change: -1 | 0 | 1): void => {
       const streams = (this.#streams.get(To) ?? 0) + change;
       this.#streams.set(To, streams);
