@@ -5,8 +5,8 @@ import type { ReplicationOutcome } from './replication-error.js';
 import type { ReplicatorCall } from './replicator-call.js';
 
 /**
- * How far a call has got. A `queued` proposal is in no member's log, and `reading` changes nothing. Only a call that
- * was `sent` can take effect.
+ * How far a call has got. A `queued` proposal is in no member's log yet, and a `reading` call is a read, which changes
+ * nothing. Only a call that was `sent` can take effect.
  */
 type Stage = 'queued' | 'reading' | 'sent';
 
@@ -115,7 +115,9 @@ export class PendingCalls {
     return call as unknown as PendingCall<T>;
   }
 
-  /** Starts listening to the lazy signals of calls that have waited since the previous tick. */
+  /**
+   * Starts listening to the lazy signals (those given as a function) of calls that have waited since the previous tick.
+   */
   tick(): void {
     const previousTick = this.#tickedAt;
     this.#tickedAt = this.#clock.monotonic();
@@ -139,7 +141,10 @@ export class PendingCalls {
     this.#deadlines.close();
   }
 
-  /** The current call may settle during the iteration. */
+  /**
+   * Iterates over the pending calls. The call that was just yielded may settle, and so leave the list, during the
+   * iteration.
+   */
   *#all(): Generator<AnyCall> {
     for (let call = this.#first; call !== undefined;) {
       const { next } = call;

@@ -56,7 +56,7 @@ const undeterminedCodes: ReadonlySet<ReplicationErrorCode> = new Set([
   'peer-unreachable',
 ]);
 
-/** The error of every `Replicator` method. */
+/** The error with which a `Replicator` call fails, unless its signal aborts it. */
 export class ReplicationError extends Error {
   override readonly name = 'ReplicationError';
   /** Why the call failed. */

@@ -1,6 +1,9 @@
 /** A committed proposal, as every member applies it. */
 export interface CommittedEntry {
-  /** The entry's log index. Indexes have gaps, because the log also holds entries for the node itself. */
+  /**
+   * The entry's log index. Indexes have gaps, because the log also holds Raft's own entries, such as membership
+   * changes.
+   */
   readonly index: bigint;
   /** The term of the leader that appended the entry. */
   readonly term: bigint;
@@ -8,7 +11,7 @@ export interface CommittedEntry {
   readonly data: Uint8Array;
   /**
    * False if no caller on this member waits for the result, so computing the result can be skipped. The entry's effect
-   * on the state must not depend on it.
+   * on the state must not depend on this flag.
    * @default true
    */
   readonly isAwaited?: boolean | undefined;
@@ -34,20 +37,21 @@ export interface StateMachineSnapshot {
  */
 export interface StateMachine<Result> {
   /**
-   * The index of the last entry whose effects survive a restart. The node applies only later entries. It is 0 for an
-   * in-memory state machine, which is rebuilt from the newest snapshot and the log at every start.
+   * The index of the last entry whose effects survive a restart. The Raft node applies only later entries. The index is
+   * 0 for an in-memory state machine, which is rebuilt from the newest snapshot and the log at every start.
    */
   readonly appliedIndex: bigint;
   /** Applies entries in order, and returns one result for each. Calls never overlap. */
   apply(entries: readonly CommittedEntry[]): readonly Result[] | Promise<readonly Result[]>;
   /**
    * Makes everything applied so far survive a power failure. Implement it only if the state machine stores its own
-   * state on disk. The node then truncates the log without writing a snapshot.
+   * state on disk. The Raft node then truncates the log without writing a snapshot.
    *
-   * `index` is the last applied log entry, which need not have been for the state machine. Afterwards `appliedIndex`
-   * must be at least `index`. It may already be higher, because a restart replays the log from the last `persist`.
+   * `index` is the last applied log entry, which may be one of Raft's own entries that `apply` never received.
+   * Afterwards `appliedIndex` must be at least `index`. `appliedIndex` may already be higher, because a restart replays
+   * the log from the last `persist`.
    *
-   * It is called between two calls of `apply`, and the next `apply` does not wait for it.
+   * `persist` is called between two calls of `apply`, and the next `apply` does not wait for it.
    */
   readonly persist?: ((index: bigint) => Promise<void>) | undefined;
   /** Captures the current state. It is called between two calls of `apply`. */
