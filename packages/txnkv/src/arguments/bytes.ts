@@ -60,7 +60,10 @@ export function toKeys(keys: unknown, field: string, maxBytes: number): Uint8Arr
   return list;
 }
 
-/** Copies bytes for the caller to keep, change or transfer. Responses are views into frames that other calls share. */
+/**
+ * Copies bytes for the caller to keep, change or transfer. The bytes of a response are views into a network buffer that
+ * other calls share.
+ */
 export function copyOf(bytes: Uint8Array): Uint8Array {
   return copyBytes(bytes);
 }

@@ -12,7 +12,7 @@ export function isEmptyBounds({ start, end }: KeyBounds): boolean {
   return end.length > 0 && compareBytes(start, end) >= 0;
 }
 
-/** The lower of two end keys. An empty one is unbounded. */
+/** The lower of two end keys. An empty end key is unbounded. */
 export function earlierEnd(a: Uint8Array, b: Uint8Array): Uint8Array {
   return compareEndKeys(a, b) <= 0 ? a : b;
 }

@@ -6,10 +6,10 @@ import { transactionOptionNames } from '../transaction/transaction-options.js';
 /** Options of `begin`. */
 export interface BeginOptions extends CallOptions, TransactionOptions {
   /**
-   * `begin` only. Starts at this timestamp, which PD must have issued. It identifies the transaction, so only one
-   * transaction that writes or locks may use it. Each key costs an extra request, which rejects reuse with
-   * `InvalidArgumentError`. Never write with the timestamp of a transaction that is still open in another client, which
-   * cannot detect that.
+   * `begin` only. Starts at this timestamp, which PD must have issued. The timestamp identifies the transaction, so
+   * only one transaction that writes or locks may use it. Each key that is written or locked costs an extra request,
+   * which detects reuse and then fails with `InvalidArgumentError`. Never write with the timestamp of a transaction
+   * that is still open in another client, because that client cannot detect the reuse.
    * @default a new timestamp
    */
   readonly startTs?: bigint | undefined;

@@ -1,7 +1,7 @@
 import type { CallOptions, Clock, Logger, Timer } from '@tikv-client/runtime';
 import type { TransactionCore } from '../state/transaction-core.js';
 
-/** Transactions that stay open this long are registered for leak detection. */
+/** Interval at which the transactions that are still open are registered for leak detection. */
 const youngMs = 1000;
 
 /** Rolls back a transaction that has become unreachable. */
@@ -26,7 +26,7 @@ interface Young {
 }
 
 /**
- * Tracks open transactions. One that is garbage-collected while open is rolled back, with a warning.
+ * Tracks open transactions. A transaction that V8 garbage-collects while it is open is rolled back, with a warning.
  *
  * A `FinalizationRegistry` is expensive in V8: a registered object, and all that it references, survives until the next
  * full collection even after the transaction has finished. Most transactions finish within milliseconds, so they are
@@ -70,8 +70,8 @@ export class OpenTransactions {
   }
 
   /**
-   * Rolls back all open transactions through `start`, so that their locks block no other transaction. Their next call
-   * throws `ClosedError`.
+   * Rolls back all open transactions, so that their locks block no other transaction. `start` launches each rollback.
+   * The next call on such a transaction throws `ClosedError`.
    */
   close(start: (rollback: (signal: AbortSignal) => Promise<void>) => void): void {
     this.registerRecent();

@@ -20,8 +20,8 @@ export interface TxnClientOptions {
   /** Maximum size of all keys and values that a transaction writes. @default 100 MiB */
   readonly maxTxnBytes?: number | undefined;
   /**
-   * Allows writing empty values, and returns a stored one as an empty array. Otherwise writing one throws `InvalidArgumentError`, and
-   * gets report its key as absent, as client-go does.
+   * Allows writing empty values, and returns a stored empty value as an empty array. Otherwise writing an empty value
+   * throws `InvalidArgumentError`, and `get` and `batchGet` report its key as absent, as client-go does.
    * @default false
    */
   readonly allowEmptyValues?: boolean | undefined;
@@ -35,7 +35,10 @@ export interface TxnClientOptions {
   readonly batchGetBytes?: number | undefined;
   /** Size of each snapshot's read cache. 0 disables it. @default 64 MiB */
   readonly snapshotCacheBytes?: number | undefined;
-  /** Transactions with fewer keys in a region are resolved key by key. @default 512 */
+  /**
+   * The locks of a transaction with fewer keys than this in a region are resolved key by key, instead of for the whole
+   * region. @default 512
+   */
   readonly resolveLiteThreshold?: number | undefined;
   /** Number of cached outcomes of other transactions. @default 2048 */
   readonly txnStatusCacheSize?: number | undefined;
@@ -49,8 +52,8 @@ export interface TxnClientOptions {
   /** Requests in flight per transaction. @default 128 */
   readonly commitConcurrency?: number | undefined;
   /**
-   * A commit that writes this many keys to one region first splits it and scatters the parts, to avoid overloading one
-   * store. 0 disables that.
+   * A commit that writes at least this many keys to one region first splits the region and scatters the parts, to avoid
+   * overloading one store. 0 disables that.
    * @default 100000
    */
   readonly splitFromKeys?: number | undefined;
@@ -64,7 +67,8 @@ export interface TxnClientOptions {
   readonly closeAbandonMs?: number | undefined;
   /**
    * TTL of locks that a heartbeat renews, four times per TTL. Other transactions wait this long for the locks of a
-   * killed process. A live process may be blocked or disconnected for three quarters of it.
+   * killed process. A live process keeps its locks if it is blocked or disconnected for up to three quarters of the
+   * TTL.
    * @default 10000
    */
   readonly managedLockTtlMs?: number | undefined;
@@ -85,8 +89,8 @@ export interface TxnClientOptions {
   /** Retries of `runTransaction`. May be 0. @default 50 */
   readonly maxRetries?: number | undefined;
   /**
-   * Tracks open transactions. One that is garbage-collected is rolled back with a warning, and `close` rolls back the
-   * rest.
+   * Tracks open transactions. A transaction that V8 garbage-collects while it is open is rolled back with a warning,
+   * and `close` rolls back those that are still open.
    * @default true
    */
   readonly warnOnLeak?: boolean | undefined;

@@ -268,8 +268,9 @@ export class TxnClient {
   }
 
   /**
-   * Keeps a copy of a range up to date. It copies the range, applies its changes, and saves its position. It copies again
-   * when history is gone or a commit exceeds the buffer, and it waits out outages. The limits of `watch` apply.
+   * Keeps a copy of a range up to date. It copies the range, applies its changes, and saves the change feed's position.
+   * It copies again if garbage collection has removed changes that it needs, or if one commit exceeds the feed's
+   * buffer. It waits out outages. The limits of `watch` apply.
    *
    * It runs until it rejects: with `signal.reason`, `ClosedError`, a callback's error, `DecodeError`, or
    * `InvalidArgumentError` for the position of another cluster, keyspace or range.
@@ -487,7 +488,10 @@ export class TxnClient {
     abort.abort();
   }
 
-  /** Holds the transaction's start timestamp, and returns the function to call when it ends. */
+  /**
+   * Keeps garbage collection from passing the transaction's start timestamp, and returns the function to call when the
+   * transaction ends.
+   */
   #track(core: TransactionCore): () => void {
     const hold = this.#components.holdRead?.(core.startTs);
     return () => {

@@ -13,8 +13,8 @@ export interface CommitConstraints {
 }
 
 /**
- * Runs the caller's schema check and throws its error. A check that hangs is abandoned at the deadline, because locks
- * may already exist and live as long as the commit.
+ * Runs the caller's schema check and throws its error. A check that hangs is abandoned at the deadline, because the
+ * keys may already be prewritten, and their locks are kept alive for as long as the commit runs.
  */
 export async function assertSchema(
   checkSchema: NonNullable<CommitConstraints['checkSchema']>,

@@ -7,8 +7,8 @@ const largeBytes = 32 * 1024 * 1024;
 
 /**
  * Sends heartbeats for a commit that outlasts its lock TTL, for example because a store is busy or PD is unavailable.
- * Heartbeats pause while the commit waits for another transaction's lock. Two prewrites can wait for each other, and no
- * store detects that deadlock, so it ends only if their locks can expire.
+ * Heartbeats normally pause while the commit waits for another transaction's lock. That is because two prewrites can
+ * wait for each other, and no store detects that deadlock, so it ends only if their locks can expire.
  */
 export class CommitHeartbeat {
   readonly #heartbeat: Heartbeat;

@@ -64,7 +64,7 @@ async function timestampAbove(
   limits: CallLimits,
 ): Promise<bigint> {
   const commitTs = await timestampWaitedFor(components, wait, limits);
-  // The start timestamp is in the future, so stores would reject this commit timestamp.
+  // The start timestamp is in the future, so stores would reject a commit timestamp that does not exceed it.
   if (commitTs <= core.startTs) {
     throw new InvalidArgumentError('startTs', `below the commit timestamp ${commitTs}`, String(core.startTs));
   }
@@ -132,8 +132,8 @@ function around(
 }
 
 /**
- * Commits the remaining keys of a committed transaction: the secondaries, or all keys after an async commit. Any client
- * that encounters a leftover lock does the same.
+ * Commits the remaining keys of a committed transaction: the secondaries, or all keys after an async commit. If this
+ * fails, any client that encounters a leftover lock commits that key.
  */
 export async function commitRest(
   components: LockComponents,

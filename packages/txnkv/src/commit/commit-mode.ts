@@ -27,8 +27,8 @@ const schemaWindow = 2000n << 18n;
 const neither: AllowedProtocols = Object.freeze({ async: false, onePhase: false });
 
 /**
- * The protocols that the writes and the caller allow. Whether all writes fit in one request is known only when it is
- * sent.
+ * The protocols that the writes and the caller allow. 1PC also needs all writes to fit in one request, which is known
+ * only when the prewrite is sent.
  */
 export function allowedProtocols(
   { mutations, primary }: Pick<MutationPlan, 'mutations' | 'primary'>,
@@ -54,8 +54,9 @@ export function allowedProtocols(
 export const twoPhase: CommitMode = Object.freeze({ kind: '2pc' });
 
 /**
- * Chooses the initial protocol. 1PC and async commit need a fresh timestamp as their minimum. Without it, a transaction
- * could be ordered before another that finished before its commit began.
+ * Chooses the initial protocol. 1PC and async commit use a fresh timestamp as their minimum commit timestamp, unless
+ * `causalConsistency` is set. Without that minimum, a transaction could be ordered before another transaction that
+ * finished before this commit began.
  */
 export async function chooseCommitMode(
   components: LockComponents,
@@ -83,7 +84,8 @@ export async function chooseCommitMode(
 
 /**
  * Returns a function that raises a mode's `maxCommitTs` by the time that has passed since this call. A prewrite that
- * waited for request units needs that, because a store falls back to 2PC once `maxCommitTs` has passed.
+ * waited for its resource group's request units needs that, because a store falls back to 2PC once `maxCommitTs` has
+ * passed.
  *
  * Returns undefined if the caller set `checkSchema`. `maxCommitTs` is then the time until which the schema check is
  * valid, and the fallback is wanted, because 2PC checks the schema again.

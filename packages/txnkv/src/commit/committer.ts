@@ -33,7 +33,7 @@ const cleanupMs = 20_000;
 /**
  * A transaction older than this checks the safe point before it writes. If another transaction has deleted a key since
  * this one began, garbage collection may have removed all versions of that key, and the prewrite would miss the
- * conflict. Versions younger than this are never collected.
+ * conflict. Younger transactions skip the check, on the assumption that garbage collection lags by more than this.
  */
 const youngMs = 10_000;
 
@@ -144,7 +144,7 @@ export class Committer {
     }
   }
 
-  /** Rolls back a transaction that was garbage-collected while open. */
+  /** Rolls back a transaction whose object V8 garbage-collected while it was open. */
   abandon(): void {
     this.#core.moveTo({ kind: 'rolledBack' });
     this.#heartbeat.stop();

@@ -11,8 +11,8 @@ import type { TransactionCore } from '../state/transaction-core.js';
  * the rest. An optimistic transaction fails instead of waiting for a newer transaction, because the wait would end in a
  * conflict anyway.
  *
- * `isOpen` means that an earlier attempt got no response, so a store may already have committed this transaction. It
- * then always waits: once the key is free, the store reports the outcome.
+ * `isOpen` means that an earlier attempt got no response, so a store may already have committed this transaction. The
+ * function then waits even for a newer transaction: once the key is free, the retried prewrite reveals the outcome.
  */
 export async function passForeignLocks(
   { resolver, settings }: ReadComponents,

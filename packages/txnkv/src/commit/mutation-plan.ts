@@ -64,7 +64,7 @@ export function planMutations(entries: Iterable<MemEntry>, options: PlanOptions)
   return { mutations, locked, primary, bytes };
 }
 
-/** Throws if the transaction has only shared locks, because none of them can be its primary key. */
+/** Throws if the transaction has only shared locks, because a key with a shared lock cannot be the primary key. */
 export function assertOwnPrimary({ mutations, primary }: MutationPlan): void {
   if (primary >= 0 || !mutations.some(({ op }) => op === Op.SharedLock)) return;
   throw new InvalidArgumentError(

@@ -25,10 +25,12 @@ const nothing = new Uint8Array(0);
 export interface PrewritePlan extends MutationPlan {
   /** The initial commit protocol. */
   readonly mode: CommitMode;
-  /** The timestamp that a key's lock must have. See `PrewriteBatch.lockTimes`. */
+  /** The `for_update_ts` that a key's pessimistic lock must have. See `PrewriteBatch.lockTimes`. */
   readonly lockTime: (key: Uint8Array) => bigint | undefined;
   readonly commitHeartbeat: Pick<CommitHeartbeat, 'onPrimary' | 'onForeignLocks'>;
-  /** The mode to send with once a request has waited for admission: see `windowRenewal`. */
+  /**
+   * Extends the mode's `maxCommitTs` after a request has waited for its resource group's quota. See `windowRenewal`.
+   */
   readonly renewWindow?: ((mode: CommitMode) => CommitMode) | undefined;
 }
 
@@ -59,7 +61,7 @@ export class Prewrite {
   #isIncomplete = false;
   /** A store has processed a request, or may have. Until then there is nothing to roll back. */
   #hasReachedStore = false;
-  /** Set once a request has waited for admission. */
+  /** Set once a request has waited for its resource group's quota. */
   #renewWindow: PrewritePlan['renewWindow'];
 
   constructor(components: ReadComponents, core: TransactionCore, plan: PrewritePlan) {
@@ -69,7 +71,7 @@ export class Prewrite {
     this.#mode = plan.mode;
   }
 
-  /** Whether it has left locks, or may have. */
+  /** Whether the prewrite has left locks, or may have. */
   get leavesLocks(): boolean {
     return this.#mode.kind === '1pc' ? this.#outcomeUnknown !== undefined : this.#hasReachedStore;
   }

@@ -81,7 +81,7 @@ export async function collectGarbage(
   if (now < target) throw new FutureTimestampError(target, now);
   if (keyspace !== undefined) await assertOwnGc(control, keyspace, pdLimits());
   const { newTxnSafePoint } = await control.advanceTxnSafePoint(target, keyspace?.id, pdLimits());
-  // A transaction may still begin and read at the safe point itself. Only earlier ones are finished.
+  // A transaction may still begin and read at the safe point itself, so only earlier transactions are resolved.
   const lastEnded = newTxnSafePoint > 0n ? newTxnSafePoint - 1n : 0n;
   const resolved = await resolveLocks(components, { start: nothing, end: nothing }, lastEnded, limits);
   if (keyspace === undefined) {

@@ -8,8 +8,8 @@ import type { ReadComponents } from '../snapshot/components.js';
 import { scanRegionLocks } from './scan-locks.js';
 
 /**
- * Raises `max_ts` to `maxTs` on the leader of every region in a range. A lock scan of one key does that as a read would,
- * but no stored lock can block it.
+ * Raises `max_ts` to `maxTs` on the leader of every region in a range. It sends a lock scan of one key, which raises
+ * `max_ts` as a read would, but which no stored lock can block.
  */
 export async function raiseMaxTs(
   components: ReadComponents,

@@ -47,8 +47,9 @@ export async function resolveAbandonedLocks(
 }
 
 /**
- * Returns whether a key still has the lock of a transaction that is **known to have prewritten it**. A lock that is
- * there stays. If it is gone without a record, the store writes a protected rollback.
+ * Returns whether a key still has the lock of a transaction that is **known to have prewritten it**. An existing lock
+ * is left in place. If the lock is gone without a commit or rollback record, the store writes a protected rollback
+ * record, so a transaction that has not prewritten the key yet would be aborted.
  */
 export async function checkPrewrite(
   components: ReadComponents,

@@ -35,8 +35,8 @@ export interface FoundLocks {
 
 export interface WantedLocks {
   /**
-   * Selects transactions that began at or before it. PD must have issued it, because the scan raises the store's
-   * `max_ts`.
+   * Selects transactions that began at or before this timestamp. PD must have issued it, because the scan raises the
+   * store's `max_ts`.
    */
   readonly maxTs: bigint;
   /** Maximum number of locks. Each holder of a shared lock counts as one. */

@@ -20,7 +20,10 @@ export class AsyncRecovery {
     this.#commitTs = primaryMinCommitTs;
   }
 
-  /** Whether a lock is not an async-commit lock. The transaction then fell back to 2PC, and its primary key decides. */
+  /**
+   * Whether any of the locks is not an async-commit lock. The transaction then fell back to 2PC, and its primary key
+   * decides.
+   */
   get fellBack(): boolean {
     return this.#fellBack;
   }

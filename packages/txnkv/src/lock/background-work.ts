@@ -37,8 +37,8 @@ export class BackgroundWork {
   }
 
   /**
-   * Starts the task. Returns `false` at the limit, and the caller must then do the work itself. Failures are logged
-   * under `name`.
+   * Starts the task. Returns `false` at the task limit and after `close` has cancelled the tasks. The caller must then
+   * do the work itself or skip it. Failures are logged under `name`.
    */
   tryStart(name: string, task: BackgroundTask): boolean {
     if (this.closed || this.#running.size >= this.#limit) return false;
@@ -60,7 +60,7 @@ export class BackgroundWork {
     this.#stopHeartbeats();
     if (grace !== undefined) await Promise.race([grace, this.idle()]);
     this.#abort.abort(new ClosedError('client'));
-    // Locks may have been taken meanwhile.
+    // Transactions may have taken locks, and so started heartbeats, during the grace period.
     this.#stopHeartbeats();
     if (patience === undefined) {
       await this.idle();

@@ -31,17 +31,17 @@ interface Beating {
   readonly large: LargeTransaction | undefined;
 }
 
-/** A transaction whose locks are in the stores long before it commits. */
+/** A pipelined transaction, whose locks are in the stores long before it commits. */
 export interface LargeTransaction {
-  /** Called when a store reports that the primary lock is gone. */
+  /** Called when a store reports that the primary lock is gone, or when too many consecutive heartbeats have failed. */
   readonly onLost: (error: Error) => void;
   /** Called with a timestamp that the commit will exceed. Readers at or below it can ignore the transaction's locks. */
   readonly onBeat: (minCommitTs: bigint) => void;
 }
 
 /**
- * Keeps a transaction's primary lock alive by extending its TTL. It stops when the lock is gone or the transaction is
- * too old.
+ * Keeps a transaction's primary lock alive by extending its TTL. It stops when the lock is gone, the transaction is too
+ * old, or too many consecutive heartbeats fail.
  */
 export class Heartbeat {
   readonly #components: LockComponents;
@@ -124,13 +124,13 @@ export class Heartbeat {
     } finally {
       either.release();
     }
-    // It may have been stopped meanwhile.
+    // The heartbeats may have been stopped while this one was in flight.
     if (this.#beating === beating) this.#schedule(beating);
   }
 
   /**
-   * The `min_commit_ts` to send. 0n leaves it unchanged. Only an active large transaction raises it: one that is
-   * committing must still be able to use its commit timestamp.
+   * The `min_commit_ts` to send. 0n leaves it unchanged. Only an active pipelined transaction raises it, because a
+   * transaction that is committing must still be able to use its commit timestamp.
    */
   async #minCommitTs({ large, ttlMs }: Beating, signal: AbortSignal): Promise<bigint> {
     if (large === undefined || this.#core.state.kind !== 'active') return 0n;

@@ -88,8 +88,8 @@ export class LockResolver {
   }
 
   /**
-   * Resolves locks for a write. It cleans up the locks of finished transactions, and returns the remaining TTL of the
-   * others. Pessimistic locking passes 0n.
+   * Resolves locks for a write. It cleans up the locks of finished transactions, and returns the shortest remaining TTL
+   * of the other locks. Pessimistic locking passes 0n as `callerStartTs`.
    */
   async resolveForWrite(
     locks: readonly kvrpcpb.LockInfo[],

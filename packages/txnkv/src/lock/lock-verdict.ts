@@ -1,7 +1,7 @@
 import { kvrpcpb } from '@tikv-client/kvproto';
 import type { TxnStatus } from './txn-status.js';
 
-/** The properties of a lock that the verdict depends on. */
+/** The properties of a lock that determine how it is handled. */
 export interface LockFacts {
   readonly pessimistic: boolean;
   /** The lock is its transaction's primary. */
@@ -16,7 +16,7 @@ export interface Caller {
   readonly read: boolean;
   /** Cleans up only the keys encountered. */
   readonly lite: boolean;
-  /** Transactions below this size are cleaned up key by key. */
+  /** Transactions with fewer keys than this in a region are cleaned up key by key. */
   readonly liteThreshold: number;
   /** Removes a dead transaction's pessimistic locks in the whole region. */
   readonly pessimisticRegion: boolean;

@@ -18,7 +18,10 @@ export const maxTs = 2n ** 64n - 1n;
 
 /** A status check, and whether its result may be cached. */
 interface Check extends StatusCheck {
-  /** The primary key did not come from a lock and may be wrong, so the result must not be used to resolve locks. */
+  /**
+   * The primary key did not come from a lock and may be wrong. The result is then not cached, because the cache is used
+   * to resolve locks.
+   */
   readonly unproven?: boolean | undefined;
 }
 
@@ -79,8 +82,8 @@ export class StatusQuery {
   }
 
   /**
-   * Remembers that a primary lock expired and was removed, so that the transaction also counts as dead at its other
-   * locks.
+   * Remembers that a primary lock expired and was removed, so that the transaction also counts as dead when its other
+   * locks are encountered.
    */
   #asAbandoned(status: TxnStatus & { readonly kind: 'undecided' }, { startTs, primary }: Check): TxnStatus {
     if (status.expired === true) {

@@ -12,7 +12,7 @@ export type TxnStatus =
       readonly pushed: boolean;
       readonly primaryLock: kvrpcpb.LockInfo | undefined;
     }
-  /** The primary of an async-commit transaction that expired: the secondaries decide. */
+  /** An async-commit transaction whose primary lock has expired. Its secondary locks decide the outcome. */
   | { readonly kind: 'asyncCommit'; readonly primaryLock: kvrpcpb.LockInfo }
   | {
       /**

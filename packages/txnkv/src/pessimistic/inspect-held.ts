@@ -6,7 +6,7 @@ import { lockKeys } from './lock-keys.js';
 import type { LockSettings } from './lock-options.js';
 import type { Held } from './statement-locks.js';
 
-/** A key that the transaction holds, and whose value or existence a call needs. */
+/** A key that the transaction has locked, and whose value or existence a call needs. */
 export interface HeldTarget extends LockTarget {
   readonly held: Held;
 }

@@ -26,8 +26,8 @@ export async function lockKeys(
   limits: CallLimits,
 ): Promise<LockFinding[]> {
   const found = Array.from<LockFinding>({ length: targets.length });
-  // Keeps the new primary lock alive while waiting for the other keys. The transaction's own heartbeat may still serve
-  // another primary key, and switches only after this call.
+  // Keeps the new primary lock alive while waiting for the other keys. The transaction's own heartbeat may still be
+  // renewing an earlier primary lock, and switches only after this call.
   const heartbeat = primaryFirst && targets.length > 1 ? new Heartbeat(components, core) : undefined;
   const run = async (indexes: readonly number[]): Promise<void> =>
     sendKeyBatches(components, {

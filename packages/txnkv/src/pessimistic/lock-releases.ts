@@ -34,7 +34,7 @@ export class LockReleases {
     if (this.#awaited.size > 0) {
       for (const { key } of targets) {
         const awaited = this.#awaited.get(textOf(key));
-        // Do not mistake this call's lock for an orphaned one.
+        // Keeps `#watch` from releasing the lock of this new call as an orphaned lock.
         if (awaited !== undefined) awaited.requestedUntilMs = limits.deadline + maxStoreWaitMs;
       }
     }
@@ -66,7 +66,8 @@ export class LockReleases {
    */
   start(keys: readonly Uint8Array[], forUpdateTs: bigint, outcomeUnknown = false): void {
     const { clock, settings, timestamps, background } = this.#components;
-    // A store hands a lock only to a fair request for a single key. Other waiters are woken to retry.
+    // A store grants the lock to a queued request only if it is a fair-lock request, which has a single key. Other
+    // queued requests are only woken to retry, so they cannot leave an orphaned lock.
     if (outcomeUnknown && settings.fairLocking && keys.length === 1) for (const key of keys) this.#await(key);
     const release = async (signal: AbortSignal): Promise<void> => {
       const limits = { deadline: clock.monotonic() + settings.managedLockTtlMs, signal };

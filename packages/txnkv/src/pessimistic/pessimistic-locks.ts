@@ -37,7 +37,10 @@ export class PessimisticLocks {
    */
   readonly #requestedFairly = new Set<string>();
   readonly #releases: LockReleases;
-  /** Set after a release has started, which could also remove new locks taken at the current `for_update_ts`. */
+  /**
+   * Set after a release has started. New locks then need a higher `for_update_ts`, or that release could remove them
+   * too.
+   */
   #needsNewTs = false;
   /** The locks of the open retryable statement, if there is one. */
   #statement: StatementLocks | undefined;
@@ -215,7 +218,7 @@ export class PessimisticLocks {
     this.#statement = undefined;
   }
 
-  /** The timestamp that the key's lock must have, or `undefined` if any is acceptable. */
+  /** The `for_update_ts` that the prewrite must find on the key's lock, or `undefined` if any is acceptable. */
   fairTs(key: Uint8Array): bigint | undefined {
     const name = textOf(key);
     return this.#requestedFairly.has(name) ? this.#held.get(name)?.forUpdateTs : undefined;
@@ -241,7 +244,7 @@ export class PessimisticLocks {
     this.#releaseLater(left);
   }
 
-  /** Keeps the locks of the last run, or releases them all. */
+  /** Ends the statement. With `keep`, the locks of its last run stay. All its other locks are released. */
   endStatement(keep: boolean): void {
     const statement = this.#statement;
     if (statement === undefined) return;
@@ -314,7 +317,8 @@ export class PessimisticLocks {
     if (unread.size > 0) await this.#inspect(inKeyOrder(unread), lockSettings, limits, findings);
     const missing = inKeyOrder(wanted);
     let forUpdateTs = firstTs;
-    // Only an existing key is locked and can be the primary, so try one key at a time until there is one.
+    // With `lockOnlyIfExists`, an absent key is not locked and so cannot be the primary key. Try one key at a time
+    // until a primary key is locked.
     while (missing.length > 1 && lockSettings.lockOnlyIfExists && this.#core.primary === undefined) {
       forUpdateTs = await this.#acquire(missing.splice(0, 1), lockSettings, limits, forUpdateTs, newTs, findings);
     }

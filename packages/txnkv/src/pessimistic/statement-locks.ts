@@ -9,7 +9,7 @@ export interface Held extends LockFinding {
   readonly valueKnown: boolean;
   /** Whether other transactions may hold the lock too. */
   readonly shared: boolean;
-  /** The timestamp of the stored lock. */
+  /** The `for_update_ts` of the stored lock. */
   readonly forUpdateTs: bigint;
   /** When the lock was taken, in monotonic milliseconds. */
   readonly lockedAt: number;
@@ -18,7 +18,10 @@ export interface Held extends LockFinding {
 /** A lock this old may have been lost unnoticed, so it is requested again (client-go: 20 s). */
 const reusableMs = 20_000;
 
-/** The locks of a retryable statement. A lock that a run does not request again is released when that run finishes. */
+/**
+ * The locks of a retryable statement. A run is one execution of the statement. A lock of the previous run that the
+ * current run does not request again is released when the current run finishes.
+ */
 export class StatementLocks {
   /** Keys, as text, that the current run has locked. */
   readonly taken = new Set<string>();

@@ -16,7 +16,10 @@ const retryContext = Object.freeze({ isRetryRequest: true });
 /** Minimum TTL of flushed locks (as in client-go). Heartbeats extend only that of the primary lock. */
 const minTtlMs = 20_000;
 
-/** Writes one generation of a pipelined transaction's mutations, which must be in key order. */
+/**
+ * Writes the mutations of one flush of a pipelined transaction, which must be in key order. `generation` is the flush's
+ * sequence number.
+ */
 export async function flushMutations(
   components: ReadComponents,
   core: TransactionCore,

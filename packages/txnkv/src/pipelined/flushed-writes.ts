@@ -23,8 +23,8 @@ export class FlushedWrites {
   /** The keys that were given an empty value. */
   readonly #emptied = new KeySpan();
   /**
-   * Reads in flight that may need a second request for a key (see `#read`). The next flush waits for them, because it
-   * could otherwise overwrite the key between the two requests.
+   * Reads in flight that may need a second request for a key (see `#read`). The next flush waits for them, because that
+   * flush could otherwise overwrite the key between the two requests.
    */
   readonly #reads = new Set<Promise<unknown>>();
   readonly #components: RequestComponents;

@@ -127,8 +127,8 @@ export class PipelinedTransaction {
 
   /**
    * Flushes the remaining writes and commits in two phases. Remaining locks are committed in the background and do not
-   * block other transactions. After an `UndeterminedError`, call `outcome()`. After any other error, the transaction
-   * will never commit.
+   * block other transactions. After an `UndeterminedError`, call `outcome()`. After any other failure of a commit that
+   * has begun, the transaction will never commit. An invalid option leaves the transaction active.
    */
   async commit(options?: CommitOptions): Promise<{ readonly commitTs: bigint | undefined }> {
     const limits = this.#limits(options, commitOptionNames);

@@ -69,7 +69,7 @@ export class PipelinedWrites {
   readonly #end = new AbortController();
   #buffer: MemBuffer;
   #flushing: MemBuffer | undefined;
-  /** Never rejects: see `#failure`. */
+  /** The flush in flight. It never rejects: its error is stored in `#failure`. */
   #flush: Promise<void> | undefined;
   #failure: { readonly error: unknown } | undefined;
   #generation = 0n;
@@ -203,7 +203,7 @@ export class PipelinedWrites {
     throw new InvalidArgumentError('transaction', 'committed or rolled back first', state.kind);
   }
 
-  /** Rolls back a transaction that was garbage-collected while open. */
+  /** Rolls back a transaction whose object V8 garbage-collected while it was open. */
   abandon(): void {
     if (this.core.state.kind === 'active') this.#abort();
   }
@@ -330,7 +330,7 @@ export class PipelinedWrites {
   #cleanUp(): void {
     this.#end.abort(this.core.refusal);
     this.#inBackground('rollback of flushed keys', async (signal) => {
-      // A flush in flight could write locks after they have been rolled back.
+      // Wait for the flush in flight, which could otherwise write locks after the rollback.
       await this.#flush;
       const { primary } = this.core;
       if (primary === undefined) return;
@@ -350,7 +350,7 @@ export class PipelinedWrites {
     // `resolveFlushed` finds only existing locks, and an unconfirmed flush may still arrive. Rollback records on its
     // keys make the stores reject it.
     await rollbackKeys(this.#components, this.core, this.#unconfirmed.splice(0), limits);
-    // Stores cache the outcome until they receive this.
+    // Stores cache the outcome until they receive the state `completed`.
     await this.#broadcast({ state: 'completed', commitTs }, signal);
   }
 

@@ -1,7 +1,10 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import type { TransactionCore } from '../state/transaction-core.js';
 
-/** KvFlush: a prewrite that can be repeated for the same keys. The latest generation wins. */
+/**
+ * KvFlush: a prewrite that can be repeated for the same keys. `generation` numbers the flushes, and the write with the
+ * highest number wins.
+ */
 export function flushRequest(
   { startTs, assertionLevel }: TransactionCore,
   primaryKey: Uint8Array,

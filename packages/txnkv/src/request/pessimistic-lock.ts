@@ -19,8 +19,8 @@ export interface LockFinding {
   readonly exists: boolean | undefined;
   readonly value: Uint8Array | undefined;
   /**
-   * Commit timestamp of the latest version, if that is newer than the requested timestamp. The lock was then taken
-   * above it.
+   * Commit timestamp of the key's latest version, if that is newer than the requested `for_update_ts`. The store then
+   * took the lock at this timestamp instead.
    */
   readonly conflictTs?: bigint | undefined;
 }

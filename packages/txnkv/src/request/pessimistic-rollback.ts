@@ -1,8 +1,8 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 
 /**
- * KVPessimisticRollback: releases pessimistic locks taken at or before `forUpdateTs`. Without keys, it releases all of
- * the transaction's in the region. It leaves no record, so the transaction can continue.
+ * KVPessimisticRollback: releases pessimistic locks taken at or before `forUpdateTs`. Without keys, it releases all
+ * such locks of the transaction in the region. It leaves no record, so the transaction can continue.
  */
 export function pessimisticRollbackRequest(
   startTs: bigint,

@@ -33,7 +33,10 @@ export interface PrewriteBatch {
   readonly mutations: kvrpcpb.Mutation[];
   /** Whether the transaction holds a pessimistic lock on the key of the mutation with the same index. */
   readonly locked: readonly boolean[];
-  /** The timestamp that each lock must have, where it matters. A lock from a delayed request has a different one. */
+  /**
+   * The `for_update_ts` that each pessimistic lock must have, where it matters. A lock that was lost and then taken
+   * again by a delayed request has a different timestamp.
+   */
   readonly lockTimes: readonly (bigint | undefined)[];
   /** Keys of the transaction in the region. */
   readonly txnSize: bigint;

@@ -20,12 +20,12 @@ export class RetryCause {
     this.#latest = { kind, reason, time: this.#clock.now() };
   }
 
-  /** Clears this cause. */
+  /** Clears the latest cause if it is `reason`. */
   end(reason: Error | undefined): void {
     if (reason !== undefined && this.#latest?.reason === reason) this.#latest = undefined;
   }
 
-  /** For `DeadlineExceededError`. */
+  /** The latest cause if it is recent, in the form that `DeadlineExceededError` takes. */
   get attempts(): readonly FailedAttempt[] {
     const latest = this.#latest;
     return latest === undefined || this.#clock.now() - latest.time > recentMs ? [] : [latest];

@@ -2,8 +2,8 @@ import { ServerError } from '@tikv-client/errors';
 import { kvrpcpb } from '@tikv-client/kvproto';
 
 /**
- * Expands a shared lock into one lock per holder. The wrapper belongs to no transaction and cannot be resolved
- * (client-go rejects it too). Any other lock is returned unchanged.
+ * Expands a shared lock into one lock per holder. The outer lock, which only lists the holders, belongs to no
+ * transaction and cannot be resolved (client-go rejects it too). Any other lock is returned unchanged.
  */
 export function singleLocks(lock: kvrpcpb.LockInfo): readonly kvrpcpb.LockInfo[] {
   if (lock.sharedLockInfos.length > 0) {

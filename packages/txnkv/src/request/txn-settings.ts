@@ -46,7 +46,7 @@ export interface TxnSettings {
   readonly backoffWeight: number;
 }
 
-/** client-go's defaults, or TiKV's limits where client-go has none. */
+/** The defaults. Most are client-go's, or TiKV's limits where client-go has none. */
 export const defaultTxnSettings: TxnSettings = Object.freeze({
   timeoutMs: 30_000,
   maxKeyBytes: 8 * 1024,

@@ -15,7 +15,7 @@ export interface FollowedPrefix<V, K extends string | TupleKey = string> {
   readonly codec: ValueCodec<V> | TupleLayout<K & TupleKey, V>;
 }
 
-/** The range and the decoder of a view. It never reads, so it has no source. */
+/** The key range and the decoder of a typed prefix view. It never reads, so it has no data source. */
 class ViewLayout extends PrefixView<unknown, object, string | TupleKey> {
   readonly decoder: ChangeDecoder<string | TupleKey, unknown> = {
     key: (stored) => this.decodeKey(stored),
@@ -27,7 +27,7 @@ class ViewLayout extends PrefixView<unknown, object, string | TupleKey> {
   }
 }
 
-/** Runs a consumer of a `TxnRange` or a `FollowedPrefix`. */
+/** Implements `TxnClient.follow` for a `TxnRange` or a `FollowedPrefix`. */
 export async function followRange(
   components: ReadComponents,
   range: unknown,

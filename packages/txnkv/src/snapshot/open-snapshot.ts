@@ -77,7 +77,7 @@ export async function openSnapshot(components: ReadComponents, options: OpenSnap
   return new Snapshot(components, readTs, reading);
 }
 
-/** The options with the guard of stale reads as the innermost interceptor. */
+/** Adds `staleReadGuard`, which keeps stale reads repeatable, to the options as the innermost interceptor. */
 function guarded({ staleReadGuard }: ReadComponents, options: SnapshotOptions): SnapshotOptions {
   if (options.staleRead !== true || staleReadGuard === undefined) return options;
   return { ...options, interceptors: [...(options.interceptors ?? []), staleReadGuard] };

@@ -12,7 +12,8 @@ export class PassedLocks {
   #fields: ContextFields | undefined;
 
   /**
-   * `limit` applies to each kind, and must exceed what one request can encounter. `base` has the other context fields.
+   * `limit` applies to resolved and to committed transactions separately, and must exceed the number that one request
+   * can encounter. `base` has the other context fields.
    */
   constructor(limit: number, base: ContextFields | undefined) {
     this.#limit = limit;

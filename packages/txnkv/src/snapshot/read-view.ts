@@ -103,7 +103,10 @@ export class ReadView {
     return pairs;
   }
 
-  /** Returns an empty page if the transaction's writes cover the cursor, or `undefined` if a store must be queried. */
+  /**
+   * Returns an empty page if the transaction has overwritten or deleted all of the snapshot's keys in a range that
+   * starts at the cursor. Returns `undefined` if a store must be queried.
+   */
   #coveredPage(plan: ScanPlan, cursor: Uint8Array): ScanPage | undefined {
     const next = this.#covered?.pass(cursor, plan.reverse);
     if (next === undefined) return undefined;

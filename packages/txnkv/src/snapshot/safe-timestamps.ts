@@ -23,15 +23,18 @@ export interface SafeTimestampSource {
 const roundMs = 30_000;
 
 /**
- * Tracks the timestamps up to which the stores' data is final, for the whole cluster and by zone. It starts polling at
- * first use. Its values never decrease.
+ * Tracks the stores' safe timestamps, at or below which no more writes can commit, for the whole cluster and by zone.
+ * It starts polling at first use. The value of the cluster and that of each store never decrease.
  */
 export class SafeTimestamps {
   readonly #source: SafeTimestampSource;
   readonly #clock: Clock;
   readonly #intervalMs: number;
   readonly #zones = new Set<string>();
-  /** Safe timestamps by store. A store without one has 0, and is left out of the minimum. */
+  /**
+   * Safe timestamps by store. A store that has reported 0 is left out of the minimum. A store without an entry makes
+   * the minimum unknown.
+   */
   readonly #stores = new Map<bigint, bigint>();
   #listed: readonly SafeTimestampStore[] = [];
   #cluster = 0n;

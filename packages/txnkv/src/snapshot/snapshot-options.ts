@@ -40,8 +40,8 @@ export interface SnapshotOptions extends RequestSettings, ReplicaChoice {
    */
   readonly replicaReadAdjuster?: ((keys: number) => ReplicaChoice | undefined) | undefined;
   /**
-   * Lets the nearest replica (see `matchLabels`) serve a read if its data is final up to the timestamp. Otherwise the
-   * leader does. Use it with a past timestamp or `stalenessMs`.
+   * Lets the nearest replica (see `matchLabels`) serve a read if its safe timestamp has reached the snapshot's
+   * timestamp. Otherwise the leader serves the read. Use it with a past timestamp or `stalenessMs`.
    * @default false
    */
   readonly staleRead?: boolean | undefined;

@@ -48,7 +48,10 @@ export class SnapshotReader {
   readonly isolation: Isolation;
   readonly keyOnly: boolean;
   readonly routes: ReplicaRoutes;
-  /** A snapshot's hold on its timestamp. It is kept here because iterators and reads in flight can outlive the `Snapshot` object. */
+  /**
+   * Keeps MVCC garbage collection from passing a snapshot's timestamp. It is stored here because iterators and reads in
+   * flight can outlive the `Snapshot` object.
+   */
   hold: ReadHold | undefined;
   readonly #components: ReadComponents;
   readonly #options: SnapshotOptions;

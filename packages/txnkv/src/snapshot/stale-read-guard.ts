@@ -5,12 +5,14 @@ type ReadRequest = Pick<kvrpcpb.GetRequest, 'context' | 'version'>;
 type ReadResponse = Pick<kvrpcpb.GetResponse, 'regionError'>;
 
 /**
- * Keeps stale reads repeatable. From TiKV 7.5 on, a leader serves a stale read above its safe timestamp without raising `max_ts`, so a
- * delayed one-phase or async commit could land below the snapshot. The client cannot know whether a follower has become leader.
+ * Keeps stale reads repeatable. From TiKV 7.5 on, a leader serves a stale read above its safe timestamp without raising
+ * `max_ts`, so a delayed one-phase or async commit could land below the snapshot. Choosing a follower does not avoid
+ * that, because the client cannot know whether the follower has become leader.
  *
- * A store therefore gets a stale read only once its `max_ts` is known to cover it. Otherwise the read is first sent as an ordinary one for
- * region 0, which does not exist. A store raises `max_ts` before it looks for the region, and needs no other store for that. This request
- * carries the client's newest timestamp, so that it also covers later snapshots.
+ * A store therefore gets a stale read only once its `max_ts` is known to have reached the read's timestamp. Otherwise
+ * the read is first sent as an ordinary read for region 0, which does not exist. A store raises `max_ts` before it
+ * looks for the region, and needs no other store for that. This extra request carries the client's newest timestamp, so
+ * that it also covers later snapshots.
  */
 export function staleReadGuard(timestamps: { readonly latest: bigint }): RpcInterceptor {
   const raised = new Map<bigint, bigint>();

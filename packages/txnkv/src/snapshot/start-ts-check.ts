@@ -21,8 +21,8 @@ export class BorrowedTimestamps {
   }
 
   /**
-   * Throws `InvalidArgumentError` if another transaction has used `startTs`. The transaction to which PD issued it
-   * calls this.
+   * Throws `InvalidArgumentError` if a transaction that was given `startTs` explicitly has locked or written with it.
+   * The transaction to which PD issued that timestamp calls this before it locks or writes.
    */
   assertUnused(startTs: bigint): void {
     if (this.#timestamps.size > 0 && this.#timestamps.has(startTs)) throw reuseError(startTs);
@@ -30,12 +30,13 @@ export class BorrowedTimestamps {
 }
 
 /**
- * Guards a transaction whose start timestamp the caller chose. Stores identify a transaction by that timestamp alone. If a second one
- * writes a key that the first has committed, its prewrite is taken for a retry and reports the first one's commit; and rolling back its
- * pessimistic lock on that key panics the store.
+ * Guards a transaction whose start timestamp the caller chose. Stores identify a transaction by that timestamp alone.
+ * If a second transaction with the same timestamp writes a key that the first has committed, the store takes its
+ * prewrite for a retry and reports the first transaction's commit. Rolling back its pessimistic lock on that key panics
+ * the store.
  *
- * Each key is checked once, before the transaction first locks or prewrites it. Two transactions that do so at the same moment can
- * both pass.
+ * Each key is checked once, before the transaction first locks or prewrites it. Two transactions that do so at the same
+ * moment can both pass.
  */
 export class StartTsCheck {
   readonly #components: RequestComponents;

@@ -3,7 +3,7 @@ import { ConfigError, InvalidArgumentError } from '@tikv-client/errors';
 import type { ReadComponents } from './components.js';
 import type { Isolation } from './snapshot-options.js';
 
-/** Opens a change feed that resolves the abandoned locks that hold it back. */
+/** Opens a change feed, and lets it resolve abandoned locks, which would hold back its resolved timestamp. */
 export async function watchRange<K = Uint8Array, V = Uint8Array>(
   { feeds, feedLocks }: ReadComponents,
   request: FeedRequest<K, V>,

@@ -84,8 +84,8 @@ export class RecentTimestamp {
   }
 
   /**
-   * Returns the timestamp of `agoMs` milliseconds ago, never above one that PD has issued. PD is queried only if the
-   * cached timestamp is older than that (see `within`). Throws `InvalidArgumentError` if there is no such time.
+   * Returns the timestamp of `agoMs` milliseconds ago, never above one that PD has issued. It waits for PD only if the
+   * cached timestamp is older than `agoMs` (see `within`). Throws `InvalidArgumentError` if there is no such time.
    */
   async stale(agoMs: number, limits: TimestampLimits): Promise<bigint> {
     const isValid = Number.isFinite(agoMs) && agoMs >= 0;

@@ -6,11 +6,13 @@ import type { WaitComponents } from './timestamp-wait.js';
 import { timestampWaitedFor } from './timestamp-wait.js';
 
 /**
- * Enforces the rule for timestamps: no request raises a store's `max_ts` above what PD has issued. Async and one-phase commits land
- * above `max_ts`, so one such request hides other clients' commits from their next snapshot, and TiKV 9.0 panics on some of them.
+ * Ensures that no request raises a store's `max_ts` above the timestamps that PD has issued. Async and one-phase
+ * commits land above `max_ts`, so one such request would hide other clients' commits from their next snapshot. TiKV 9.0
+ * also panics on some such requests.
  *
- * A request with a timestamp above the newest one that this client has received waits until PD has issued that timestamp or a later
- * one. If PD will not get there before the deadline, the call fails with `FutureTimestampError` and the request is not sent.
+ * A request with a timestamp above the newest one that this client has received waits until PD has issued that
+ * timestamp or a later one. If PD will not get there before the deadline, the call fails with `FutureTimestampError`
+ * and the request is not sent.
  */
 export function timestampGate(components: WaitComponents): RequestGate {
   const { timestamps } = components;

@@ -2,8 +2,9 @@ import { InvalidArgumentError } from '@tikv-client/errors';
 import type { PessimisticLocks } from '../pessimistic/pessimistic-locks.js';
 
 /**
- * A statement of a pessimistic transaction that may be retried because its reads became outdated. The locks of one run
- * are kept while the next run determines which it needs, so no other transaction can intervene.
+ * A statement of a pessimistic transaction that may be retried because its reads became outdated. A run is one
+ * execution of the statement. The locks of one run are kept until the next run has shown which of them it needs, so no
+ * other transaction can intervene.
  */
 export class LockStatement {
   readonly #locks: PessimisticLocks;
@@ -17,7 +18,7 @@ export class LockStatement {
     locks.beginStatement();
   }
 
-  /** Begins another run, and releases the locks that the previous run did not request. */
+  /** Begins another run. Releases the locks of the run before last that the last run did not request again. */
   repeat(): void {
     this.#assertOpen();
     this.#locks.repeatStatement();

@@ -6,7 +6,7 @@ export type RetryVerdict = 'retry' | 'fail';
 
 /** The verdict for each error code, or a function if it depends on the error's details. */
 const verdicts: Readonly<Partial<Record<TikvErrorCode, RetryVerdict | ((error: TikvError) => RetryVerdict)>>> = {
-  // Another transaction was faster, and a newer snapshot sees it.
+  // Another transaction won a conflict, and a retry with a newer snapshot sees its writes.
   KEY_WRITE_CONFLICT: 'retry',
   KEY_LATCH_CONFLICT: 'retry',
   KEY_DEADLOCK: 'retry',

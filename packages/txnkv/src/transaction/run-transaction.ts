@@ -56,7 +56,8 @@ export async function runTransaction<T>(
     } catch (error) {
       if (txn?.state === 'active') await release(txn, components, limits);
       const again = txn === undefined || txn.state === 'rolledBack';
-      // This comes before the abort check, because a commit that was sent may have been applied.
+      // Throw the attempt's error before checking for an abort, so that the abort reason cannot hide an
+      // `UndeterminedError`.
       if (!again || retries >= maxRetries || retryVerdict(error) === 'fail') throw error;
       limits.signal?.throwIfAborted();
       await backoffer().backoff(txnRetry, error as Error);

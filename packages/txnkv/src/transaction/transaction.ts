@@ -294,7 +294,8 @@ export class Transaction {
   }
 
   /**
-   * Locks `key` and reads its latest value, or the transaction's own write. Resolves to `undefined` if it is absent.
+   * Locks `key` and reads its latest value, or the transaction's own write. Resolves to `undefined` if it is absent. An
+   * optimistic transaction reads from its snapshot instead, and checks at commit that the key has not changed.
    *
    * @example
    * ```ts
@@ -322,8 +323,9 @@ export class Transaction {
   }
 
   /**
-   * Commits the transaction. After an `UndeterminedError`, call `outcome()`. After any other error the transaction will
-   * never commit, and its locks are cleaned up in the background.
+   * Commits the transaction. After an `UndeterminedError`, call `outcome()`. After any other failure of a commit that
+   * has begun, the transaction will never commit, and its locks are cleaned up in the background. An invalid option, an
+   * open statement or a lock call in flight is rejected before the commit begins, and leaves the transaction active.
    *
    * @example
    * ```ts

@@ -54,7 +54,10 @@ export class TxnPrefix<V, K extends string | TupleKey = string> extends PrefixVi
     this.#txn.delete(this.keyOf(key));
   }
 
-  /** Locks a key and reads its newest value. The transaction must be pessimistic. */
+  /**
+   * Locks a key and reads its newest value. An optimistic transaction reads from its snapshot instead, and checks at
+   * commit that the key has not changed.
+   */
   async getForUpdate(key: K, options?: LockWaitOptions): Promise<V | undefined> {
     const stored = this.keyOf(key);
     return this.decodeValueAt(key, stored, await this.#txn.getForUpdate(stored, options));
