@@ -1,4 +1,4 @@
-// TiKV's transaction actions as pure functions: a snapshot and a command in, writes and a response out.
+// TiKV's transactional commands as pure functions ("actions"): a snapshot and a request in, writes and a response out.
 export type { Lock, LockKind, LockRecord, SharedLocks } from './mvcc/lock.js';
 export { decodeLockRecord, encodeLock, encodeLockRecord } from './mvcc/lock-codec.js';
 export { holdersOf } from './mvcc/shared-locks.js';

@@ -8,10 +8,13 @@ import { changeRow, opTypeOf } from './change-row.js';
 
 const { PREWRITE, COMMIT, ROLLBACK, COMMITTED } = cdcpb.Event_LogType;
 
-/** TiKV stores this as the short value of a protected rollback, and its CDC service passes it on. */
+/**
+ * The value with which TiKV marks a protected rollback record (one that later rollbacks must not delete). Its CDC
+ * service passes the value on.
+ */
 const protectedMark = Uint8Array.of(0x70);
 
-/** What one batch puts for one user key. */
+/** The puts of one batch for one user key, by column family. */
 interface KeyWrites {
   readonly key: MvccKey;
   lock?: Uint8Array;
@@ -20,10 +23,10 @@ interface KeyWrites {
 }
 
 /**
- * The live rows that TiKV's CDC service sends for a batch, at most one for each key.
+ * The rows that TiKV's CDC service sends when a batch is applied, at most one for each key.
  *
- * As in TiKV, only puts count: removing a lock or deleting a range sends nothing. The commit of a key that was only
- * locked gives an empty row.
+ * As in TiKV, only puts count: removing a lock or deleting a range sends nothing. The commit of a key that was locked
+ * but not written gives an empty row.
  *
  * @param before The region's data before the batch is applied. It supplies the old values.
  * @throws If the batch has a key that is not a transactional key.
@@ -57,7 +60,8 @@ function lockRow(before: SyncEngineReader, { key, lock: bytes, longValue }: KeyW
   const lock = bytes === undefined ? undefined : decodeLockRecord(bytes);
   if (lock?.kind !== 'put' && lock?.kind !== 'delete') return undefined;
   const value = lock.shortValue ?? longValue;
-  // A heartbeat rewrites the lock without its long value, so the row would be incomplete.
+  // A heartbeat rewrites the lock, but not a long value in the default column family. Skip the row, which would lack
+  // it.
   if (lock.kind === 'put' && value === undefined) return undefined;
   const { startTs, txnSource } = lock;
   const oldValue = new MvccReader({ reader: before }).value(key);

@@ -18,9 +18,10 @@ export interface ChangePage {
 
 /**
  * One step of the incremental scan of TiKV's CDC service: a `PREWRITE` row for each put or delete lock, however old,
- * and a `COMMITTED` row for each put or delete above `checkpointTs`. Rows are in key order, newest first.
+ * and a `COMMITTED` row for each put or delete above `checkpointTs`. Rows are in key order, and newest first within a
+ * key.
  *
- * Like TiKV, it does not know the GC safe point and silently omits collected versions.
+ * Like TiKV, it does not know the GC safe point and silently omits garbage-collected versions.
  *
  * @param range Encoded keys.
  * @param maxRecords The step examines at most this many locks, and stops at the first new key after this many versions.

@@ -51,7 +51,8 @@ export function writeCommit(writer: MvccWriter, key: MvccKey, lock: Lock, commit
     startTs: lock.startTs,
     shortValue: lock.shortValue,
     protectedRollback: false,
-    // The commit record overwrites a protected rollback at the same timestamp, so it must represent that too.
+    // The commit record overwrites any rollback record at the same timestamp. If the lock lists such a rollback, the
+    // flag preserves it.
     overlappedRollback: lock.rollbackTs.includes(commitTs),
     txnSource: lock.txnSource,
   });

@@ -18,7 +18,10 @@ export function batchRollback(
   return error === undefined ? writer.result(reply) : writer.discard(reply);
 }
 
-/** Rolls keys back with unprotected records. Returns an error for the first key that is committed. */
+/**
+ * Rolls keys back. A key without a lock gets an unprotected rollback record, which a later rollback may delete. Returns
+ * an error for the first key that is committed.
+ */
 export function rollBackKeys(
   reader: MvccReader,
   writer: MvccWriter,

@@ -9,8 +9,9 @@ import { rollBackMissing } from '../mvcc/rollback.js';
 import { foreignLockOf } from '../mvcc/shared-locks.js';
 
 /**
- * KvCheckSecondaryLocks: returns the locks if all keys are prewritten. Otherwise the first key without a lock decides:
- * it gives the commit timestamp, or 0 for a rollback. If that key had no record, a protected rollback is written.
+ * KvCheckSecondaryLocks: returns the locks if all keys are prewritten. Otherwise the first key that is not prewritten
+ * decides the outcome: the response has that key's commit timestamp, or 0 for a rollback. If the key has no commit or
+ * rollback record, a protected rollback record (one that later rollbacks do not delete) is written.
  */
 export function checkSecondaryLocks(
   view: MvccView,

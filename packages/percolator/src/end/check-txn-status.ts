@@ -129,7 +129,7 @@ const lockedRows: readonly Row<Locked>[] = [
   { when: () => true, respond: ({ lock }) => alive(lock, Action.NoAction) },
 ];
 
-/** Rules for a key that has no lock of the transaction, or only a stale one. */
+/** Rules for a key on which the transaction has no lock, or only a stale lock that is being removed. */
 const unlockedRows: readonly Row<Status>[] = [
   {
     when: ({ record }) => record.state === 'committed',

@@ -10,7 +10,9 @@ import { holdersOf } from '../mvcc/shared-locks.js';
 export interface FoundLock {
   readonly key: Uint8Array;
   readonly lock: Lock;
-  /** If the lock is shared, all shared locks on its key. The search also returns each of them as a separate result. */
+  /**
+   * If the lock is shared, all shared locks on its key. Each of them that the search accepts is also a separate result.
+   */
   readonly bundle: SharedLocks | undefined;
 }
 
@@ -31,8 +33,8 @@ interface LockEntry {
 }
 
 /**
- * Finds up to `limit` accepted locks in the lock column family, or all with 0. Like region-wide KvResolveLock, it
- * ignores in-memory locks. Bounds are encoded.
+ * Finds up to `limit` accepted locks in the lock column family, or all of them if `limit` is 0. Like region-wide
+ * KvResolveLock, it ignores in-memory locks. Bounds are encoded.
  */
 export function findLocks({ reader }: MvccView, range: EngineRange, accept: AcceptLock, limit: number): FoundLocks {
   return collectLocks({ reader }, range, accept, limit);
@@ -72,7 +74,7 @@ function collectLocks(view: MvccView, range: EngineRange, accept: AcceptLock, li
     for (const [index, lock] of accepted.entries()) {
       locks.push({ key, lock, bundle });
       if (locks.length !== limit) continue;
-      // Resume at this key if it has more shared locks. The caller will have removed the ones returned here.
+      // Resume at this key if it has more shared locks. By then, the caller must have removed the locks returned here.
       next = index === accepted.length - 1 ? nextKey(encoded) : encoded;
       return false;
     }

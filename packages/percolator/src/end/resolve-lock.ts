@@ -15,7 +15,10 @@ const resolveBatchBytes = 32 * 1024;
 
 /** Result of one step of a region-wide KvResolveLock. */
 export interface ResolvedBatch extends ActionResult<kvrpcpb.ResolveLockResponse> {
-  /** Number of the given locks that were resolved. It is less than all if their writes exceed one batch. */
+  /**
+   * How many of the given locks were resolved. Fewer than all if their writes exceed `resolveBatchBytes`, and 0 on an
+   * error.
+   */
   readonly resolved: number;
 }
 
@@ -48,8 +51,8 @@ export function resolvableBy(request: kvrpcpb.ResolveLockRequest): AcceptLock {
 }
 
 /**
- * One step of a KvResolveLock without keys, over locks found with `findLocks`. Steps are applied one by one, so if one
- * fails, the earlier ones have taken effect.
+ * One step of a KvResolveLock without keys, over locks found with `findLocks`. Steps are applied separately, so if a
+ * step fails, the earlier steps have still taken effect.
  */
 export function resolveLockBatch(
   view: MvccView,

@@ -15,7 +15,10 @@ export interface RollBackKey {
   readonly startTs: bigint;
   /** A lock that has not expired by this timestamp is kept. 0 ignores the TTL. */
   readonly currentTs: bigint;
-  /** Whether a rollback record written for a missing lock is protected from collapsing. */
+  /**
+   * Whether a rollback record written for a missing lock is protected, so that later rollbacks on the key do not delete
+   * it.
+   */
   readonly protect: boolean;
 }
 

@@ -11,7 +11,7 @@ import { ownLockOf } from '../mvcc/shared-locks.js';
 
 /**
  * KvTxnHeartBeat: extends a lock's TTL, and never shortens it. It checks neither whether the lock has expired nor
- * whether the key is the primary. `minCommitTs` applies only to flushed locks.
+ * whether the key is the primary. `minCommitTs` applies only to locks that a pipelined transaction wrote with KvFlush.
  */
 export function txnHeartBeat(
   view: MvccView,
@@ -25,7 +25,7 @@ export function txnHeartBeat(
     return unchanged({ ...reply, error: keyErrors.txnNotFound(startTs, primaryLock), lockTtl: 0n });
   }
   const { lock, bundle } = own;
-  // A shared key is never the primary, and only primaries are kept alive.
+  // A key with shared locks is never a primary key, and heartbeats extend only primary locks.
   if (bundle !== undefined) {
     return unchanged({ ...reply, error: keyErrors.primaryMismatch(lockInfoOf(primaryLock, bundle)), lockTtl: 0n });
   }

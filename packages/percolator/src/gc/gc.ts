@@ -16,12 +16,12 @@ export interface GcStep {
 }
 
 /**
- * Removes the versions that no read at or above the safe point needs. For each key it keeps all versions above the safe
- * point, and the newest of the rest if that is a put. Lock and rollback records are removed. A delete is removed after
- * all the versions that it hides.
+ * Removes the versions that no read at or above the safe point needs. For each key it keeps all records above the safe
+ * point. At or below the safe point, it keeps only the newest put or delete, and only if that is a put. A delete is
+ * removed after all the versions that it hides.
  *
  * One step examines about `limit` records and removes about as many. Data that is not a write record is left alone.
- * Locks are not checked, so those of transactions below the safe point must already be resolved.
+ * Locks are not checked, so the locks of transactions below the safe point must already be resolved.
  */
 export function gc({ reader }: MvccView, range: EngineRange, safePoint: bigint, limit: number): GcStep {
   const batch = new WriteBatch();
@@ -54,7 +54,7 @@ export function gc({ reader }: MvccView, range: EngineRange, safePoint: bigint, 
   return { batch, removed, next };
 }
 
-/** Collects one key's records at or below the safe point, newest first. */
+/** Garbage-collects one key's records at or below the safe point. They must be passed newest first. */
 class KeyCollector {
   readonly encoded: Uint8Array;
   readonly #batch: WriteBatch;

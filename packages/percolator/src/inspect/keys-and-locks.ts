@@ -23,8 +23,8 @@ export interface KeyVersions {
 }
 
 /**
- * Decodes the locks, records and values of the first `limit` keys in a range of encoded keys, or of all keys with 0. It
- * reads every record of those keys, so use it only for debugging.
+ * Decodes the locks, records and values of the first `limit` keys in a range of encoded keys, or of all keys if `limit`
+ * is 0. It reads every record of those keys, so use it only for debugging.
  */
 export function keysAndLocks(view: MvccView, range: EngineRange, limit: number): KeyVersions[] {
   const { reader, memoryLocks } = view;

@@ -12,11 +12,12 @@ export interface LockPlace {
 }
 
 /**
- * Finds the lock with the smallest start timestamp below `bound`, ignoring pessimistic locks, which write nothing.
+ * Finds the lock with the smallest start timestamp below `bound`, ignoring pessimistic and shared locks, which write no
+ * data.
  *
- * Of several such locks it returns the last in key order, because lock resolution removes that lock last. It reads only
- * the start timestamp of each lock, because clients poll every store for the result and a large transaction has a lock
- * on each key.
+ * If several locks have that timestamp, it returns the last in key order, because lock resolution removes that lock
+ * last. It decodes only the start timestamp of each lock. This has to be fast, because clients poll every store for the
+ * result and a large transaction has a lock on each key.
  */
 export function oldestWritingLock(reader: SyncEngineReader, range: EngineRange, bound: bigint): LockPlace | undefined {
   let oldest: LockPlace | undefined;

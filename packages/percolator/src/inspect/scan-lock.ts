@@ -6,9 +6,9 @@ import { lockInfoOf } from '../mvcc/lock-info.js';
 import type { MvccView } from '../mvcc/mvcc-view.js';
 
 /**
- * KvScanLock: returns all locks, including those in memory, of transactions that started at or before `maxVersion`.
- * Empty bounds cover the whole view, and a limit of 0 means none. A key with shared locks gives one entry with the
- * matching holders.
+ * KvScanLock: returns all locks, including in-memory locks, of transactions that started at or before `maxVersion`. An
+ * empty bound is open, and a limit of 0 means no limit. A key with shared locks gives one entry with the matching
+ * holders.
  */
 export function scanLock(view: MvccView, request: kvrpcpb.ScanLockRequest): kvrpcpb.ScanLockResponse {
   const { startKey, endKey, maxVersion, limit } = request;

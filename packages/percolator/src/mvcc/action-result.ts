@@ -10,8 +10,8 @@ export interface ReleasedLock {
 }
 
 /**
- * A pessimistic lock that the action grants. Unless it is shared, it is not in the batch: the store decides whether to
- * keep it in memory or persist it.
+ * A pessimistic lock that a command grants. Unless it is shared, it is not in the write batch: the store decides
+ * whether to keep it in memory or persist it.
  */
 export interface AcquiredLock {
   readonly key: Uint8Array;
@@ -20,18 +20,19 @@ export interface AcquiredLock {
   readonly bundle?: SharedLocks | undefined;
 }
 
-/** A lock that readers must see from now until the batch is applied. Async and one-phase commits set these. */
+/** A lock that readers must see from now until the batch is applied. Async and one-phase commits set such locks. */
 export type GuardedLock = AcquiredLock;
 
-/** The locks that block a pessimistic request. It may wait until all are released, and then run again. */
+/** The locks that block a pessimistic lock request. The request may wait until all are released, and then run again. */
 export interface LockWait {
   readonly key: Uint8Array;
   readonly lock: LockRecord;
 }
 
 /**
- * The decision of an action, which has no effect yet. The caller applies the batch and then sends the response. A
- * change to the lock column family also removes that key's in-memory lock.
+ * The result of an action, which is a transactional command evaluated as a pure function. Nothing has been written yet:
+ * the caller applies the batch and then sends the response. When the batch changes a key in the lock column family, the
+ * caller must also remove that key's in-memory lock.
  */
 export interface ActionResult<Reply> {
   readonly reply: Reply;

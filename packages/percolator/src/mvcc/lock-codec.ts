@@ -162,7 +162,7 @@ export function startTsOfDataLock(bytes: Uint8Array): bigint | undefined {
   return kind === 'put' || kind === 'delete' ? view.getBigUint64(flagsSize) : undefined;
 }
 
-/** `startTs` of any stored lock. For shared locks, that of the oldest. */
+/** `startTs` of any stored lock. For shared locks, the smallest `startTs`. */
 export function startTsOfLock(bytes: Uint8Array): bigint | undefined {
   const at = isSharedLocks(bytes) ? flagsSize + lengthSize + flagsSize : flagsSize;
   return at + uint64Size > bytes.length ? undefined : readUint64(bytes, at);

@@ -18,9 +18,15 @@ export interface Lock {
   readonly useAsyncCommit: boolean;
   /** Only on the primary of an async-commit transaction. */
   readonly secondaries: readonly Uint8Array[];
-  /** `start_ts` of protected rollbacks that happened under this async-commit lock. */
+  /**
+   * `start_ts` of other transactions that got a protected rollback on the key while this async-commit lock was held.
+   * The commit record could overwrite such a rollback record, so the lock remembers it.
+   */
   readonly rollbackTs: readonly bigint[];
-  /** The generation of the flush that wrote the lock, or 0 if no flush did. */
+  /**
+   * The generation (sequence number) of the pipelined transaction's KvFlush that wrote the lock, or 0 for any other
+   * lock.
+   */
   readonly generation: bigint;
   /** Whether this pessimistic lock was acquired despite a newer version. */
   readonly lockedWithConflict: boolean;
@@ -32,7 +38,10 @@ export interface Lock {
 /** The locks of all transactions that share a key. Each is `pessimistic`, or `lock` once it is prewritten. */
 export interface SharedLocks {
   readonly kind: 'shared';
-  /** Whether new shared locks are rejected because an exclusive lock is wanted. It is never reset. */
+  /**
+   * Whether new shared locks are rejected because a request for an exclusive lock has arrived. It stays set until the
+   * last shared lock is removed.
+   */
   readonly shrinkOnly: boolean;
   /** Sorted by `startTs`. Never empty. */
   readonly locks: readonly Lock[];

@@ -2,9 +2,10 @@ import { decodeBytes, encodeBytes, encodedBytesLength } from '@tikv-client/codec
 import { maxTs, readUint64, uint64Size, writeUint64 } from './uint64.js';
 
 /**
- * A user key in both forms, so that an action encodes it only once. Requests, responses and locks use the raw form, and
- * the engine the memcomparable form. In the `default` and `write` column families, the encoded key is followed by a
- * bitwise-inverted timestamp, so that newer versions sort first.
+ * A user key in raw and in encoded form, so that a command encodes it only once. Requests, responses and locks use the
+ * raw form, and the engine uses the memcomparable encoding. In the `default` and `write` column families, the encoded
+ * key is followed by a bitwise-inverted timestamp, so that newer versions sort first. Such a key is called a version
+ * key.
  */
 export class MvccKey {
   readonly raw: Uint8Array;
@@ -44,7 +45,10 @@ export function versionOwner(versionKey: Uint8Array): Uint8Array {
   return versionKey.subarray(0, versionKey.length - uint64Size);
 }
 
-/** Whether a key in the `default` or `write` column family is a well-formed version key. A raw key may not be. */
+/**
+ * Whether a key in the `default` or `write` column family is a well-formed version key. A key written through RawKV may
+ * not be.
+ */
 export function isVersionKey(key: Uint8Array): boolean {
   const length = key.length - uint64Size;
   if (length < encodedBytesLength(0)) return false;

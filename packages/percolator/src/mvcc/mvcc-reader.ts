@@ -19,7 +19,10 @@ export type CommitRecord =
   | { readonly state: 'committed'; readonly commitTs: bigint; readonly record: WriteRecord }
   /** A rollback record, or another transaction's commit record with the overlapped rollback flag. */
   | { readonly state: 'rolledBack' }
-  /** `overlapped` is another transaction's record at this one's start timestamp, where a rollback record would go. */
+  /**
+   * `overlapped` is another transaction's record at this transaction's start timestamp, where a rollback record would
+   * go.
+   */
   | { readonly state: 'none'; readonly overlapped: VersionedWrite | undefined };
 
 const rolledBack: CommitRecord = { state: 'rolledBack' };
@@ -44,7 +47,8 @@ export class MvccReader {
   }
 
   /**
-   * A key's stored exclusive lock. Ordinary reads need no more, since pessimistic and shared locks never block them.
+   * A key's persisted exclusive lock. That is all an ordinary read needs, because in-memory (pessimistic) and shared
+   * locks never block reads.
    */
   storedLock(key: MvccKey): Lock | undefined {
     const bytes = this.#reader.get(key.encoded, 'lock');
@@ -126,7 +130,7 @@ export class MvccReader {
     return shortValueOfRecord(bytes) ?? this.#longValue(longValueKeyOfRecord(key, bytes));
   }
 
-  /** The value of a put, or of a lock that will become one. */
+  /** The value of a put record or of a put lock. */
   valueOf(key: MvccKey, from: { readonly shortValue: Uint8Array | undefined; readonly startTs: bigint }): Uint8Array {
     return from.shortValue ?? this.#longValue(key.version(from.startTs));
   }

@@ -9,8 +9,8 @@ export interface LockView {
 }
 
 /**
- * The state that an action reads. `reader` has the column families `default`, `lock` and `write`. Its keys are
- * memcomparable, and those in `default` and `write` end in a descending timestamp.
+ * The state that a transactional command reads. `reader` has the column families `default`, `lock` and `write`. Its
+ * keys are memcomparable, and the keys in `default` and `write` end in a descending timestamp.
  */
 export interface MvccView {
   readonly reader: SyncEngineReader;

@@ -10,7 +10,7 @@ import type { WriteRecord } from './write-record.js';
 /** Values of at most this many bytes are stored inline in lock and write records. */
 export const maxShortValue = 255;
 
-/** Accumulates the writes of one action. */
+/** Accumulates the writes of one action, that is, of one transactional command. */
 export class MvccWriter {
   readonly #batch = new WriteBatch();
   readonly #released: ReleasedLock[] = [];

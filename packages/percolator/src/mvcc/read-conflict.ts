@@ -11,7 +11,10 @@ export interface ReadScope {
   readonly isolation: kvrpcpb.IsolationLevel;
   /** `start_ts` of transactions known not to be visible at `version`: their locks are ignored. */
   readonly bypass: readonly bigint[];
-  /** `start_ts` of transactions known to be committed at or below `version`: their locks are read through. */
+  /**
+   * `start_ts` of transactions known to be committed at or below `version`. A read returns the pending value of such a
+   * transaction's lock.
+   */
   readonly access: readonly bigint[];
   readonly replicaRead: boolean;
 }

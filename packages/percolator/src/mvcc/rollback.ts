@@ -12,8 +12,10 @@ export function lockOverCommit(startTs: bigint): string {
 }
 
 /**
- * Rolls back the transaction's own lock, of any kind. The rollback record is protected if the lock is on the primary
- * key or came from a flush. If a rollback is already recorded, only the lock is removed.
+ * Rolls back the transaction's own lock, of any kind. If a rollback is already recorded, only the lock is removed.
+ *
+ * With `collapse`, the key's previous record is deleted if it is an unprotected rollback. The new rollback record is
+ * protected from such deletion if the lock is on the primary key or was written by KvFlush.
  */
 export function rollBackLock(
   reader: MvccReader,

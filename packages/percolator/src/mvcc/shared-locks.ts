@@ -26,14 +26,14 @@ export function holdersOf(record: LockRecord): readonly Lock[] {
   return record.kind === 'shared' ? record.locks : [record];
 }
 
-/** The bundle with a lock added, replacing any earlier lock of the same transaction. */
+/** The key's shared locks with `lock` added, replacing any earlier lock of the same transaction. */
 export function withLock(bundle: SharedLocks | undefined, lock: Lock): SharedLocks {
   const locks = [...(bundle?.locks ?? []).filter((one) => one.startTs !== lock.startTs), lock];
   locks.sort((a, b) => (a.startTs < b.startTs ? -1 : 1));
   return { kind: 'shared', shrinkOnly: bundle?.shrinkOnly ?? false, locks };
 }
 
-/** The bundle without the lock of `startTs`. */
+/** The key's shared locks without the lock of transaction `startTs`. */
 export function withoutLock(bundle: SharedLocks, startTs: bigint): SharedLocks {
   return { ...bundle, locks: bundle.locks.filter((one) => one.startTs !== startTs) };
 }

@@ -10,10 +10,13 @@ export interface WriteRecord {
   readonly startTs: bigint;
   /** The value of a put, if it has at most 255 bytes. A longer one is in the default column family at `startTs`. */
   readonly shortValue: Uint8Array | undefined;
-  /** Whether this rollback record is protected from collapsing. */
+  /**
+   * Whether this rollback record is protected. A later rollback on the key may delete an unprotected rollback record.
+   */
   readonly protectedRollback: boolean;
   /**
-   * Whether it also represents a protected rollback of the transaction that started at this record's commit timestamp.
+   * Whether this record also represents a protected rollback of the transaction that started at this record's commit
+   * timestamp.
    */
   readonly overlappedRollback: boolean;
   readonly txnSource: bigint;

@@ -13,7 +13,8 @@ export interface KeyLocked {
   readonly value: Uint8Array | undefined;
   readonly exists: boolean;
   /**
-   * Set if the key was locked despite a version newer than the request's `for_update_ts`: the lock's actual timestamp.
+   * Set if the key was locked despite a version newer than the request's `for_update_ts`. It is the `for_update_ts`
+   * that the lock actually has.
    */
   readonly conflictTs: bigint | undefined;
 }
@@ -32,8 +33,8 @@ export interface LockKey {
   /** Whether the request is for a shared lock. */
   readonly shared: boolean;
   /**
-   * Whether the request has already waited. If it then meets shared locks, it fails without closing the key to new
-   * holders or waiting again.
+   * Whether the request has already waited. If such an exclusive request finds shared locks, it fails without waiting
+   * again, and without setting `shrinkOnly` to keep new shared locks out.
    */
   readonly resumed: boolean;
 }
@@ -65,7 +66,8 @@ export function lockKey(
 }
 
 /**
- * An exclusive request on a shared key. It first closes the key to new holders, and then waits for the current ones.
+ * Handles an exclusive request on a key with shared locks. The first attempt closes the key to new holders, and the
+ * next attempt waits for the current holders.
  */
 function lockClosed(key: MvccKey, bundle: SharedLocks, { resumed }: LockKey): KeyRejected | KeyClosed {
   if (resumed) return rejected(keyErrors.locked(lockInfoOf(key.raw, bundle)));
@@ -94,8 +96,8 @@ function join(
 }
 
 /**
- * The transaction already holds the lock. Newer versions are not a conflict: the request that acquired it reported
- * them.
+ * Handles a request whose transaction already holds the lock. Newer versions are not a conflict, because the request
+ * that acquired the lock has already reported them.
  */
 function lockAgain(
   reader: MvccReader,

@@ -11,7 +11,10 @@ export function isForceLock({ wakeUpMode }: kvrpcpb.PessimisticLockRequest): boo
   return wakeUpMode === kvrpcpb.PessimisticLockWakeUpMode.WakeUpModeForceLock;
 }
 
-/** The response to a lock request that failed as a whole. It has no results, even in force mode. */
+/**
+ * The response to a lock request that failed as a whole. It has no results, even in force mode (`wake_up_mode`
+ * ForceLock).
+ */
 export function requestRejection(error: kvrpcpb.KeyError): kvrpcpb.PessimisticLockResponse {
   return { ...empty, errors: [error] };
 }
@@ -29,8 +32,8 @@ export function lockRefusal(
 }
 
 /**
- * The error for a normal-mode lock request that is woken. The request does not get the lock. It gets a write conflict,
- * which makes the client retry.
+ * The error for a lock request that is woken from waiting and is not in force mode. The request does not get the lock.
+ * It gets a write conflict, which makes the client retry.
  */
 export function wokenConflict(
   { startVersion: startTs, primaryLock: primary }: kvrpcpb.PessimisticLockRequest,

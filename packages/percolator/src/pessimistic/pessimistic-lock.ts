@@ -12,7 +12,7 @@ import { isForceLock, lockGranted, lockRefusal, requestRejection, wokenConflict 
 
 /** The store's state for a pessimistic lock request that has waited. */
 export interface PessimisticLockState {
-  /** The request has waited, and this is the release that wakes it. */
+  /** The lock whose release has woken this waiting request. */
   readonly wokenBy?: ReleasedLock | undefined;
   /** The request has waited and is run again. @default false */
   readonly resumed?: boolean | undefined;

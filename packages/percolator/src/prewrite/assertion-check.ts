@@ -13,7 +13,8 @@ export interface LoadedRecord {
 }
 
 /**
- * Checks the mutation's existence assertion. If it fails, an error from a skipped constraint check takes precedence.
+ * Checks the mutation's existence assertion. If the assertion fails and the constraint (write conflict) check was
+ * skipped, that check runs now, and its error takes precedence.
  */
 export function checkAssertion(
   reader: MvccReader,

@@ -9,7 +9,10 @@ import { MvccWriter, unchanged } from '../mvcc/mvcc-writer.js';
 import { maxTs } from '../mvcc/uint64.js';
 import { PrewriteRun } from './prewrite-run.js';
 
-/** KvFlush: an optimistic two-phase prewrite that can be repeated for the same keys with a higher generation. */
+/**
+ * KvFlush: the prewrite of a pipelined transaction. It is an optimistic two-phase prewrite that can be repeated for the
+ * same keys with a higher `generation`.
+ */
 export function flush(view: MvccView, request: kvrpcpb.FlushRequest): ActionResult<kvrpcpb.FlushResponse> {
   const { generation, startTs, primaryKey, lockTtl, assertionLevel, mutations, context } = request;
   if (generation === 0n) {

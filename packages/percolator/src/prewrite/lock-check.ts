@@ -13,9 +13,12 @@ import { Rejection } from './rejection.js';
 export type LockCheck =
   /** Nothing locks the key. */
   | { readonly state: 'free' }
-  /** The transaction's pessimistic lock, or undefined if a lost one was amended. `bundle` is set for a shared lock. */
+  /**
+   * The transaction's pessimistic lock, or undefined if it was lost but still counts as held (see `amend`). `bundle` is
+   * set for a shared lock.
+   */
   | { readonly state: 'pessimistic'; readonly lock: Lock | undefined; readonly bundle?: SharedLocks | undefined }
-  /** The transaction's lock from an earlier flush, to be overwritten. */
+  /** The transaction's lock from an earlier KvFlush, to be overwritten. */
   | { readonly state: 'flushed'; readonly lock: Lock }
   /** Already prewritten, so there is nothing to do. */
   | { readonly state: 'done'; readonly lock: Lock };
@@ -74,7 +77,10 @@ function checkSingleLock(
   return { state: 'flushed', lock };
 }
 
-/** A pessimistic transaction must not wait for the lock to expire, so it gets a TTL of 0. */
+/**
+ * Describes another transaction's lock. A pessimistic transaction must not wait for that lock to expire, so it is given
+ * a TTL of 0.
+ */
 function foreignLockInfo(key: MvccKey, lock: Lock, pessimistic: boolean): kvrpcpb.LockInfo {
   const info = lockInfoOf(key.raw, lock);
   return pessimistic ? { ...info, lockTtl: 0n } : info;

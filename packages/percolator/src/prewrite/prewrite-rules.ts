@@ -23,7 +23,7 @@ export interface PrewriteRules {
   readonly isRetry: boolean;
   readonly assertionLevel: kvrpcpb.AssertionLevel;
   readonly txnSource: bigint;
-  /** The generation of a flush, or 0 for a prewrite. */
+  /** The generation (sequence number) of a KvFlush, or 0 for a prewrite. */
   readonly generation: bigint;
 }
 
@@ -35,7 +35,7 @@ export interface PrewriteMutation {
   readonly expectedForUpdateTs: bigint | undefined;
 }
 
-/** Whether the newest record of a key is left unchecked. */
+/** Whether to skip the constraint check, which examines a key's newest record for a write conflict. */
 export function skipsConstraint(rules: PrewriteRules, check: Check): boolean {
   if (!rules.pessimistic) return rules.skipConstraintCheck;
   if (check === 'constraint') return false;

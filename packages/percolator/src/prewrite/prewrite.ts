@@ -23,7 +23,9 @@ export interface PrewriteState {
   readonly knownCommitted?: boolean | undefined;
 }
 
-/** Above this many optimistic mutations, one check of their whole key range is worthwhile. */
+/**
+ * Above this many optimistic mutations, first check whether their whole key range has no write records (`isUntouched`).
+ */
 const fewMutations = 12;
 
 const checks: Readonly<Record<kvrpcpb.PrewriteRequest_PessimisticAction, Check>> = {

@@ -1,6 +1,8 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 
 /**
+ * The kind of a rejection, which determines how the request continues:
+ *
  * - `locked`: all such errors are collected, and the remaining mutations are still checked
  * - `assertion`: the first such error is kept, and the remaining mutations are still checked
  * - `conflict`, `lockNotFound`, `other`: the request fails immediately

@@ -24,7 +24,9 @@ export interface Found {
 export interface Walk extends EncodedRange {
   readonly version: bigint;
   readonly reverse: boolean;
-  /** Stop at a key whose newest record is above the version. */
+  /**
+   * Whether a record above `version` is reported in `Found.newer` instead of being skipped, as `RCCheckTS` reads need.
+   */
   readonly forbidNewer: boolean;
 }
 
@@ -66,7 +68,9 @@ function walkUp(reader: SyncEngineReader, walk: Walk, visit: (found: Found) => b
   }
 }
 
-/** Sees a key's versions oldest first, so its result is known only when the next key starts. */
+/**
+ * Walks in reverse. It sees a key's versions oldest first, so a key's result is known only when the next key starts.
+ */
 function walkDown(reader: SyncEngineReader, walk: Walk, visit: (found: Found) => boolean): void {
   const { start, end, forbidNewer } = walk;
   const bound = suffixOf(walk.version);

@@ -17,7 +17,7 @@ export interface PointRead {
 
 const absent: PointRead = {};
 
-/** Reads one key as the scope allows. */
+/** Reads one key at the timestamp and isolation level in `scope`. */
 export function readPoint(reader: MvccReader, key: MvccKey, scope: ReadScope): PointRead {
   const { isolation, version } = scope;
   if (isolation !== kvrpcpb.IsolationLevel.RC) {

@@ -7,7 +7,8 @@ interface ReadRequest {
 }
 
 /**
- * A request's visibility rules. With `needCommitTs` no lock is read through, because a lock has no commit timestamp.
+ * A request's visibility rules. With `needCommitTs`, `committed_locks` is ignored: a value read from a lock would have
+ * no commit timestamp.
  */
 export function readScopeOf({ context, version }: ReadRequest, needCommitTs = false): ReadScope {
   return {
