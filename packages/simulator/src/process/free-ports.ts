@@ -46,8 +46,8 @@ export async function reservePort(random: Random = systemRandom): Promise<Reserv
 }
 
 /**
- * Marks a port as reserved by binding the UDP port of the same number. That does not block a TCP server, and ends when
- * the process exits.
+ * Marks a port as reserved by binding the UDP port of the same number. That does not block a TCP server, and the
+ * operating system releases the UDP port when the process exits.
  */
 function reserve(port: number): Promise<Socket | undefined> {
   const socket = createSocket('udp4');

@@ -18,8 +18,8 @@ const exitTimeoutMs = 5_000;
 const pollMs = 10;
 
 /**
- * A server in a child process that a test can kill, pause and restart on its data. Signals reach all processes that the
- * server has started. It works only on POSIX systems.
+ * A server in a child process that a test can kill, pause and restart with its existing data. Signals go to the
+ * server's whole process group. It works only on POSIX systems.
  */
 export class ServerProcess implements AsyncDisposable {
   readonly #options: ServerProcessOptions;
@@ -91,7 +91,7 @@ export class ServerProcess implements AsyncDisposable {
     this.#signal('SIGCONT');
   }
 
-  /** Stops the server with SIGTERM, and kills it after `graceMs`. */
+  /** Stops the server with SIGTERM, and kills it if it is still running after `graceMs`. */
   async stop(graceMs = 10_000): Promise<void> {
     const late = this.#clock.setTimer(graceMs, () => this.#signal('SIGKILL'));
     await this.#end('SIGTERM');
@@ -114,8 +114,8 @@ export class ServerProcess implements AsyncDisposable {
   }
 
   /**
-   * Waits for the whole group, because the shell of a compound command exits while the server still holds its files and
-   * locks.
+   * Waits until the whole process group has exited, for at most `exitTimeoutMs`. The shell of a compound command can
+   * exit while the server still holds its files and locks.
    */
   async #untilGone(group: number): Promise<void> {
     const giveUpAt = this.#clock.monotonic() + exitTimeoutMs;

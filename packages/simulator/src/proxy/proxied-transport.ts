@@ -6,8 +6,8 @@ import type { ProxyMode, TcpProxy, TcpProxyDeps, ConnectionFaults } from './tcp-
 /** The options of `createProxiedTransport`. */
 export interface ProxiedTransportOptions {
   /**
-   * The number of idle proxies kept ready for new addresses. Clients dial in the middle of a call, so if more addresses
-   * than this are new at once, the rest are dialled directly.
+   * The number of idle proxies kept ready for new addresses. A client opens a connection synchronously and cannot wait
+   * for a proxy to start. If more addresses than this are new at once, the rest are dialled without a proxy.
    * @default 32
    */
   readonly spare?: number | undefined;
@@ -46,7 +46,7 @@ export async function createProxiedTransport(
   const refill = (): void => {
     const one = open().then(
       (proxy) => void waiting.push(proxy),
-      // If no port is available, continue with one spare fewer.
+      // If the proxy cannot listen, continue with one spare proxy fewer.
       () => undefined,
     );
     refills.add(one);

@@ -12,7 +12,7 @@ import type { DelayedPipeDeps } from './delayed-pipe.js';
  *
  * - `pass`: forwards data. It adds `latencyMs` and a random delay of up to `jitterMs` in each direction, limits the
  * rate to `bytesPerSecond`, and splits writes longer than `pieceBytes`.
- * - `silence`: accepts new connections, and then reads and sends nothing.
+ * - `silence`: accepts new connections, but reads and sends nothing on them. Existing connections continue.
  * - `stall`: holds the bytes of the named direction, and delivers them when the mode changes.
  * - `refuse`: stops listening. Existing connections continue.
  */
@@ -87,7 +87,7 @@ interface Connection {
   readonly toServer: DelayedPipe;
   readonly toClient: DelayedPipe;
   server: Socket | undefined;
-  /** The response to drop: the next one, or the response to a write that contains these bytes. */
+  /** The response to drop: the next response, or the response to a client write that contains these bytes. */
   loses: 'next' | Buffer | undefined;
 }
 

@@ -3,8 +3,8 @@ import { SeededWorld } from '../world/world.js';
 import type { Scenario } from './scenario.js';
 
 /**
- * A function that returns the command to replay a run. `only` lists the numbers of the actions to keep, if others are
- * left out.
+ * A function that returns the command to replay a run. If only some of the scheduled actions were performed, `only`
+ * lists their numbers.
  */
 export type ReplayCommand = (seed: number, scenario: string, only?: readonly number[]) => string;
 
@@ -46,7 +46,8 @@ export interface SeedResult {
 }
 
 /**
- * Runs a scenario in a new world created from `seed`. A failure is returned in the result, not thrown.
+ * Runs a scenario in a new simulated environment (`World`) created from `seed`. A failure is returned in the result,
+ * not thrown.
  *
  * @example
  * ```ts

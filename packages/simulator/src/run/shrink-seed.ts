@@ -8,17 +8,17 @@ export interface ShrinkSeedOptions extends Pick<RunSeedOptions, 'replay'> {
   /** The maximum number of runs. @default 60 */
   readonly maxRuns?: number | undefined;
   /**
-   * Returns whether a run failed for the same reason as the first.
+   * Returns whether a run failed for the same reason as the original run.
    * @default the errors have the same name, and the same message up to the first colon or number
    */
   readonly isSame?: ((error: unknown, first: unknown) => boolean) | undefined;
 }
 
 /**
- * Minimizes the faults of a failed seed. It reruns the seed with subsets of its faults until none can be removed, and
- * returns a failure of the same kind whose `replay` runs only the remaining ones.
+ * Minimizes the faults of a failed seed. It reruns the seed with subsets of its faults until none can be removed or
+ * `maxRuns` is reached. Returns a failure of the same kind whose `replay` injects only the remaining faults.
  *
- * A seed that fails without faults keeps none. If no subset reproduces the failure, the result is unchanged.
+ * If the seed also fails without faults, no fault remains. If no subset reproduces the failure, `failed` is returned.
  */
 export async function shrinkSeed(
   failed: SeedResult,

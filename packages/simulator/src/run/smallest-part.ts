@@ -1,5 +1,6 @@
 /**
  * Finds a minimal sublist that still fails, using Zeller's delta debugging. `fails` is called at most `maxRuns` times.
+ * If that limit is reached, the result may not be minimal.
  */
 export async function smallestPart<T>(
   list: readonly T[],

@@ -17,7 +17,7 @@ export interface ScheduleOptions<A> {
   readonly durationMs: number;
   /** The number of actions to generate. */
   readonly count: number;
-  /** Generates one action, and optionally a second one that undoes it later. */
+  /** Generates one action, and optionally an action that undoes it later. */
   readonly draw: (random: Random) => {
     readonly action: A;
     readonly undo?: { readonly action: A; readonly afterMs: number } | undefined;
@@ -38,8 +38,8 @@ export function randomSchedule<A>(random: Random, { durationMs, count, draw }: S
 }
 
 /**
- * Runs a schedule on a clock. Actions may be asynchronous, and each starts on time even if the previous one is still
- * running. It resolves when all have completed, and rejects with the first failure or with `signal.reason`.
+ * Runs a schedule on a clock. Actions may be asynchronous, and each starts on time even if the previous action is still
+ * running. Resolves when all actions have completed, and rejects with the first failure or with `signal.reason`.
  */
 export async function runSchedule<A>(
   schedule: Schedule<A>,

@@ -10,8 +10,8 @@ export interface ReadScriptsOptions {
   /** The syntax of the scripts. @default datadriven */
   readonly grammar?: ScriptGrammar | undefined;
   /**
-   * Whether to write the actual output to the files instead of comparing it. Run the tests once with it, then review
-   * the diff.
+   * Whether to write the actual output to the files instead of comparing it. Run the tests once with this option, then
+   * review the diff.
    * @default false
    */
   readonly rewrite?: boolean | undefined;

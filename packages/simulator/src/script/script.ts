@@ -103,7 +103,7 @@ function expectationOf({ expectation, printed }: Exclude<Piece, string>, { silen
   if (printed === silent) return '';
   const lines = printed === '' ? '' : `${printed}\n`;
   if (/^\n|\n\n|^----$/m.test(lines)) return `----\n----\n${lines}----\n----\n`;
-  // A command that had no `----` may be followed directly by the next one, so add a blank line.
+  // A command that had no `----` may be followed directly by the next command, so add a blank line.
   return `----\n${lines}${expectation === '' ? '\n' : ''}`;
 }
 

@@ -8,10 +8,15 @@ export interface ClockSkew {
   readonly rate: number;
 }
 
-/** The minimum wait. A shorter one, left by rounding, would not advance time at all. */
+/**
+ * The minimum wait in milliseconds. Rounding can leave a shorter wait, which would not advance simulated time at all.
+ */
 const minWaitMs = 1e-6;
 
-/** The clock of one machine. It follows the world's clock until `skew` is called. */
+/**
+ * The clock of one simulated machine. It follows the simulation's shared clock (the world's clock) until `skew` is
+ * called.
+ */
 export class MachineClock implements Clock {
   readonly #world: Clock;
   #wallMs = 0;

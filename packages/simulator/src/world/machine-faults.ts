@@ -29,7 +29,10 @@ export interface MachineFaultPlan {
   readonly durationMs: number;
   /** The number of faults to generate. */
   readonly count: number;
-  /** The one machine whose disk may suffer bit rot. The other machines must make up for its lost data. @default none */
+  /**
+   * The only machine whose disk may get bits flipped. The program must recover the lost data from the other machines.
+   * @default none
+   */
   readonly rotting?: string | undefined;
 }
 
@@ -144,7 +147,9 @@ export class MachineFaults {
     }
   };
 
-  /** Heals every fault and restarts the stopped machines. */
+  /**
+   * Undoes the network, disk and clock faults, and restarts the stopped machines that are in use. Flipped bits remain.
+   */
   async heal(): Promise<void> {
     this.#world.links.heal();
     for (const name of new Set([...this.#names, ...this.#inUse])) {
@@ -212,7 +217,7 @@ export class MachineFaults {
       },
     };
     const machine = this.#world.start(name, options);
-    // If the machine crashes while booting, the promise never settles, so poll `running`.
+    // If the machine crashes while booting, `booted` never settles, so also poll `machine.running`.
     const booted = this.#program.boot(machine);
     while (machine.running && !(await settledWithin(booted, clock.sleep(100))));
   }

@@ -50,7 +50,7 @@ interface Deps {
   readonly network: MemoryNetwork;
 }
 
-/** The machines of a world by name. Each runs at most one process. */
+/** The machines of one simulation, by name. Each runs at most one process. */
 export class Machines {
   readonly #deps: Deps;
   readonly #places = new Map<string, Place>();
@@ -60,7 +60,10 @@ export class Machines {
     this.#deps = deps;
   }
 
-  /** Starts a process. Throws a `TypeError` if one is already running. `disk` applies only at the first start. */
+  /**
+   * Starts a process. Throws a `TypeError` if the machine already runs a process. `disk` applies only at the first
+   * start.
+   */
   start(name: string, disk: MemoryDiskOptions = {}): Machine {
     const before = this.#places.get(name);
     if (before?.lifetime.over === false) throw new TypeError(`${name} is already running`);

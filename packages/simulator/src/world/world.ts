@@ -44,7 +44,7 @@ export interface World {
   note(what: string): void;
   /** Adds to the count of workload operations. */
   countOperations(operations?: number): void;
-  /** Adds to the count of injected faults. `play` counts its own actions. */
+  /** Adds to the count of injected faults. `play` already counts the actions that it runs. */
   countFaults(faults?: number): void;
   /** Runs a schedule, and traces and counts each action. */
   play<A>(schedule: Schedule<A>, perform: (action: A) => void | Promise<void>, signal?: AbortSignal): Promise<void>;

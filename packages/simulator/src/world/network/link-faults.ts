@@ -3,7 +3,10 @@ import { sampleLatency } from './latency.js';
 import type { LinkRule, Partition } from './link-rules.js';
 import { calmLink, cuts } from './link-rules.js';
 
-/** The decision for one packet. A `stall` without an end holds the stream until the partition heals. */
+/**
+ * What happens to one packet. A `stall` holds the packet's stream until the partition heals, and a `break` closes the
+ * connection.
+ */
 export type PacketDecision =
   | { readonly kind: 'deliver'; readonly delayMs: number; readonly bytesPerSecond?: number }
   | { readonly kind: 'stall' }
