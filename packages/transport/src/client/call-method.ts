@@ -5,7 +5,7 @@ import { errorOfStatus } from '@tikv-client/http2/building-blocks';
 
 /**
  * Makes a unary call, encoding the request and decoding the response.
- * @throws `StatusError` if the call fails. `status.unsent` is true if nothing left this process.
+ * @throws `StatusError` if the call fails. `status.unsent` is true if the server is known not to have processed it.
  * @throws `WireError` if the response cannot be decoded.
  * @throws `signal.reason` if the call is aborted.
  */

@@ -18,7 +18,10 @@ import type { MinimalChannel, MinimalTransport } from './minimal-transport.js';
 export interface MappedTransportOptions {
   /** The function that maps addresses, or `undefined` to map none. */
   readonly mapper: AddressMapper | undefined;
-  /** Whether the address came from the cluster and not from the user. Errors suggest mapping it until it has been reached. */
+  /**
+   * Whether the address came from the cluster and not from the user. Until such an address has been reached, its
+   * connection errors suggest the `addressMap` option.
+   */
   readonly isAdvertised: (address: string) => boolean;
   /** The logger that receives a debug line for each mapped address. */
   readonly logger: Logger;
@@ -124,7 +127,10 @@ function withAuthority(options: ChannelOptions | undefined, address: string): Ch
   return { ...options, authority: formatAddress(options?.tls?.serverName ?? parsed.host, parsed.port) };
 }
 
-/** Passes calls through and explains their connection failures. After such a failure it maps its address again. */
+/**
+ * A channel that delegates its calls, and adds hints about the mapping to their connection failures. After such a
+ * failure, it runs the mapper again.
+ */
 class MappedChannel implements Channel {
   readonly address: string;
   readonly #route: Route;
@@ -185,7 +191,8 @@ class MappedChannel implements Channel {
     } catch (error) {
       this.#leg = failingLeg(this.address, error);
     }
-    // Closing fails the waiting calls, whose callbacks must not run inside another caller's call.
+    // Close the old channel in a microtask: closing fails its waiting calls, whose callbacks must not run while another
+    // caller is starting a call.
     if (this.#leg !== before) queueMicrotask(() => before.channel.close());
     return this.#leg.channel;
   }

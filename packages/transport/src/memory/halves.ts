@@ -1,7 +1,8 @@
 import type { ChannelTls, Metadata, RpcOptions, Status } from '@tikv-client/http2';
 import type { Link } from './link.js';
 
-// The interfaces between the client and server halves of connections and calls, which do not import each other.
+// The interfaces between the client's and the server's half of in-memory connections and calls. They let the two halves
+// avoid importing each other.
 
 /** The client's half of a call, which receives the server's packets. */
 export interface ClientHalf {

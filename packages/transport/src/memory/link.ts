@@ -3,10 +3,11 @@ import type { Clock, Timer } from '@tikv-client/runtime';
 /**
  * The outcome for one packet in a `MemoryNetwork`.
  *
- * - `{ delayMs }` delivers it after that delay, where 0 means the next event-loop iteration. With `bytesPerSecond`, its
- * transmission time is added, after that of the connection's earlier packets. Connections do not share bandwidth.
+ * - `{ delayMs }` delivers the packet after that delay, where 0 means the next event-loop iteration. With
+ *   `bytesPerSecond`, the packet is first transmitted at that rate, behind the connection's earlier packets.
+ *   Connections do not share bandwidth.
  * - `'drop-connection'` breaks the connection for both sides.
- * - `'stall'` holds it, and all later packets in that direction, until `MemoryNetwork.wake`.
+ * - `'stall'` holds the packet, and all later packets in that direction, until `MemoryNetwork.wake`.
  */
 export type LinkVerdict =
   | { readonly delayMs: number; readonly bytesPerSecond?: number | undefined }

@@ -85,8 +85,8 @@ abstract class MemoryClientCall implements Runnable<MemoryConnection>, ClientHal
   }
 
   /**
-   * Opens the call on the server when its first packet arrives, even if the caller has cancelled it meanwhile. As on a
-   * real network, a request that was sent may still be executed.
+   * Opens the call on the server when its first packet arrives, even if the caller has cancelled the call meanwhile. As
+   * on a real network, a request that was sent may still be executed.
    */
   protected open(connection: MemoryConnection): void {
     this.server = connection.server?.open(this, connection);

@@ -122,7 +122,7 @@ export class Connection implements Dialed {
 
   /**
    * Handles a call's timeout. If nothing has arrived since the call started, the peer may have vanished before
-   * keepalive could detect it. New calls then get a new connection, and calls in flight stay on this one.
+   * keepalive could detect it. New calls then get a new connection, and calls in flight stay on this connection.
    */
   suspect(bytesReadAtStart: number): void {
     if (this.#phase === 'ready' && this.bytesReceived() === bytesReadAtStart) this.#lose();
@@ -169,7 +169,7 @@ export class Connection implements Dialed {
         this.#tlsError ??= error;
       },
     };
-    // Loaded here so that programs on the default implementation never pay for grpc-js.
+    // grpc-js is imported lazily, so that programs on the default implementation never load it.
     import('./grpc-channel.js')
       .then(({ GrpcChannel }) => {
         if (this.#phase === 'over') return;
@@ -198,7 +198,7 @@ export class Connection implements Dialed {
     this.#events.onReady(this);
   }
 
-  /** Fails the attempt with its reason, which grpc-js reports only to calls. */
+  /** Fails the connection attempt. grpc-js reports the reason only to calls, so a probe call fetches it. */
   #explain(channel: GrpcChannel): void {
     if (this.#phase === 'ready') {
       this.#lose();

@@ -2,9 +2,9 @@ import { experimental } from '@grpc/grpc-js';
 import type { ChannelOptions as GrpcChannelOptions } from '@grpc/grpc-js';
 
 /**
- * A resolved address for grpc-js, which cannot cancel a TCP connection attempt and caches DNS results for 30 seconds.
- * Passing it resolved addresses avoids both problems. grpc-js uses this object as the options of `net.connect`, so
- * `signal` destroys the socket in any phase.
+ * A resolved address for grpc-js. On its own, grpc-js caches DNS results for 30 seconds and cannot cancel a TCP
+ * connection attempt. Passing it this object avoids both problems: it needs no DNS, and uses the object as the options
+ * of `net.connect`, so `signal` destroys the socket in any phase.
  */
 export interface DialAddress {
   readonly host: string;

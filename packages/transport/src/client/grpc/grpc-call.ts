@@ -78,7 +78,8 @@ export class StreamCall implements Runnable<Connection>, ClientStream {
   #handlers: StreamHandlers | undefined;
   #call: GrpcCall | undefined;
   /**
-   * grpc-js buffers only one message until the call has a stream, so the others wait here until the first is written.
+   * Messages that wait for a connection, or for the first message to be written. grpc-js buffers only one message until
+   * the call has an HTTP/2 stream.
    */
   #held: Buffer[] = [];
   #opened = false;
@@ -178,7 +179,10 @@ export class StreamCall implements Runnable<Connection>, ClientStream {
     }
   }
 
-  /** grpc-js lets a half-close overtake messages that its filters still hold. */
+  /**
+   * Half-closes only after all messages are written, because grpc-js lets a half-close overtake messages that its
+   * filters still hold.
+   */
   #halfCloseWhenWritten(): void {
     if (this.#ended && this.#inFlight.length === 0 && this.#held.length === 0) this.#call?.halfClose();
   }
@@ -204,7 +208,8 @@ function finalStatus(status: StatusObject, connection: Connection, bytesBefore: 
 }
 
 /**
- * grpc-js's messages for calls whose session broke. If a server sends the same text, that only costs a reconnection.
+ * grpc-js's status messages for calls whose HTTP/2 session broke. If a server sends the same text, the false match only
+ * costs a reconnection.
  */
 const brokenSession = /^(?:Stream refused by server|Connection dropped|Write (?:error|failed))|ECONNRESET|ETIMEDOUT/;
 

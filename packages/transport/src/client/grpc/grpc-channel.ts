@@ -1,4 +1,5 @@
-// Every run-time use of grpc-js by the client is reached from this module, which `Connection` imports on its first attempt.
+// Every run-time use of grpc-js by the client is reached from this module, which `Connection` imports on its first
+// connection attempt.
 import { Channel, compressionAlgorithms, connectivityState } from '@grpc/grpc-js';
 import type { ChannelOptions as GrpcChannelOptions } from '@grpc/grpc-js';
 import type { Logger } from '@tikv-client/runtime';

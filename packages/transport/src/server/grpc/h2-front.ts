@@ -51,7 +51,10 @@ function guardStreams(http2Server: EventEmitter, { logger }: ServingDeps): void 
   });
 }
 
-/** Enforces the timeout for the peer's SETTINGS, and then enlarges the connection's window to match the streams'. */
+/**
+ * Enforces the timeout for the peer's SETTINGS. Once they arrive, enlarges the connection's flow-control window to the
+ * size of a stream's.
+ */
 function watchSession(session: ServerHttp2Session, options: ResolvedServerOptions, { clock }: ServingDeps): void {
   const timer = clock.setTimer(options.handshakeTimeoutMs, () => session.destroy());
   session.once('close', () => timer.cancel());
@@ -62,8 +65,9 @@ function watchSession(session: ServerHttp2Session, options: ResolvedServerOption
 }
 
 /**
- * grpc-js 1.14 has no option for a server's flow-control window. Its default of 64 KiB caps an upload at one window per
- * round trip. If its internals differ from what this code expects, the default stays.
+ * Sets the streams' flow-control window through grpc-js's internals, because grpc-js 1.14 has no server option for it.
+ * The default of 64 KiB caps an upload at one window per round trip. If the internals differ from what this code
+ * expects, the default stays.
  */
 function widenStreamWindows(server: GrpcServer, options: ResolvedServerOptions): void {
   const common: unknown = Reflect.get(server, 'commonServerOptions');
