@@ -4,7 +4,10 @@ import type { Clock, Timer } from './clock.js';
 export interface DeadlineWheelOptions<T> {
   /** The clock that drives the wheel. */
   readonly clock: Clock;
-  /** Called once for each owner whose deadline has passed. It may add and remove entries, and must not throw. */
+  /**
+   * Called once with the `owner` of each entry (see `add`) whose deadline has passed. It may add and remove entries,
+   * and must not throw.
+   */
   readonly onExpired: (owner: T) => void;
   /** The maximum delay between a deadline and its expiry, in milliseconds. @default 10 */
   readonly resolutionMs?: number | undefined;
@@ -181,7 +184,8 @@ export class DeadlineWheel<T> {
   }
 
   /**
-   * Sets the timer for the next non-empty slot, at most one rotation away. Later entries cost one check per rotation.
+   * Sets the timer for the next non-empty slot, at most one rotation of the wheel away. An entry whose deadline is
+   * further away is checked, and left in its slot, once per rotation.
    */
   #armNext(): void {
     if (this.#size === 0) return;

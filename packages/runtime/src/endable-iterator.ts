@@ -1,6 +1,7 @@
 /**
- * A wrapper that lets an async generator be stopped while a step is pending. A generator's own `return` and `throw`
- * wait for that step. These call `end` first, which must make the step return.
+ * A wrapper that lets an async generator be stopped while a `next()` is pending. A generator's own `return` and `throw`
+ * wait for that `next()`. The wrapper's `return` and `throw` first call `end`, which must make the pending `next()`
+ * settle.
  */
 export class EndableIterator<T> implements AsyncIterableIterator<T> {
   readonly #steps: AsyncGenerator<T, void, undefined>;

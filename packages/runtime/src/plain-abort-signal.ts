@@ -11,7 +11,7 @@ export class PlainAbortSignal implements AbortSignal {
   aborted = false;
   /** The reason passed to `abort`. */
   reason: unknown = undefined;
-  /** The handler of the `abort` event. */
+  /** Exists only to satisfy the `AbortSignal` type, and is never called. Use `addEventListener`. */
   onabort: AbortSignal['onabort'] = null;
   readonly #listeners: Listener[] = [];
 

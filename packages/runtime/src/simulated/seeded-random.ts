@@ -4,8 +4,8 @@ import type { Random } from '../random.js';
 /**
  * A reproducible `Random`, based on xoroshiro128+.
  *
- * `fork` derives a stream from only the seed and a name, so one actor's extra use of randomness does not affect the
- * others.
+ * `fork` derives an independent stream from only the seed and a name. If each simulated component has a fork, extra
+ * random numbers that one component takes do not affect the others.
  */
 export class SeededRandom implements Random {
   /**

@@ -31,7 +31,10 @@ export class SimulationStalledError extends Error {
   }
 }
 
-/** The number of steps queued per event-loop iteration. Node runs all microtasks between any two of them. */
+/**
+ * The number of simulated events that are queued per real event-loop iteration. Node runs all microtasks between any
+ * two events.
+ */
 const stepsPerIteration = 32;
 
 interface SimulatedEvent extends HeapEvent {

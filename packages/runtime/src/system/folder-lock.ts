@@ -8,8 +8,8 @@ import type { DiskLock } from '../disk.js';
 import { systemClock } from './system-clock.js';
 
 /**
- * A lock socket is named `.lock-ID`. Until it listens it is named `.lock-new-ID`, so that it is not mistaken for a
- * stale one.
+ * A lock socket is named `.lock-ID`. Until it listens, it is named `.lock-new-ID`, so that it is not mistaken for the
+ * socket of a dead process.
  */
 const prefix = '.lock-';
 const unfinished = `${prefix}new-`;
@@ -28,10 +28,10 @@ export function isLockName(name: string): boolean {
 /**
  * Locks a directory. Node has no `flock`, so a listening Unix socket in the directory represents its owner.
  *
- * The kernel closes the socket when the process exits. It accepts connections even while the process is busy or
- * stopped, and from other containers on the same volume. IDs are never reused, so any process can safely remove a dead
- * owner's socket. Each contender creates its socket before it looks for others. Among simultaneous contenders, the
- * lowest ID wins.
+ * The kernel closes the socket when the process exits. The socket accepts connections even while the process is busy or
+ * stopped, and from other containers on the same volume. Its name contains a random ID that is never reused, so any
+ * process can safely remove a dead owner's socket. Each contender creates its socket before it looks for other sockets.
+ * Among simultaneous contenders, the lowest ID wins.
  */
 export async function lockFolder(root: string): Promise<DiskLock> {
   const folder = await open(root, 'r');

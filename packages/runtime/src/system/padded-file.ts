@@ -5,9 +5,15 @@ import { systemError } from '../disk.js';
 import type { DiskFile } from '../disk.js';
 import { InlineWritePolicy } from './inline-write-policy.js';
 
-/** Only appends up to this fraction of the preallocation trigger it. For larger ones it would double the I/O. */
+/**
+ * Only an append of up to this fraction of `zerosAhead` triggers preallocation. For larger appends, writing zeros first
+ * would double the I/O.
+ */
 const smallAppend = 1 / 8;
-/** The largest inline write. The duration of larger writes depends on their size, not only on the disk's latency. */
+/**
+ * The largest write that may run inline (synchronously on the event loop). The duration of larger writes depends on
+ * their size, not only on the disk's latency.
+ */
 const maxInlineBytes = 16 * 1024;
 /** The number of consecutive inline writes after which the event loop gets a full iteration. */
 const writesPerTurn = 8;
@@ -133,8 +139,9 @@ export class PaddedFile implements DiskFile {
   }
 
   /**
-   * Lets pending socket writes go first: sockets flush in the tick after the current microtasks. A full event-loop
-   * iteration costs more, and is needed only so that continuous appends do not starve other work.
+   * Delays an inline write until pending socket writes have gone out: sockets flush in the tick after the current
+   * microtasks. Waiting for a full event-loop iteration costs more, so only every `writesPerTurn`th write does, which
+   * keeps continuous appends from starving other work.
    */
   readonly #afterSending = (then: () => void): void => {
     this.#inlineWrites += 1;

@@ -7,7 +7,10 @@ import type { Disk, DiskFile } from '../disk.js';
 import { PaddedFile } from './padded-file.js';
 import { isLockName, lockFolder } from './folder-lock.js';
 
-/** On other platforms than Linux the flag is missing, or leaves data in the drive's cache. */
+/**
+ * `O_DSYNC`, which makes each write durable. On platforms other than Linux, the flag is missing or leaves data in the
+ * drive's cache.
+ */
 const durableFlag = process.platform === 'linux' ? constants.O_DSYNC : undefined;
 const growingFlags = constants.O_RDWR | constants.O_CREAT | constants.O_APPEND;
 
