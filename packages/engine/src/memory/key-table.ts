@@ -22,9 +22,10 @@ const minRecent = 1024;
 const maxRecent = 32_768;
 
 /**
- * An ordered map with string keys, optimized for writes in random order. Writes accumulate unsorted in `#recent`, and
- * are merged into the chunks in key order when there are many or when a read needs the order. Inserting them one by one
- * would miss the CPU cache each time. A clone shares the chunks, which are copied on write.
+ * An ordered map with string keys, optimized for writes in random order. The data is kept in chunks of consecutive
+ * keys. Writes accumulate unsorted in `#recent`, and are merged into the chunks in key order when there are many or
+ * when a read needs the order. Inserting each write directly would miss the CPU cache each time. A clone shares the
+ * chunks, which are copied on write.
  */
 export class KeyTable {
   #chunks: Chunk[] = [];
@@ -135,8 +136,8 @@ export class KeyTable {
 
   #record(key: string, value: Uint8Array | undefined): void {
     this.#recent.set(key, value);
-    // Packing copies values, so a long merge would stall the event loop. Frequent merges also let V8 free the originals
-    // while they are young.
+    // A table that packs values merges more often. Packing copies the values, so a long merge would stall the event
+    // loop. Frequent merges also let V8 free the original buffers while they are still in its young generation.
     const isDue = this.#packsValues
       ? ++this.#recentWrites >= minRecent
       : this.#recent.size >= Math.max(minRecent, Math.min(maxRecent, this.#size >> 3));

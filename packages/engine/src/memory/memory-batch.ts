@@ -2,8 +2,9 @@ import type { WriteBatch, WriteOperation } from '../write-batch.js';
 import { keyToString } from './key-string.js';
 
 /**
- * A batch whose keys are converted to the form that memory engines sort by. Create it once to write one batch to
- * several engines, such as replicas, which then share the keys. It omits operations that are added to `batch` later.
+ * A batch whose keys are converted to the strings that memory engines sort by. Create it once to write one batch to
+ * several engines, such as replicas, which then share those strings. It omits operations that are added to `batch`
+ * later.
  */
 export class MemoryBatch {
   /** The original batch. */

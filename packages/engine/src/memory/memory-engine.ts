@@ -18,8 +18,8 @@ export interface MemoryEngineOptions {
 }
 
 /**
- * An in-memory ordered engine with one sorted table per column family. Snapshots share its data, so taking one copies
- * nothing.
+ * An in-memory ordered engine with one sorted table per column family. Snapshots share its keys and values, so taking a
+ * snapshot copies only each table's list of chunks.
  */
 export class MemoryEngine extends TableReader implements SyncOrderedEngine {
   readonly isPersistent: boolean = false;

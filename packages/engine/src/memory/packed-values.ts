@@ -1,4 +1,4 @@
-/** A value, or its index in the packed values of its chunk. */
+/** A value, or the index of a value in a `PackedValues`. */
 export type Slot = Uint8Array | number;
 
 /** Longer values are not packed, because the overhead of a separate buffer is small compared with their size. */
@@ -27,8 +27,8 @@ export class PackedValues {
   }
 
   /**
-   * Returns packed values for `slots`, which it updates in place. They are copied only if that frees at least half as
-   * many bytes as it copies, so the amortized cost of a write is constant.
+   * Returns packed values for `slots`, and updates `slots` in place. The values are copied into a new buffer only if
+   * that frees more than half as many bytes as it copies, so the amortized cost of a write is constant.
    */
   repack(slots: Slot[]): PackedValues {
     let [packedBytes, looseBytes, looseCount, count] = [0, 0, 0, 0];

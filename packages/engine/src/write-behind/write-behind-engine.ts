@@ -23,7 +23,10 @@ export interface WriteBehindOptions {
   readonly operations?: number | undefined;
 }
 
-/** A layer is written once it reaches this many bytes. */
+/**
+ * A layer (the accumulated changes that go to the underlying engine as one batch) is written once it reaches this many
+ * bytes.
+ */
 const layerBytes = 4 * 1024 * 1024;
 /** Backpressure: writes wait for the disk once this many layers are queued. */
 const maxLayers = 4;
@@ -37,7 +40,8 @@ interface Step {
 
 /**
  * An engine wrapper that acknowledges writes immediately, and passes them to the underlying engine in batches. Use it
- * if you replay your own write-ahead log after a crash.
+ * if you replay your own write-ahead log after a crash. A write waits for the underlying engine only if it is durable,
+ * deletes a range, or finds too many batches queued.
  *
  * The guarantees of `OrderedEngine` hold. Reads see every write, a crash loses only the newest whole batches, and a
  * durable write is on disk when it completes.
@@ -105,7 +109,7 @@ export class WriteBehindEngine implements OrderedEngine {
     return new LateSnapshot(
       new Promise((resolve, reject) => {
         this.#seal();
-        // Take it as a step, so that it includes earlier writes and excludes later ones.
+        // Queue the taking of the snapshot, so that it includes earlier writes and excludes later ones.
         this.#add({ layer: undefined, run: () => resolve(this.#engine.snapshot()) });
         this.#writing!.catch(reject);
       }),
