@@ -20,7 +20,7 @@ export class FamilyKeys {
     this.#numbers = new Map(names.map((name, number) => [name, number]));
   }
 
-  /** Decodes the output of `encode`, and appends the families that are new. */
+  /** Decodes the output of `encode`, and appends those of `names` that it lacks. */
   static extended(written: Uint8Array | null, names: readonly string[]): FamilyKeys {
     const before = written === null ? [] : (JSON.parse(Buffer.from(written).toString()) as readonly string[]);
     return new FamilyKeys([...before, ...names.filter((name) => !before.includes(name))]);

@@ -60,7 +60,8 @@ async function confirmEmpty(session: RocksDbSession, range: RocksDbRange): Promi
 function readPage(session: RocksDbSession, range: RocksDbRange, values: boolean): Promise<RocksDbRow[]> {
   return new Promise((resolve, reject) => {
     const rows: RocksDbRow[] = [];
-    // Add one to the capacity. The binding treats a partly filled read as the last one, which saves another read.
+    // Make the capacity one more than the limit. The binding treats a read that does not fill the capacity as the end
+    // of the iteration, so it needs no second read to find the end.
     const iterator = session.iterator(range, { capacity: range.limit! + 1, values });
     iterator.on('data', (row) => void rows.push(row));
     iterator.on('error', reject);
