@@ -6,7 +6,10 @@ export class DecodeError extends Error {
     this.prototype.name = 'DecodeError';
   }
   readonly code = 'DECODE';
-  /** The text key of the value that a view could not decode. It may be private, so inspection and JSON leave it out. */
+  /**
+   * The text key whose value a `PrefixView` could not decode. The key may be sensitive, so inspection and JSON leave it
+   * out.
+   */
   declare readonly key?: string;
   /** As `key`, for a view with tuple keys. */
   declare readonly tupleKey?: readonly unknown[];

@@ -1,4 +1,4 @@
-/** A key or value that its codec cannot encode. Views report it as the client's `InvalidArgumentError`. */
+/** A key or value that its codec cannot encode. A `PrefixView` reports it as the client's `InvalidArgumentError`. */
 export class EncodeError extends TypeError {
   /** The part that is wrong, such as `key[1]`. */
   readonly field: string;

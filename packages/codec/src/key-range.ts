@@ -43,8 +43,9 @@ export function nextKey(key: Uint8Array): Uint8Array {
 }
 
 /**
- * The smallest key above all keys that begin with `prefix`, or an empty (open) end if there is none. Bytes after the
- * incremented one are removed. client-go leaves them as zeros, which admits a few keys without the prefix.
+ * The smallest key above all keys that begin with `prefix`, or an empty (open) end if there is none. It drops the
+ * prefix's trailing 0xFF bytes and increments the last remaining byte. client-go turns those bytes into zeros instead,
+ * so its range includes a few keys without the prefix.
  */
 export function prefixNext(prefix: Uint8Array): Uint8Array {
   let length = prefix.length;

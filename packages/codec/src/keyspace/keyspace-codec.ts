@@ -29,6 +29,9 @@ export interface KeyspaceCodec {
   decodeRegionKey(encoded: Uint8Array): Uint8Array;
   encodeRegionRange(range: KeyRange): KeyRange;
   decodeRegionRange(encoded: KeyRange): KeyRange;
-  /** Decodes a region's bucket boundaries. Those outside the keyspace are dropped, and the outermost become empty. */
+  /**
+   * Decodes a region's bucket boundaries. Boundaries outside the keyspace are dropped, except that the first and the
+   * last become empty (unbounded).
+   */
   decodeBucketKeys(keys: readonly Uint8Array[]): Uint8Array[];
 }

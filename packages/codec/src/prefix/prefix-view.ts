@@ -72,7 +72,7 @@ export type RefuseArgument = (field: string, limit: string, got: unknown) => Err
 /** The second argument of `prefix`. */
 export type ViewCodec<V> = ValueCodec<V> | TupleLayout<TupleKey, V>;
 
-/** Validated scan options. `own` are those that the source takes. */
+/** Validated scan options. `own` holds the remaining options, which are passed on to the `PairSource`. */
 interface Selection<Options> {
   readonly range: Range;
   readonly limit: number;
@@ -149,7 +149,8 @@ export class PrefixView<V, Options extends object, K extends string | TupleKey =
 
   /** Streams the selected entries. Leaving the loop cancels the requests in flight. */
   scanIterator(options?: Options & EntryRange<K>): AsyncGenerator<PrefixEntry<V, K>, void, undefined> {
-    // The caller may change the bounds before the first iteration, so they are encoded now. Errors wait for that iteration.
+    // The caller may change the bounds before the first iteration, so they are encoded now. An error is thrown only by
+    // that iteration.
     try {
       const selection = this.#select(options);
       return this.#entries(() => selection);
@@ -201,7 +202,10 @@ export class PrefixView<V, Options extends object, K extends string | TupleKey =
     return this.#decode(value, () => key);
   }
 
-  /** As `decodeValue`, after a read. The caller may have changed a tuple key meanwhile, so errors name it from its stored form. */
+  /**
+   * As `decodeValue`, after a read. The caller may have modified a tuple key during the read, so an error reports the
+   * key as decoded from `stored`.
+   */
   protected decodeValueAt(key: K, stored: Uint8Array, value: Uint8Array | undefined): V | undefined {
     return typeof key === 'string' ? this.decodeValue(key, value) : this.#decode(value, () => this.decodeKey(stored));
   }
@@ -248,7 +252,7 @@ export class PrefixView<V, Options extends object, K extends string | TupleKey =
     }
   }
 
-  /** The part of the bounds that is left after the key `after`. */
+  /** The stored range within `bounds` that follows the key `after` in scan order. */
   #remaining(bounds: KeyBounds<K>, after: K | undefined, reverse: boolean): Range {
     const { start, end } = this.rangeOf(bounds);
     if (after === undefined) return { start, end };

@@ -80,7 +80,10 @@ export function bigint(): ValueCodec<bigint> {
   };
 }
 
-/** Also accepts a whole `number` and a numeral. `BigInt` alone would make 0 of a blank string, an empty array or `false`. */
+/**
+ * Converts a value to a bigint, also from a whole `number` or a numeric string. Blank strings, arrays and booleans are
+ * rejected, because `BigInt` would silently convert them.
+ */
 function toInteger(value: unknown): bigint {
   if (typeof value === 'bigint') return value;
   try {

@@ -6,7 +6,7 @@ import type { TupleCodec, TupleKey, TupleType } from '../tuple/tuple-codec.js';
 import { encodeElements, escapeByte } from '../tuple/tuple-format.js';
 import { decodeText, wellFormed } from '../utf8.js';
 
-/** How a view maps its keys to the bytes after its prefix. The encoders throw `EncodeError`. */
+/** How a `PrefixView` maps its keys to the bytes after its prefix. The encoders throw `EncodeError`. */
 export interface ViewKeys {
   /** Undefined for text keys. */
   readonly tuple: TupleCodec<TupleKey> | undefined;
@@ -49,12 +49,16 @@ export function tupleKeys(given: readonly TupleType[]): ViewKeys {
       throw new EncodeError('prefix', 'shorter than the keys, which have only one element', typeName(prefix));
     },
     decode: (bytes) => tuple.decode(bytes),
-    // Not `prefixNext`: the bytes of ['a\0b'] begin with those of ['a'], followed by the escape byte.
+    // Not `prefixNext`: the bytes of ['a\0b'] begin with those of ['a'], followed by the escape byte, and that key
+    // must stay outside the range of ['a'].
     endOf: (prefix) => concatBytes(prefix, Uint8Array.of(escapeByte)),
   };
 }
 
-/** Encodes the tuple that a view starts from. It has no declared types, so a `number` could mean an integer or a double. */
+/**
+ * Encodes the tuple prefix of a top-level view. That prefix has no declared types, so a `number` is rejected: it could
+ * mean an integer or a double.
+ */
 export function encodeRootPrefix(prefix: readonly unknown[]): Uint8Array {
   const index = prefix.findIndex((element) => typeof element === 'number');
   if (index >= 0) throw new EncodeError(`prefix[${index}]`, 'a string, bigint, boolean or Uint8Array', 'a number');
