@@ -105,7 +105,10 @@ export class DeadlineExceededError extends TikvError {
   }
 }
 
-/** A call was interrupted through its kill flag. `Backoffer` throws it after a sleep. */
+/**
+ * A call was interrupted through its kill flag, a number that the application sets to stop retries, as in client-go.
+ * `Backoffer` throws this error after a sleep.
+ */
 export class InterruptedError extends TikvError {
   static readonly codes = ['INTERRUPTED'] as const;
   static {

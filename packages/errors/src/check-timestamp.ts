@@ -6,8 +6,8 @@ const firstDate = 10n ** 12n;
 const lastDate = 10n ** 13n;
 
 /**
- * Validates a PD timestamp, from `least` to 2^64 - 1. It also rejects Unix milliseconds: as a timestamp they are so
- * early that a read would silently find nothing.
+ * Validates a PD timestamp, from `least` to 2^64 - 1. It also rejects values that look like Unix milliseconds. Read as
+ * a timestamp, such a value lies in 1970, so a read would silently find nothing.
  * @throws InvalidArgumentError that names the field
  */
 export function checkTimestamp(field: string, value: unknown, least = 1n): bigint {

@@ -22,7 +22,7 @@ export function describeValue(value: unknown): string {
   return typeof value === 'function' ? 'a function' : shorten(String(value as number | boolean | symbol));
 }
 
-/** Truncates a long text to 100 characters, and appends its length. */
+/** Truncates a text of more than 140 characters to 100, and appends its length. */
 export function shorten(text: string): string {
   return text.length <= maxLength + slack ? text : `${text.slice(0, maxLength)}… (${text.length} characters)`;
 }

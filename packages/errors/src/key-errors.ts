@@ -84,8 +84,8 @@ export class WriteConflictError extends KeyError implements WriteConflictFields 
 }
 
 /**
- * A local latch shows that a newer transaction of this client committed to the same slot. `commit` throws it before the
- * prewrite.
+ * The client's local latches (in-process locks on keys) show that another of its transactions committed one of this
+ * transaction's keys after `startTs`. `commit` throws this error before the prewrite.
  */
 export class LatchConflictError extends KeyError {
   static override readonly codes = ['KEY_LATCH_CONFLICT'] as const;

@@ -21,8 +21,8 @@ export class ConfigError extends TikvError {
   }
 
   /**
-   * Creates the error for an unknown option. `known` lists the valid options, and `deps` the names that belong in the
-   * next argument.
+   * Creates the error for an unknown option. `known` lists the valid options. The keys of `deps` are the names of
+   * dependencies, which belong in the second argument of a `create…` function.
    */
   static unknown(this: void, field: string, known: Iterable<string>, deps: object = {}): ConfigError {
     if (Object.hasOwn(deps, field)) {
