@@ -505,7 +505,7 @@ export const emptyCommand = command('Empty', tikvpb.BatchCommandsEmptyRequest, t
 
 const all: readonly AnyCommand[] = Object.values(commands);
 const byPath: ReadonlyMap<string, AnyCommand> = new Map(all.map((each) => [each.path, each]));
-// An array is faster than a map, and this lookup runs for every part of every batch.
+// An array is faster than a map, and this lookup runs for every message of every batch.
 const byBatchTag: readonly (AnyCommand | undefined)[] = [...all, emptyCommand].reduce<(AnyCommand | undefined)[]>(
   (table, each) => (each.batch === undefined ? table : table.with(each.batch, each)),
   Array.from({ length: 256 }),

@@ -5,8 +5,8 @@ export type KeyKind =
   /** An optional key of a request. An empty key stays empty. */
   | 'optionalKey'
   /**
-   * A bound of a key range; empty means unbounded. The table lists the start before the end. If the request has
-   * `reverse` set, the start is the upper bound and the end is the lower bound.
+   * A bound of a key range; empty means unbounded. A command's key fields list the start before the end. If the request
+   * has `reverse` set, the start is the upper bound and the end is the lower bound.
    */
   | 'rangeStart'
   | 'rangeEnd'

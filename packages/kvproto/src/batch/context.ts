@@ -2,7 +2,10 @@ import type { Peer, RegionEpoch } from '../gen/metapb.js';
 import { Context } from '../gen/kvrpcpb.js';
 import type { ReverseWriter } from '../hot/reverse-writer.js';
 
-/** Writes field 1 of a request. Contexts with rarely used parts go through the generated code. */
+/**
+ * Writes a `kvrpcpb.Context` as field 1 of a request. A context with rarely used fields goes through the generated
+ * encoder.
+ */
 export function writeContext(context: Context | undefined, writer: ReverseWriter): void {
   if (context === undefined) return;
   const mark = writer.size;

@@ -1,7 +1,7 @@
 import { Error as RegionError } from '../gen/errorpb.js';
 import type { ReverseWriter } from '../hot/reverse-writer.js';
 
-/** Writes field 1 of a response. */
+/** Writes a region error as field 1 of a response. */
 export function writeRegionError(error: RegionError | undefined, writer: ReverseWriter): void {
   if (error !== undefined) writer.bytes(0x0a, RegionError.encode(error).finish());
 }
