@@ -24,6 +24,6 @@ export function decodeText(bytes: Uint8Array, file: string): string {
   const nul = text.indexOf('\0');
   if (nul >= 0)
     throw errorAfter(text.slice(0, nul), 'a NUL character. The file is binary or mixes encodings; save it as UTF-8');
-  // Concatenated files have a mark at the start of a later line. CRLF that was converted twice is CR CR LF.
+  // Concatenated files have a byte order mark at the start of a later line. CRLF that was converted twice is CR CR LF.
   return text.replaceAll(/\r\r?\n|\r/g, '\n').replaceAll(/^\ufeff+/gm, '');
 }

@@ -58,7 +58,10 @@ function endOfString(text: string, from: number, quote: string, syntax: Syntax):
   return { end: text.length, isClosed: false };
 }
 
-/** A stray quote in prose must not swallow the statements below it. */
+/**
+ * Whether a blank line or a code fence follows. An SQL string ends there, so that a stray quote in prose does not
+ * swallow the statements below it.
+ */
 function endsParagraph(text: string, newline: number): boolean {
   return text[newline + 1] === '\n' || text.startsWith('```', newline + 1);
 }

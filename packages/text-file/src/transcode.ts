@@ -45,7 +45,10 @@ function converterFor(head: Uint8Array, file: string): Converter {
   };
 }
 
-/** Raw bytes may start like UTF-16 by chance, but real text also has a separator or a line ending in that encoding. */
+/**
+ * Whether the first bytes contain a CSV separator, quote or line ending in this encoding. Raw bytes may start like
+ * UTF-16 or UTF-32 by chance, but real text also has such a character.
+ */
 function hasSeparator(head: Uint8Array, encoding: Encoding): boolean {
   const start = Buffer.from(head.subarray(0, detectionBytes));
   if (encoding === 'utf-32')
