@@ -1,6 +1,9 @@
 import { markAsUntransferable } from 'node:worker_threads';
 
-/** The maximum length of a byte string in a shared chunk. For longer ones, a separate buffer adds little overhead. */
+/**
+ * The maximum length of a byte string that shares a buffer (a chunk) with its neighbours. For longer strings, a
+ * separate buffer adds little overhead.
+ */
 const maxSharedBytes = 512;
 /** The size of a shared chunk, which is the most memory that one retained short array keeps alive. */
 const chunkBytes = 2048;
