@@ -28,14 +28,17 @@ export interface FeedRequest<K, V> {
   readonly decoder?: ChangeDecoder<K, V> | undefined;
   /** The default of the option `after`. @default now */
   readonly after?: bigint | undefined;
-  /** Without it, an abandoned lock holds a transactional feed back until another client resolves it. */
+  /**
+   * Resolves abandoned locks. Without it, such a lock holds a transactional feed back until another client resolves the
+   * lock.
+   */
   readonly locks?: FeedLocks | undefined;
 }
 
 /** Opens the feeds of one kind of data. */
 export interface FeedSource {
   /**
-   * Opens a feed, and resolves once every region of the range is registered or the buffer is full. Rejects with
+   * Opens a feed, and resolves once it has subscribed to every region of the range or its buffer is full. Rejects with
    * `InvalidArgumentError` before anything is sent, `FutureTimestampError`, `DeadlineExceededError`, and the errors of
    * `ChangeFeed`.
    */
@@ -91,9 +94,10 @@ async function watch<K, V>(
     const feed = new OpenFeed({ ...parts, signal: lifetime.signal, onEnd }, deps);
     open.add(feed);
     // A write made after this call returns must get a timestamp above the feed's start, or it would never be delivered.
-    // Two kinds of write can get a lower one: raw writes use timestamps that the store fetched seconds ago, and a
-    // commit with `causalConsistency` uses one just above the store's `max_ts`. Waiting for the resolved timestamp to
-    // pass the start rules out both. Raising `max_ts` only shortens that wait, so its failure is ignored.
+    // Two kinds of write can get a lower timestamp: raw writes use timestamps that the store fetched seconds ago, and a
+    // commit with `causalConsistency` uses a timestamp just above the store's `max_ts`. Waiting for the resolved
+    // timestamp to pass the start rules out both. Raising `max_ts` only shortens that wait, so a failure to raise it is
+    // ignored.
     let mustPassStart = codec.mode === 'raw' ? given === undefined : locks?.raiseMaxTs !== undefined;
     const raising = new AbortController();
     const onRaised = (): void => {

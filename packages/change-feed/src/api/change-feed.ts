@@ -24,7 +24,10 @@ export type Change<K = Uint8Array, V = Uint8Array> = {
   | { readonly type: 'delete'; readonly value?: undefined }
 );
 
-/** A change whose key or new value a view's codec has rejected. It is delivered only with `decodeErrors: 'deliver'`. */
+/**
+ * A change whose key or new value was rejected by the codec of a typed prefix view. It is delivered only with
+ * `decodeErrors: 'deliver'`.
+ */
 export interface UndecodableChange<K = Uint8Array, V = Uint8Array> extends Omit<
   Change<K, V>,
   'type' | 'key' | 'value'
@@ -59,13 +62,13 @@ export interface ChangeFeedSnapshot {
   readonly resolvedTs: bigint;
   /** How many regions cover the range, as far as the feed knows. */
   readonly regions: number;
-  /** How many of those regions have finished their scan and are streaming. */
+  /** How many of those regions have finished their initial scan for past changes, and are streaming. */
   readonly registeredRegions: number;
   /** How many streams are open: at most one per store. */
   readonly streams: number;
   /** The memory that counts towards `bufferBytes`. */
   readonly bufferedBytes: number;
-  /** How many registrations the feed has made in all. Each costs a store one scan. */
+  /** How many times the feed has subscribed to a region in total. Each subscription costs a store one scan. */
   readonly registrations: number;
   /** Whether the feed has closed its streams until the consumer has emptied the buffer. */
   readonly paused: boolean;
@@ -88,13 +91,17 @@ export interface ChangeFeed<K = Uint8Array, V = Uint8Array, C = Change<K, V>>
   /** The position of `timestamp`. */
   readonly position: string;
   /**
-   * Lets the protection advance to a batch's position or timestamp, once the consumer has saved it. Use it with
-   * `protect.autoAcknowledge: false`. Throws `InvalidArgumentError` for one that the feed has not delivered.
+   * Lets the feed's hold on garbage collection (the option `protect`) advance to a batch's position or timestamp, once
+   * the consumer has saved it. Use it with `protect.autoAcknowledge: false`. Throws `InvalidArgumentError` for a
+   * position or timestamp beyond the last delivered batch.
    */
   acknowledge(position: string | bigint): void;
-  /** Closes the streams and ends the loop without an error. A protection stays until its TTL expires. Never rejects. */
+  /**
+   * Closes the streams and ends the loop without an error. The hold that `protect` set stays until its TTL expires.
+   * Never rejects.
+   */
   close(): Promise<void>;
-  /** Removes the protection that the option `protect` set, if any. It also works after `close`. */
+  /** Removes the hold on garbage collection that the option `protect` set, if any. It also works after `close`. */
   unprotect(options?: CallOptions): Promise<void>;
   /** Returns the feed's current state, for diagnostics. */
   debugSnapshot(): ChangeFeedSnapshot;

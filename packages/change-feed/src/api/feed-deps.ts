@@ -5,11 +5,14 @@ import type { MinimalChannel } from '@tikv-client/transport';
 
 /** The garbage collection operations that feeds need. */
 export interface FeedGc {
-  /** Fetches the safe point. It must not be cached: history after it is taken to be complete. */
+  /**
+   * Fetches the GC safe point. It must not come from a cache, because feeds assume that all versions after it still
+   * exist.
+   */
   safePoint(limits: CallLimits): Promise<bigint>;
   /** Keeps the safe point at or below `timestamp`. Rejects with `TxnAbortedByGcError` if that is too late. */
   protect(id: string, timestamp: bigint, ttlSeconds: bigint, limits: CallLimits): Promise<void>;
-  /** Removes a protection, if it exists. */
+  /** Removes the hold that `protect` set under this id, if it exists. */
   unprotect(id: string, limits: CallLimits): Promise<void>;
 }
 
@@ -39,14 +42,14 @@ export interface FeedLocks {
   ): Promise<void>;
 }
 
-/** Reads a consumer's range at a timestamp, in key order. `from` replaces the start of the range. */
+/** Reads the range of a `follow` call at a timestamp, in key order. `from` replaces the start of the range. */
 export type FeedScan = (
   timestamp: bigint,
   from: Uint8Array | undefined,
   signal: AbortSignal,
 ) => AsyncIterable<{ readonly key: Uint8Array; readonly value: Uint8Array }>;
 
-/** Why a feed registers a region again. */
+/** Why a feed subscribes to a region again. */
 export type FeedRetryReason =
   | 'notLeader'
   | 'epochNotMatch'
@@ -63,7 +66,7 @@ export type FeedRetryReason =
 export interface FeedObserver {
   /** A batch with this many changes was delivered. */
   onBatch(changes: number): void;
-  /** A region will be registered again. */
+  /** The feed will subscribe to a region again. */
   onRetry(reason: FeedRetryReason): void;
   /** A feed closed its streams because its buffer was full. */
   onPause(): void;

@@ -22,9 +22,12 @@ export interface FollowBatch<C = Change> {
   readonly position: string;
 }
 
-/** Options of `follow`. It awaits each callback before it calls the next, and rejects with the error of one that fails. */
+/**
+ * Options of `follow`, which keeps a copy of a key range up to date. It awaits each callback before it calls the next,
+ * and rejects with a callback's error if one fails.
+ */
 export interface FollowOptions<C = Change> extends Pick<WatchOptions, 'previous' | 'bufferBytes' | 'decodeErrors'> {
-  /** Empties the copy, and everything that is derived from it. Every key of the range follows through `apply`. */
+  /** Empties the copy, and everything that is derived from it. Every key of the range is then passed to `apply`. */
   readonly clear: (reason: CopyReason) => unknown;
   /** Applies changes to the copy, in order. After a crash, the changes since the saved position come again. */
   readonly apply: (batch: FollowBatch<C>) => unknown;
@@ -37,7 +40,10 @@ export interface FollowOptions<C = Change> extends Pick<WatchOptions, 'previous'
   readonly after?: string | bigint | undefined;
   /** Called whenever the copy equals a snapshot of the range at `timestamp`: after a copy, and about once a second. */
   readonly onSynced?: ((timestamp: bigint) => unknown) | undefined;
-  /** Keeps garbage collection from passing the saved position, also after the call. @default a hold that ends with the call */
+  /**
+   * Keeps garbage collection from passing the saved position, even after `follow` has ended. @default a temporary hold
+   * on garbage collection that ends with the call
+   */
   readonly protect?: Pick<FeedProtection, 'id' | 'ttlSeconds'> | undefined;
   /** Stops the consumer. The call then rejects with `signal.reason`, once the running callback has finished. */
   readonly signal?: AbortSignal | undefined;
@@ -46,12 +52,16 @@ export interface FollowOptions<C = Change> extends Pick<WatchOptions, 'previous'
 const callbackNames = ['clear', 'apply', 'save', 'onSynced'] as const;
 const names = [...callbackNames, 'after', 'protect', 'previous', 'bufferBytes', 'decodeErrors', 'signal'];
 
-/** Validates what `resolveWatchOptions` does not. Throws `InvalidArgumentError`. */
+/**
+ * Validates the option names and the callbacks. `resolveWatchOptions` validates the other values. Throws
+ * `InvalidArgumentError`.
+ */
 export function checkFollowOptions<C>(options: FollowOptions<C>): void {
   checkNames('options', options, names);
   for (const name of callbackNames) {
     const callback: unknown = options[name];
-    // `after` is undefined on a first run, which is when a missing `save` should be noticed.
+    // Test for the property, not its value: `after` is undefined on a first run, and a missing `save` should be noticed
+    // then.
     const isOptional = name === 'onSynced' || (name === 'save' && !('after' in options));
     if (typeof callback === 'function' || (callback === undefined && isOptional)) continue;
     throw InvalidArgumentError.of(`options.${name}`, 'a function', callback);

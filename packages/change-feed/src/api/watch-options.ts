@@ -8,8 +8,8 @@ export interface FeedProtection {
   /** How long the hold outlives the feed, in seconds. @default 86400n */
   readonly ttlSeconds?: bigint | undefined;
   /**
-   * Whether a request for the next batch acknowledges the last one. Turn it off if anything reads ahead, as a stream does,
-   * and call `feed.acknowledge`. @default true
+   * Whether requesting the next batch acknowledges the previous batch, which lets the hold advance to it. If anything
+   * reads ahead of the consumer, as a Node stream does, turn this off and call `feed.acknowledge`. @default true
    */
   readonly autoAcknowledge?: boolean | undefined;
 }
@@ -22,9 +22,15 @@ export interface WatchOptions extends CallOptions {
   readonly progress?: boolean | undefined;
   /** Keeps garbage collection from passing the last acknowledged batch: by default, the last that the loop has finished. */
   readonly protect?: FeedProtection | undefined;
-  /** Delivers the value that each key had before its change. Without them, the buffer holds more changes. @default true */
+  /**
+   * Delivers the value that each key had before its change. Without these values, the buffer holds more changes.
+   * @default true
+   */
   readonly previous?: boolean | undefined;
-  /** Whether a change that a view cannot decode ends the feed, or is delivered with the type `'error'`. @default 'throw' */
+  /**
+   * Whether a change that a typed view's codec cannot decode ends the feed, or is delivered with the type `'error'`.
+   * @default 'throw'
+   */
   readonly decodeErrors?: 'throw' | 'deliver' | undefined;
   /** The most memory for undelivered changes and open transactions, in bytes. At least 64 KiB. @default 64 MiB */
   readonly bufferBytes?: number | undefined;

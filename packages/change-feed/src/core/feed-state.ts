@@ -6,7 +6,10 @@ import type { Part, Retry, Span } from './range-table.js';
 import { RangeTable, noRetry } from './range-table.js';
 import type { StoredChange } from './stored-change.js';
 
-/** One subscription to one region. */
+/**
+ * One subscription to one region. The store first scans the region for past changes, and streams new changes from then
+ * on.
+ */
 export interface Registration {
   readonly part: Part;
   /** The store scans for the changes after this timestamp. */
@@ -14,7 +17,10 @@ export interface Registration {
   readonly matcher: Matcher;
   /** The highest resolved timestamp that the store has reported. It can be below the checkpoint. */
   reportedTs: bigint;
-  /** Whether the scan is known to be complete. Until then, resolved timestamps do not advance the part. */
+  /**
+   * Whether the scan is known to have missed nothing to garbage collection. Until then, resolved timestamps do not
+   * advance `part`.
+   */
   isVerified: boolean;
 }
 
@@ -42,12 +48,12 @@ export function isLateChange(error: unknown): boolean {
 }
 
 /**
- * What a feed has received, and what it may deliver. It does no I/O.
+ * What a feed has received, and what it may deliver. It does no I/O. The feed's key range is divided into parts, one
+ * per region (see `RangeTable`), and each part has at most one registration.
  *
  * When the buffer limit is exceeded, it drops the newest changes and sets a *ceiling*: a timestamp just below them,
- * above which changes are discarded. Once every part of the range (see `RangeTable`) is resolved up to the ceiling, the
- * feed is *full*. It then needs no registrations until the consumer has emptied the buffer, and continues from the
- * ceiling.
+ * above which changes are discarded. Once every part is resolved up to the ceiling, the feed is *full*. It then needs
+ * no registrations until the consumer has emptied the buffer, and continues from the ceiling.
  */
 export class FeedState {
   readonly table: RangeTable;
@@ -150,8 +156,8 @@ export class FeedState {
   }
 
   /**
-   * Removes the next batch of about `maxBytes` at most. It is empty if only the timestamp has advanced, and undefined
-   * if nothing has.
+   * Removes the next batch of about `maxBytes` at most. The batch is empty if only the resolved timestamp has advanced.
+   * Returns undefined if that timestamp has not advanced either.
    */
   take(maxBytes: number): StoredBatch | undefined {
     const { resolvedTs } = this;
@@ -192,11 +198,14 @@ export class FeedState {
     this.#lowestTs = undefined;
   }
 
-  /** Frees memory. If that is not enough and the feed is full, releasing the registrations frees the rest. */
+  /**
+   * Frees memory by lowering the ceiling. Throws `TooLargeError` if that is not enough, unless the feed is full and the
+   * buffered changes alone fit: releasing the registrations then frees the rest.
+   */
   #evict(): void {
     const buffer = this.#buffer;
     const limit = this.#options.bufferBytes;
-    // The oldest commit always stays, so that every round delivers something.
+    // The oldest commit always stays, so that the feed delivers something before each pause.
     while (this.bytes > limit && buffer.newestTs !== buffer.oldestTs) {
       this.#ceiling = (buffer.newestTs as bigint) - 1n;
       buffer.dropAfter(this.#ceiling);

@@ -9,12 +9,12 @@ const { PUT, DELETE } = cdcpb.Event_Row_OpType;
 
 /** Where a matcher's changes go. */
 export interface ChangeSink {
-  /** Changes after this timestamp are not wanted. It may only fall while a matcher is in use. */
+  /** Changes after this timestamp are not wanted. It must not rise while a matcher is in use. */
   readonly ceiling: bigint;
   add(change: StoredChange): void;
 }
 
-/** The rows that one registration wants. */
+/** The rows that one registration (a subscription to one region) wants. */
 export interface MatchScope extends Span {
   /** The keyspace prefix of every wanted key. */
   readonly prefix: Uint8Array;
@@ -51,13 +51,16 @@ interface Commit {
   readonly value: string;
 }
 
-/** V8's memory overhead for a prewrite or a held outcome, including its id and its entry in a `Map`. */
+/**
+ * V8's memory overhead for a prewrite, or for a commit or rollback that is held until the scan ends, including its id
+ * and its entry in a `Map`.
+ */
 const overheadBytes = 384;
 
 /**
- * Turns the rows of one registration into changes. A `COMMIT` row lacks long values and the old value, so it is matched
- * with its `PREWRITE` row. Until `INITIALIZED`, rows of the store's scan are interleaved with live rows, and a prewrite
- * can arrive after its commit or rollback.
+ * Turns the CDC rows of one region subscription into changes. A `COMMIT` row lacks long values and the old value, so it
+ * is matched with its `PREWRITE` row. Until the `INITIALIZED` row, rows of the store's initial scan are interleaved
+ * with live rows, and a prewrite can arrive after its commit or rollback.
  */
 export class Matcher {
   readonly #scope: MatchScope;
@@ -218,8 +221,8 @@ export class Matcher {
     const open = [...this.#prewrites.values()];
     this.#prewrites.clear();
     this.#bytes = 0;
-    // From now on a key has one prewrite, so keep the newest. If a dropped one commits after all, its value is missing,
-    // and the region is registered again.
+    // From now on a key has one prewrite, so keep the newest. If a dropped prewrite commits after all, its value is
+    // missing, and the feed subscribes to the region again.
     for (const prewrite of open) {
       if (prewrite.startTs > (this.#prewrites.get(prewrite.key)?.startTs ?? -1n)) this.#keep(prewrite.key, prewrite);
     }

@@ -10,15 +10,16 @@ export interface PositionScope {
   readonly range: Span;
 }
 
-/** Replaces the timestamp in the position of a consumer whose copy is incomplete. */
+/** Replaces the timestamp in the position that `follow` saves while its initial copy of the range is incomplete. */
 export const copying = 'copying';
 
 const format = /^tikv1\.(\d{1,20})\.(none|\d{1,8})\.(copying|\d{1,19})\.([\da-f]{16})$/;
 
 /**
- * Writes and reads the positions of one range: `tikv1.CLUSTER.KEYSPACE.TIMESTAMP.DIGEST`. The digest covers the kind of
- * data and the range, so a position shows no keys. It is last and has a fixed length, so a truncated position is invalid.
- * Users store positions, so this format has to stay readable.
+ * Writes and reads the positions of one range. A position is the string from which a feed resumes:
+ * `tikv1.CLUSTER.KEYSPACE.TIMESTAMP.DIGEST`. The digest is a hash of the kind of data and the range, so a position
+ * shows no keys. The digest is last and has a fixed length, so a truncated position is invalid. Users store positions,
+ * so later releases must still read this format.
  */
 export class Positions {
   readonly #cluster: string;

@@ -6,7 +6,7 @@ export interface Span {
   readonly end: string;
 }
 
-/** The failed attempts to register a part. */
+/** The backoff state of a part whose region the feed has failed to subscribe to. */
 export interface Retry {
   readonly failures: number;
   /** The earliest time of the next attempt, on the monotonic clock. */
@@ -15,7 +15,10 @@ export interface Retry {
   readonly unreachableStoreId?: bigint | undefined;
 }
 
-/** A piece of a feed's range. A registration covers exactly one part. */
+/**
+ * A piece of a feed's key range. A registration (a subscription to one region) covers exactly one part, which is then
+ * *claimed*.
+ */
 export interface Part extends Span {
   /** All changes of the part up to this timestamp have been received. */
   resolvedTs: bigint;
@@ -54,7 +57,7 @@ export class RangeTable {
     return undefined;
   }
 
-  /** When the next unclaimed part is due; `Infinity` if all are claimed. */
+  /** When the backoff of the next unclaimed part ends; `Infinity` if all parts are claimed. */
   nextDueAt(): number {
     return this.#parts.reduce((at, part) => (part.isClaimed ? at : Math.min(at, part.retry.notBefore)), Infinity);
   }

@@ -1,8 +1,8 @@
 import type { Change, ChangeDecoder, UndecodableChange } from '../api/change-feed.js';
 
 /**
- * A change while it waits for delivery. Bytes are latin1 strings: a string does not keep the received frame alive, has
- * a tenth of the overhead of a `Uint8Array`, and compares in byte order.
+ * A change while it waits for delivery. Bytes are latin1 strings: a string does not retain the response's network
+ * buffer, has a tenth of the overhead of a `Uint8Array`, and compares in byte order.
  */
 export interface StoredChange {
   readonly commitTs: bigint;
@@ -21,7 +21,10 @@ export interface StoredChange {
  * V8's memory overhead for a change: the object, its bigints, the headers of its strings, and its slot in the buffer.
  */
 const overheadBytes = 256;
-/** V8 keeps arrays up to this length on its heap, and a native call on one would move it off. */
+/**
+ * V8 keeps typed arrays up to this length on its heap. Passing such an array to a native function would move it off the
+ * heap.
+ */
 const maxOnHeapBytes = 64;
 
 const { latin1Slice, latin1Write } = Buffer.prototype as {

@@ -31,7 +31,7 @@ export interface FollowerParts<C> {
  */
 class CallbackFailure extends Error {}
 
-/** How long the hold of a consumer without `protect` outlives a crash. */
+/** How long the temporary hold on garbage collection, which is used without the option `protect`, outlives a crash. */
 const temporaryTtlSeconds = 300n;
 const removalTimeoutMs = 5000;
 /**
@@ -123,7 +123,9 @@ export class Follower<C> {
     this.#exactFrom = timestamp;
   }
 
-  /** The range at a timestamp, as puts. After an outage, it continues behind the last key. */
+  /**
+   * Reads the range at a timestamp, in pages of puts. After an outage, it continues after the last key that it read.
+   */
   async *#pages(timestamp: bigint): AsyncGenerator<StoredChange[], void> {
     const { scan, signal } = this.#parts;
     const put = { commitTs: timestamp, startTs: timestamp, previous: '', expiresAtSeconds: 0n };
@@ -174,7 +176,7 @@ export class Follower<C> {
     const { signal, callbacks, positions } = this.#parts;
     if (error instanceof CallbackFailure) throw error;
     const reason = copyReasonOf(error);
-    // The saved position is past a change that the copy lacks.
+    // The saved position is past a change that the copy lacks, so replace it: a restart must copy again.
     if (reason === 'lateChange') await this.#call(callbacks.save, positions.at(copying));
     signal.throwIfAborted();
     if (reason === undefined) return this.#waitOut(error);
@@ -203,8 +205,8 @@ export class Follower<C> {
   }
 
   /**
-   * Sets the hold. It belongs to the consumer instead of the feed, because a copy needs it even after the feed has
-   * failed.
+   * Sets the hold on garbage collection. The hold belongs to this consumer instead of the feed, because a copy needs it
+   * even after the feed has failed.
    */
   async #protect(timestamp: bigint): Promise<Protection> {
     if (this.#protection === undefined) {

@@ -7,9 +7,12 @@ import type { StoreStream, Subscription } from './store-stream.js';
  * small transaction's locks.
  */
 const stalledMs = 4000;
-/** How often the open prewrites of a region that advances are checked. */
+/** How often the prewrites without a commit or rollback are checked in a region that is not stalled. */
 const checkIntervalMs = 30_000;
-/** A region that is stalled for this long gets a warning, and a new registration if no lock explains it. */
+/**
+ * A region that is stalled for this long gets a warning if a lock or a failed request explains the stall. Otherwise its
+ * stream is reopened.
+ */
 const stuckMs = 60_000;
 const timeoutMs = 30_000;
 
@@ -17,10 +20,11 @@ const timeoutMs = 30_000;
  * Unblocks a transactional feed's resolved timestamp. It resolves abandoned locks, and checks prewrites whose commit or
  * rollback the store never reports.
  *
- * A store derives rows from the records that it writes. It removes a lock without writing one in a range deletion, and
- * when it rolls back a secondary key that has another transaction's commit at the lock's start timestamp. That is common
- * with one-phase and async commit. Until the key is prewritten again, the matcher keeps such a prewrite. From TiKV 8.5 on,
- * the store's CDC service keeps the lock too, and stops the region's resolved timestamp.
+ * A store derives CDC rows from the commit and rollback records that it writes. In two cases it removes a lock without
+ * writing such a record: in a range deletion, and when it rolls back a secondary key that has another transaction's
+ * commit at the lock's start timestamp. The second case is common with one-phase and async commit. Until the key is
+ * prewritten again, the feed's `Matcher` keeps such a prewrite. From TiKV 8.5 on, the store's CDC service keeps the
+ * lock too, and stops the region's resolved timestamp.
  */
 export class LockSweeper {
   readonly #deps: FeedDeps;
@@ -46,7 +50,10 @@ export class LockSweeper {
     this.#reopen = reopen;
   }
 
-  /** Looks at the initialized subscriptions that are due, unless the previous sweep is still running. Never rejects. */
+  /**
+   * Checks the subscriptions that have finished their initial scan and are due, unless the previous sweep is still
+   * running. Never rejects.
+   */
   async sweep(streaming: ReadonlyMap<StoreStream, readonly Subscription[]>): Promise<void> {
     if (this.#isRunning) return;
     const { clock, logger } = this.#deps;

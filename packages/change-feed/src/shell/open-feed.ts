@@ -18,7 +18,7 @@ export interface OpenFeedParts<C> {
   readonly protection: Protection | undefined;
   readonly autoAcknowledge: boolean;
   readonly locks: FeedLocks | undefined;
-  /** Fails the feed with its reason. It must not be aborted yet. */
+  /** Aborting it fails the feed with the abort reason. It must not be aborted yet. */
   readonly signal: AbortSignal;
   readonly onEnd: () => void;
 }
@@ -68,7 +68,10 @@ export class OpenFeed<C> implements ChangeFeed<unknown, unknown, C> {
     this.#wake?.();
   }
 
-  /** Waits until `isReady` holds. If it fails or the deadline passes, the feed ends. */
+  /**
+   * Waits until `isReady` returns true. Rejects if the feed fails. If the deadline passes first, it ends the feed and
+   * rejects.
+   */
   async start(isReady: () => boolean, { deadline }: CallLimits): Promise<void> {
     const wait = async (): Promise<void> => {
       while (this.#isOpen() && !isReady()) await this.#changed();
@@ -154,7 +157,7 @@ export class OpenFeed<C> implements ChangeFeed<unknown, unknown, C> {
     return { changes, timestamp: stored.timestamp, position: this.position };
   }
 
-  /** Throws the error that has ended the feed, if any. */
+  /** Whether the feed is still open. Throws the error that has ended the feed, if any. */
   #isOpen(): boolean {
     if (this.#failure !== undefined) throw this.#failure.error;
     return !this.#stop.signal.aborted;

@@ -60,7 +60,10 @@ export class Protection {
     return wasRunning;
   }
 
-  /** A failure does not end the feed: registered regions do not depend on history, and every new scan is checked. */
+  /**
+   * A failed renewal does not end the feed: regions that are already streaming need no old versions, and every new scan
+   * is checked against the GC safe point.
+   */
   async #renew(): Promise<void> {
     const { clock, cache, logger } = this.#deps;
     if (cache.closed) return;

@@ -17,7 +17,10 @@ import { StoreStream } from './store-stream.js';
 import { Watchdog } from './watchdog.js';
 
 export interface PullerListener {
-  /** The resolved timestamp may have advanced, or a scan has been verified. */
+  /**
+   * The resolved timestamp may have advanced, or a region's initial scan has passed its check against the GC safe
+   * point.
+   */
   onProgress(): void;
   fail(error: unknown): void;
 }
@@ -29,7 +32,10 @@ const rKeysWarning =
   "change feed is stalled, probably by writes to keys that begin with 'r' in the same region, which end its " +
   "registration under API v1; rename those keys, split the region at 'r' and 's', or use API v2";
 
-/** Keeps every part of a feed's range registered at its leader, and passes what the stores send to the feed's state. */
+/**
+ * Keeps a registration (a CDC subscription) at the leader of every region in a feed's range, and passes what the stores
+ * send to the feed's state.
+ */
 export class Puller {
   /** The last failures, oldest first. */
   readonly attempts: FailedAttempt[] = [];

@@ -19,7 +19,10 @@ export interface RegistrarListener {
 const lookupTimeoutMs = 10_000;
 const finalCodes: ReadonlySet<string> = new Set(['CLUSTER_MISMATCH', 'CONFIG', 'CLOSED']);
 
-/** Locates the regions of the parts that have no registration, one at a time and each after its backoff. */
+/**
+ * Locates the regions of those parts of a feed's key range that have no subscription, and passes them on to be
+ * subscribed to. It handles one part at a time, after that part's backoff.
+ */
 export class Registrar {
   readonly #state: FeedState;
   readonly #deps: FeedDeps;
@@ -39,7 +42,7 @@ export class Registrar {
     signal.addEventListener('abort', () => this.#timer?.cancel(), { once: true });
   }
 
-  /** Makes sure that the unclaimed parts are looked at no later than `at`, on the monotonic clock. */
+  /** Makes sure that the parts without a subscription are looked at no later than `at`, on the monotonic clock. */
   schedule(at: number): void {
     if (this.#isRunning || at >= this.#timerAt || this.#isIdle()) return;
     const { clock } = this.#deps;

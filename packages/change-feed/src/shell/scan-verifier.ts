@@ -12,9 +12,10 @@ export interface VerifierListener {
 const lookupTimeoutMs = 10_000;
 
 /**
- * Checks finished scans against the GC safe point. A store does not check that, and silently omits versions that have
- * been collected. The safe point only rises, so a scan was complete if a lookup that began after the scan ended finds
- * the safe point at or below the scan's checkpoint. Scans that end during one lookup share the next lookup.
+ * Checks the finished initial scans of a feed's regions against the GC safe point. A store does not check that, and
+ * silently omits versions that have been collected. The safe point only rises, so a scan was complete if a lookup that
+ * began after the scan ended finds the safe point at or below the scan's checkpoint (the timestamp after which it read
+ * changes). Scans that end during one lookup share the next lookup.
  */
 export class ScanVerifier {
   readonly #deps: FeedDeps;

@@ -5,7 +5,10 @@ import type { Registration } from '../core/feed-state.js';
 import { toBytes } from '../core/stored-change.js';
 import type { FeedDeps } from '../api/feed-deps.js';
 
-/** A registration on a stream. Times are on the monotonic clock. */
+/**
+ * A feed's subscription to one region on a stream. It begins with a scan for past changes. Times are on the monotonic
+ * clock.
+ */
 export interface Subscription {
   readonly registration: Registration;
   readonly region: Region;
@@ -38,7 +41,10 @@ const maxScans = 32;
 export class StoreStream {
   readonly store: Store;
   readonly address: string;
-  /** By region id. Resolved timestamps name no request id, so a region has at most one subscription. */
+  /**
+   * By region id. Resolved-timestamp events carry no request id, so a stream can have at most one subscription per
+   * region.
+   */
   readonly subscriptions = new Map<bigint, Subscription>();
   /** When a scan last made progress, or the first of the running scans was requested. */
   scanProgressAt = 0;

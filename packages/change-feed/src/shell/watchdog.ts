@@ -19,7 +19,10 @@ const maxSilenceMs = 20_000;
 const maxScanSilenceMs = 300_000;
 const lookupTimeoutMs = 10_000;
 
-/** Finds streams that have gone silent, and lets the lock sweeper look at the others. */
+/**
+ * Finds a feed's streams that have gone silent, and passes the other streams to `LockSweeper`, which clears locks that
+ * hold the feed back.
+ */
 export class Watchdog {
   readonly #deps: FeedDeps;
   readonly #signal: AbortSignal;
@@ -46,7 +49,8 @@ export class Watchdog {
     const { clock } = this.#deps;
     const now = clock.monotonic();
     this.#timer = clock.setTimer(tickMs, () => this.#tick());
-    // After the event loop was blocked, messages are waiting to be read.
+    // After the event loop was blocked, unread messages may be waiting, so the time until now does not count as
+    // silence.
     if (now - this.#tickedAt > maxSilenceMs / 2) this.#awakeSince = now;
     this.#tickedAt = now;
     const streaming = new Map<StoreStream, Subscription[]>();
