@@ -15,7 +15,7 @@ export interface RawClientOptions {
   readonly atomic?: boolean | undefined;
   /**
    * Default column family, where empty means `default`. `lock` and `write` belong to transactions and can be read. Puts
-   * in either, and deletes of single keys in `lock`, are rejected because they can crash a store.
+   * in either of them, and deletes of single keys in `lock`, are rejected because they can crash a store.
    * @default ''
    */
   readonly columnFamily?: string | undefined;

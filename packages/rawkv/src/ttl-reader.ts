@@ -13,8 +13,8 @@ const ttlDisabled = /ttl is not enabled/i;
 const ttlEnabled = /length of ttls/i;
 
 /**
- * Reads the TTL of keys. A store without `storage.enable-ttl` panics on that request, and the client's options may be wrong
- * about the cluster. So a harmless probe goes first, until a store has confirmed that TTL is enabled.
+ * Reads the TTL of keys. A store without `storage.enable-ttl` panics on `RawGetKeyTTL`, and the client's options may be
+ * wrong about the cluster. So a harmless probe goes first, until a store has confirmed that TTL is enabled.
  */
 export class TtlReader {
   readonly #requester: RegionRequester;

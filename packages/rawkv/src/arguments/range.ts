@@ -52,7 +52,7 @@ export function successor(key: Uint8Array): Uint8Array {
   return next;
 }
 
-/** The lower of two end keys. An empty one is unbounded. */
+/** The lower of two end keys. An empty end key is unbounded. */
 export function earlierEnd(a: Uint8Array, b: Uint8Array): Uint8Array {
   if (a.length === 0) return b;
   if (b.length === 0) return a;

@@ -13,7 +13,10 @@ import { PackedPair } from './packed-pair.js';
 
 type Items = Pick<ShardJob, 'count' | 'key' | 'bytes' | 'skip' | 'maxItems' | 'readsValues' | 'send'>;
 
-/** Runs multi-key calls. It sends one request per region, within the count and size limits, and several in parallel. */
+/**
+ * Runs multi-key calls. It groups the keys into requests by region, within the count and size limits, and sends several
+ * requests in parallel.
+ */
 export class RawBatches {
   readonly #requester: RegionRequester;
   readonly #options: ResolvedRawClientOptions;

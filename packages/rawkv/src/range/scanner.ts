@@ -30,7 +30,7 @@ export interface IterationSize {
   readonly maxPairs: number;
 }
 
-/** The limit of a request has 32 bits. */
+/** The `limit` field of a request has 32 bits. */
 const maxRequestLimit = 2 ** 32 - 1;
 
 /** The initial cursor, or `undefined` for an empty range. */

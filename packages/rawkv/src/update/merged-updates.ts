@@ -29,7 +29,8 @@ const operation = 'raw update';
 
 /**
  * Runs read-modify-write loops with compare-and-swap, merging the updates of one key. Updates that arrive while a swap
- * is in flight are batched into the next one, so callers of one client never conflict with each other.
+ * is in flight are batched into the next swap, so updates with the same `UpdatedKey.name` never conflict with each
+ * other.
  */
 export class MergedUpdates {
   readonly #clock: Clock;
@@ -67,7 +68,7 @@ export class MergedUpdates {
     for (;;) {
       const batch = queue.splice(0).filter(isLive);
       if (batch.length === 0) break;
-      // Use the latest deadline. Each caller's own timer enforces an earlier one.
+      // Use the latest deadline of the batch. A caller with an earlier deadline is timed out by its own timer.
       const limits = { deadline: Math.max(...batch.map(({ deadline }) => deadline)), signal: undefined };
       try {
         if (known === 'no') {
