@@ -3,8 +3,9 @@ import type { commands, kvrpcpb } from '@tikv-client/kvproto';
 /** How the requests of one command are metered. Every request costs the base price of a read or a write. */
 export interface CommandMeter<Req = unknown, Res = unknown> {
   /**
-   * - `finishes`: commits, rolls back, checks or keeps alive a transaction. It never waits for units.
-   * - `locks`: leaves locks, so later requests of its transaction go ahead of new work.
+   * - `finishes`: commits, rolls back, checks or keeps alive a transaction. It never waits for request units.
+   * - `locks`: leaves locks, so later requests of its transaction are served before those of transactions without
+   *   locks.
    * - `other`: neither.
    */
   readonly role: 'finishes' | 'locks' | 'other';
@@ -53,9 +54,9 @@ const readsPairs = {
 } as const;
 
 /**
- * One row for every command, enforced by the type. client-go counts the written bytes of prewrites and commits only, and the
- * read bytes of gets, scans and coprocessor requests only. This table uses the same formulas for those, and counts the
- * payload of all other commands too.
+ * One row for every command, enforced by the type. client-go counts the written bytes of prewrites and commits only,
+ * and the read bytes of gets, scans and coprocessor requests only. This table uses the same formulas for those
+ * commands, and also counts the payload of other commands where the client knows its size.
  */
 const meters: { readonly [Name in keyof Commands]: MeterOf<Name> } = {
   KvGet: { role, startTs: ({ version }) => version, read: ({ value }) => value.length },
@@ -144,7 +145,7 @@ const meters: { readonly [Name in keyof Commands]: MeterOf<Name> } = {
   GetHealthFeedback: basePrice,
 };
 
-/** The meter of a command. One that is defined outside `commands` costs the base price. */
+/** How a command is metered. A command that is defined outside `commands` costs the base price. */
 export function meterOf({ name }: { readonly name: string }): CommandMeter {
   return Object.hasOwn(meters, name) ? (meters[name as keyof Commands] as CommandMeter) : basePrice;
 }

@@ -28,7 +28,7 @@ const reportThresholdUnits = 100;
 const trickleReserveMs = 1250;
 /** More tokens are requested when only this fraction of the last grant is left. */
 const lowShare = 0.1;
-/** The same threshold for the initial tokens, before the first grant. */
+/** Before the first grant, more tokens are requested when only this fraction of the initial tokens is left. */
 const lowShareAtFirst = 0.8;
 /** Factor by which a request exceeds the average consumption. */
 const ahead = 1.1;
@@ -38,7 +38,8 @@ const memory = 0.5;
 const roundingUnits = 1e-6;
 
 /**
- * Tracks one client's consumption and tokens in one resource group, and decides when to request more. It does no I/O.
+ * Tracks one client's consumption and tokens in one resource group, and decides when to request more from PD. One token
+ * pays for one request unit. It does no I/O.
  */
 export class GroupAccount {
   settings: GroupSettings;
@@ -59,9 +60,9 @@ export class GroupAccount {
   #endsAt = Infinity;
   #requestedAt = -Infinity;
   #requestedUnits = 0;
-  /** PD granted all that was requested last, so it may have more. */
+  /** Whether PD granted the last token request in full, which means that it may have more tokens. */
   #wasGrantedInFull = false;
-  /** The rate at which PD's last grant trickles in. */
+  /** The rate at which the tokens of PD's last grant become available. */
   #grantedPerMs = 0;
   #perSecond = 0;
   #countedAt: number;
@@ -162,7 +163,7 @@ export class GroupAccount {
     return true;
   }
 
-  /** The part of PD's last grant that has not trickled in yet. */
+  /** The part of PD's last grant that has not become available yet. */
   #outstanding(now: number): number {
     return this.#trickles ? this.#grantedPerMs * Math.max(0, this.#endsAt - now) : 0;
   }

@@ -8,14 +8,17 @@ import type { Consumption } from './request-cost.js';
 import { WaitQueue } from './wait-queue.js';
 import type { Waiter } from './wait-queue.js';
 
-/** New work is rejected if it is expected to wait longer than this, ms (pd/client: LTBMaxWaitDuration). */
+/**
+ * New work (a first attempt whose transaction, if any, holds no locks) is rejected if it is expected to wait longer
+ * than this, ms (pd/client: LTBMaxWaitDuration).
+ */
 const maxExpectedWaitMs = 30_000;
 /** How long PD may take to grant what a request lacks, ms (pd/client: LTBTokenRPCMaxDelay). */
 const grantDelayMs = 1000;
 /** How often the queue is checked for requests to reject, ms. */
 const reviewIntervalMs = 250;
 
-/** One request's claim on the units of a group. */
+/** One request's claim on the request units of a resource group. */
 export interface Claim extends Waiter {
   readonly cost: Consumption;
   readonly role: CommandMeter['role'];
@@ -28,8 +31,8 @@ export interface Claim extends Waiter {
 }
 
 /**
- * Holds the requests of one group to its rate. A waiting request takes its units only when it is granted, so one that is
- * withdrawn delays no other.
+ * Limits the requests of one resource group to its rate. A waiting request is charged its units only when it is
+ * granted, so a request that is withdrawn delays no other request.
  */
 export class GroupLimiter {
   /** How long the granted requests have waited in total, ms. */
@@ -59,7 +62,8 @@ export class GroupLimiter {
   submit(claim: Claim): void {
     const now = this.#clock.monotonic();
     const account = this.#account;
-    // Finishing requests may overdraw the account. The requests that wait pay off the debt.
+    // Requests that finish a transaction may overdraw the account. The waiting requests then wait until the debt is
+    // paid off.
     if (claim.role === 'finishes' || (this.isIdle && account.waitMs(claim.units, now) === 0)) this.#grant(claim, now);
     else {
       const hasStarted = claim.isRetry || (claim.startTs !== undefined && this.#holders.has(claim.startTs));

@@ -49,7 +49,7 @@ export interface GroupUse {
   readonly throttled: boolean;
 }
 
-/** Interval between checks of the accounts. */
+/** Interval between checks of whether a group must request tokens, reload its settings or be evicted. */
 const tickMs = 1000;
 /** Interval between reloads of group settings and unit costs. */
 const refreshMs = 30_000;
@@ -68,10 +68,12 @@ interface Group {
 
 /**
  * Rate-limits the requests of named resource groups. Each request costs request units, which PD grants to all clients
- * of the group at the group's rate. A request without units waits, unless it finishes a transaction or keeps one alive.
+ * of the group at the group's rate. A request without units waits, unless it finishes a transaction or keeps a
+ * transaction alive.
  *
  * Pass it to a requester both as its `admission` and as its outermost interceptor. As an interceptor alone it enforces
- * the same rate, but a request ages while it waits, and a cancelled one stays in the queue until its turn.
+ * the same rate, but the wait then uses up the request's lock TTL and attempt timeout, and a cancelled request stays in
+ * the queue until its turn.
  */
 export class ResourceControl implements RpcInterceptor, Admission {
   readonly name = 'resource control';
@@ -273,7 +275,7 @@ function groupNameOf({ resourceControlContext }: kvrpcpb.Context): string {
   return resourceControlContext?.resourceGroupName ?? '';
 }
 
-/** Whether the attempt failed before its request left the process. */
+/** Whether the attempt is refunded: its request never left the process, or the client was closed. */
 function wasNotSent(error: unknown): boolean {
   if (!(error instanceof TikvError)) return false;
   return error.code === 'CLOSED' || error.code === 'STORE_LIMIT' || ('sent' in error && error.sent === false);
@@ -284,7 +286,10 @@ function isBackground(source: string, { backgroundJobs = [] }: GroupSettings): b
   return backgroundJobs.includes(source.slice(source.lastIndexOf('_') + 1));
 }
 
-/** Adds the fields that stores schedule by: the group's priority, unless the caller has set one, and the penalty. */
+/**
+ * Adds the fields that stores schedule by: the group's priority, unless the caller has set one, and the penalty, which
+ * is the group's recent consumption at other stores.
+ */
 function withControl(
   call: RpcCall,
   context: kvrpcpb.Context,

@@ -9,7 +9,9 @@ export interface Waiter {
 
 /** Maximum number of waiting requests per lane. */
 export const maxWaiters = 65_536;
-/** While both lanes wait, new work gets this part of the units, so that a bulk load cannot starve it. */
+/**
+ * While both lanes have waiters, the `new` lane gets this fraction of the units, so that a bulk load cannot starve it.
+ */
 const newWorkShare = 0.1;
 
 interface Link<W> {
