@@ -277,9 +277,10 @@ export class TikvClient {
   }
 
   /**
-   * Starts collecting old versions in the background, for a cluster without TiDB. Call it in every process. The collectors take turns, and
-   * none passes an open transaction or snapshot of a client that runs one, a GC barrier or a service safe point. They leave the job to TiDB
-   * where it uses the cluster.
+   * Starts collecting old versions in the background, for a cluster without TiDB. Call it in every process. The
+   * collectors take turns. They do not move the safe point past a GC barrier, a service safe point, or an open
+   * transaction or snapshot (up to `maxReadAgeMs` old) of a client that runs a collector. If TiDB uses the cluster,
+   * they leave garbage collection to it.
    *
    * It resolves once this client's reads are protected, and rejects if PD does not respond within the client's `timeoutMs`. The collector
    * stops with its own `close` or the client's.
@@ -321,7 +322,8 @@ export class TikvClient {
 
   /**
    * Checks the cluster's health by fetching a timestamp and reading from every store that is up, over the client's
-   * ordinary connections. Failed checks appear in the result. It rejects only with `signal.reason`.
+   * ordinary connections. A store that is not known to lead a region gets a health probe instead. Failed checks appear
+   * in the result. It rejects only with `signal.reason` or for an invalid option.
    * @default timeoutMs 5000
    */
   async health(options: CallOptions = {}): Promise<TikvHealth> {
@@ -373,8 +375,8 @@ export class TikvClient {
   }
 
   /**
-   * Waits until nothing is in flight. It polls on a timer, so a caller that chains calls has started its next one by
-   * then.
+   * Waits until nothing is in flight. It polls on a timer, so that the gap between a caller's consecutive calls is not
+   * mistaken for idleness.
    */
   async #drain(): Promise<void> {
     while (this.#closed === undefined && this.#isBusy()) {

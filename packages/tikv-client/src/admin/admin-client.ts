@@ -104,8 +104,8 @@ const idleMs = 5000;
 const maxThreads = 256;
 
 /**
- * The administrative API, available as `client.admin`. Its calls act on whole stores and bypass Raft. They are not
- * retried automatically, but all are safe to call again.
+ * The administrative API, available as `client.admin`. Some calls, such as `unsafeDestroyRange` and `compact`, go to
+ * every store directly, bypass Raft, and are not retried automatically. All calls are safe to repeat.
  */
 export class AdminClient {
   readonly #parts: AdminParts;
@@ -163,7 +163,7 @@ export class AdminClient {
   /**
    * Collects garbage in the whole cluster, including all keyspaces. Under API v2, only this collection frees space. It
    * forbids reads below `target`, resolves all locks below it, and then advances the cluster's GC safe point. With PD
-   * 8.5 or earlier, readers learn of the limit only when the stores do, unless `graceMs` is set. Stores drop the old
+   * 8.5 or earlier, readers get no advance notice of the new safe point unless `graceMs` is set. Stores drop the old
    * versions as they compact, and `compact` makes them do it immediately.
    *
    * The safe point stops at GC barriers, at service safe points, and at the safe points of other keyspaces that have
@@ -197,10 +197,12 @@ export class AdminClient {
   }
 
   /**
-   * Keeps garbage collection from passing a timestamp, on any version of PD. It lasts until `unprotectHistory` or the end
-   * of its TTL. Rejects with `TxnAbortedByGcError` if it is too late, which leaves an earlier protection of this id in place.
+   * Keeps garbage collection from passing a timestamp, on any version of PD. The protection lasts until
+   * `unprotectHistory` or the end of its TTL. Rejects with `TxnAbortedByGcError` if the safe point has already passed
+   * the timestamp, which leaves an earlier protection of this id in place.
    *
-   * PD up to 8.5 does not stop a collector that ignores service safe points, as client-go's does. Call `checkHistory` after the read.
+   * PD up to 8.5 does not stop a collector that ignores service safe points, as client-go's does. So call
+   * `checkHistory` after the read.
    * @default timeoutMs 30000
    */
   async protectHistory(protection: HistoryProtection, options: CallOptions = {}): Promise<void> {
@@ -210,7 +212,7 @@ export class AdminClient {
     return this.#counted(async () => protectHistory(pd, keyspace, protection, this.#limits(options, queryTimeoutMs)));
   }
 
-  /** Removes a protection, if it exists. @default timeoutMs 30000 */
+  /** Removes a protection that `protectHistory` set, if it exists. @default timeoutMs 30000 */
   async unprotectHistory(id: string, options: CallOptions = {}): Promise<void> {
     checkOptionNames(options, callOptionNames);
     checkProtectionId(id);
@@ -229,7 +231,10 @@ export class AdminClient {
     return this.#counted(async () => checkHistory(source, timestamp, this.#limits(options, queryTimeoutMs)));
   }
 
-  /** Lists the service safe points and GC barriers of the whole cluster, oldest first. @default timeoutMs 30000 */
+  /**
+   * Lists the holds on garbage collection (service safe points and GC barriers) of the whole cluster, oldest first.
+   * @default timeoutMs 30000
+   */
   async holds(options: CallOptions = {}): Promise<GcHold[]> {
     checkOptionNames(options, callOptionNames);
     return this.#counted(async () => listHolds(this.#parts.pd, this.#limits(options, queryTimeoutMs)));

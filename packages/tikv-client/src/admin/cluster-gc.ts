@@ -15,8 +15,9 @@ export type ClusterGcPd = Pick<
 >;
 
 /**
- * The safe points of one cluster-wide collection. Stores apply the cluster's GC safe point to all keys, so it must not pass the
- * transaction safe point of any keyspace that has its own (`gc_management_type: keyspace_level`).
+ * Advances the safe points of one cluster-wide garbage collection. Stores apply the cluster's GC safe point to all
+ * keys, so it must not pass the transaction safe point of any keyspace that has its own
+ * (`gc_management_type: keyspace_level`).
  */
 export class ClusterGc implements GcControl {
   readonly #pd: ClusterGcPd;
@@ -27,7 +28,10 @@ export class ClusterGc implements GcControl {
   #safePoint = 0n;
   #blockedBy: string | undefined;
 
-  /** `mayAdvance` selects the keyspaces with their own safe point that this collection advances. The others only limit it. */
+  /**
+   * `mayAdvance` selects which of the keyspaces with their own safe point this collection advances. The safe points of
+   * the other such keyspaces only limit the collection.
+   */
   constructor(
     pd: ClusterGcPd,
     mayAdvance: (keyspaceId: number) => boolean,

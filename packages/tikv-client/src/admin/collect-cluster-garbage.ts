@@ -15,9 +15,9 @@ export interface CollectGarbageOptions extends CallOptions {
    */
   readonly allKeyspaces?: boolean | undefined;
   /**
-   * Announces the safe point to readers, and waits this many milliseconds before it acts on it. Clients trust a cached
-   * safe point for 90 s, so a wait of 100,000 ms makes an unprotected read fail instead of missing versions. There is
-   * no wait if the safe point does not move. @default 0
+   * Announces the new safe point to readers, and waits this many milliseconds before resolving locks and advancing the
+   * GC safe point. Clients trust a cached safe point for 90 s, so a wait of 100,000 ms makes an unprotected read fail
+   * instead of missing versions. There is no wait if the safe point does not move. @default 0
    */
   readonly graceMs?: number | undefined;
 }

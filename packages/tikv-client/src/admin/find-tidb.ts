@@ -11,7 +11,7 @@ export interface TidbPresence {
   readonly keyspaceId: number | undefined;
 }
 
-/** A TiDB in a keyspace puts `${keyspacesRoot}/${id}` before all its keys. */
+/** A TiDB in a keyspace puts `${keyspacesRoot}/${id}` before all its keys in PD's etcd. */
 const keyspacesRoot = '/keyspaces/tidb';
 /** Each running server has a key below this one, with a lease. */
 const serversRoot = '/tidb/server/info';
@@ -27,8 +27,8 @@ export function etcdOf(pd: PdClient): PdEtcd {
 }
 
 /**
- * Looks for a TiDB whose history a collection would remove, and prefers a running one. A TiDB in a keyspace with its own safe point counts
- * only if `advances` that keyspace.
+ * Looks for a TiDB whose old versions a garbage collection would remove, and prefers a running TiDB. A TiDB in a
+ * keyspace with its own safe point counts only if `advances` returns true for that keyspace.
  */
 export async function findTidb(
   pd: PdClient,

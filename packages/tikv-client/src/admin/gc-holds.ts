@@ -24,7 +24,10 @@ export interface GcHold {
   readonly ageMs: number;
   /** The seconds left until it expires. Undefined if it never does. */
   readonly ttlSeconds: bigint | undefined;
-  /** Whether a collector that ignores holds has moved the safe point beyond it, so that its history is lost. */
+  /**
+   * Whether the safe point has passed the hold, so that the versions that it protected may be gone. A collector that
+   * ignores holds causes this.
+   */
   readonly isPassed: boolean;
 }
 

@@ -8,8 +8,8 @@ import { isKeyspaceLevel } from './live-keyspaces.js';
 /** A named limit on garbage collection, for `admin.protectHistory`. */
 export interface HistoryProtection {
   /**
-   * The name. Using it again in the keyspace moves the protection and restarts its TTL, also from another process, so give each reader
-   * its own.
+   * The name. Using it again in the keyspace, even from another process, moves the protection and restarts its TTL. So
+   * give each reader a different name.
    */
   readonly id: string;
   /** The oldest timestamp that must stay readable. */

@@ -2,7 +2,7 @@ import type { Keyspace, PdCallOptions, PdClient } from '@tikv-client/pd-client';
 
 const keyspacesPerPage = 1000;
 
-/** Keyspaces that can hold data. Disabled ones count, because they can be enabled again. */
+/** Yields the keyspaces that can hold data. Disabled keyspaces count, because they can be enabled again. */
 export async function* liveKeyspaces(
   pd: Pick<PdClient, 'keyspaces'>,
   options: PdCallOptions | undefined,

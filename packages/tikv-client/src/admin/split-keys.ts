@@ -4,8 +4,8 @@ import type { PdClient } from '@tikv-client/pd-client';
 import { encodedSplitKey, guardSplitKeys } from '@tikv-client/pd-client/internal';
 
 /**
- * Makes `pd.operations.split` reject unencoded keys while `hasEncodedRegions`. The PD client cannot decide that itself,
- * because unencoded split keys are correct for raw data under API v1.
+ * Makes `pd.operations.split` reject unencoded keys while `hasEncodedRegions` returns true. The PD client cannot decide
+ * that itself, because unencoded split keys are correct for raw data under API v1.
  */
 export function rejectUnencodedSplitKeys(pd: PdClient, hasEncodedRegions: () => boolean): void {
   guardSplitKeys(pd.operations, (field, key) => {

@@ -6,13 +6,16 @@ import { checkOptionNames } from '../option-names.js';
 export interface GarbageCollectorOptions {
   /** How much history to keep, at least 1,000. Among running collectors, the longest retention wins. @default 600000 */
   readonly retentionMs?: number | undefined;
-  /** The time between the starts of two rounds, counted across all processes. At least 100. @default 600000 */
+  /**
+   * The time between the starts of two rounds of garbage collection, counted across all processes. At least 100.
+   * @default 600000
+   */
   readonly intervalMs?: number | undefined;
   /** The age at which an open transaction or snapshot stops holding back the safe point. @default 86400000 */
   readonly maxReadAgeMs?: number | undefined;
   /**
-   * How long PD keeps this process's hold after its last renewal, at least 120,000. Reads survive a loss of contact with PD for this long,
-   * and a crash delays collection by as much. @default 600000
+   * How long PD keeps this process's hold (its limit on the safe point) after the last renewal, at least 120,000. Reads
+   * survive a loss of contact with PD for this long, and a crash delays collection by as much. @default 600000
    */
   readonly holdTtlMs?: number | undefined;
   /**
@@ -66,7 +69,10 @@ const maxTickMs = 30_000;
 export type CollectorSettings = Pick<GarbageCollectorOptions, keyof typeof others> &
   Readonly<Record<keyof typeof durations | 'tickMs', number>>;
 
-/** Validates the options and fills in the defaults. `tickMs` is how often a collector renews its hold and reads the election. */
+/**
+ * Validates the options and fills in the defaults. `tickMs` is how often a collector renews its hold and checks in PD's
+ * etcd whether a round is due.
+ */
 export function resolveCollectorOptions(options: GarbageCollectorOptions): CollectorSettings {
   checkOptionNames(options, [...Object.keys(durations), ...Object.keys(others)]);
   if (options instanceof AbortSignal)

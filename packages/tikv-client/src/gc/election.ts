@@ -1,8 +1,9 @@
 import { ConfigError, isRecord } from '@tikv-client/errors';
 
 /**
- * The latest round of collection, as stored in PD's etcd. A collector claims a round by replacing the record with a compare-and-swap. The
- * election only avoids repeated work: rounds that overlap are safe.
+ * The latest round of garbage collection, as stored in PD's etcd. The collectors of all processes elect one of
+ * themselves to run each round: a collector claims the round by replacing the record with a compare-and-swap. The
+ * election only avoids repeated work, and rounds that overlap are safe.
  */
 export interface RoundRecord {
   /** The id of the collector. */

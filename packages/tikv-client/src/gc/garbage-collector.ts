@@ -13,7 +13,10 @@ export type GarbageCollectorState = 'idle' | 'collecting' | 'standby' | 'tidb' |
 
 /** The state of a collector as of its last contact with PD. */
 export interface GarbageCollectorStatus {
-  /** The name of its hold in PD. It appears in `blockedBy` when this process holds the safe point back. */
+  /**
+   * The name of this process's hold in PD: a GC barrier, or a service safe point on PD up to 8.5. It appears in
+   * `blockedBy` when this process holds the safe point back.
+   */
   readonly id: string;
   readonly state: GarbageCollectorState;
   /** The oldest timestamp whose history this process protects. Undefined once the collector is closed. */
@@ -36,8 +39,9 @@ export interface GarbageCollector extends AsyncDisposable {
   /** Returns the current status. It sends no request. */
   status(): GarbageCollectorStatus;
   /**
-   * Cancels a round in progress and removes this process's hold, waiting at most 2 s for PD. With `keepHoldOnClose` it releases only the open
-   * reads. It never rejects, and is idempotent.
+   * Cancels a round in progress and removes this process's hold, waiting at most 2 s for PD. With `keepHoldOnClose` the
+   * hold stays for the `retentionMs` of history, and no longer covers older open reads. It never rejects, and is
+   * idempotent.
    */
   close(): Promise<void>;
 }

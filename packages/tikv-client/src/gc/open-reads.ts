@@ -14,8 +14,8 @@ const spanBits = 28n;
  * The timestamps that a client's transactions and snapshots read at.
  *
  * An application need not release a snapshot, so a snapshot that has become unreachable must stop holding back the safe
- * point. A weak reference per snapshot would be expensive. Instead, the reads of one second share a group. They
- * reference it strongly and this class only weakly, so the group disappears with the last of them.
+ * point. A weak reference per snapshot would be expensive. Instead, the reads of one second share a group. The reads
+ * reference the group strongly, and this class references it only weakly, so the group is freed with its last read.
  */
 export class OpenReads {
   readonly #groups = new Map<bigint, WeakRef<Group>>();

@@ -31,7 +31,10 @@ export interface CollectorParts {
 interface Round {
   readonly startedAtMs: number;
   readonly abort: AbortController;
-  /** Cancels the round when other collectors may take it over. */
+  /**
+   * Cancels the round once its record in PD's etcd has not been renewed for `leaseMs`, because other collectors may
+   * then take it over.
+   */
   lease?: Timer;
   finished?: Promise<void>;
   outcome?: RoundRecord['state'];
@@ -39,7 +42,7 @@ interface Round {
 
 const closeTimeoutMs = 2000;
 
-/** Starts a collector. Resolves once PD has its hold. */
+/** Starts a collector. Resolves once its hold (this process's limit on the safe point) is stored in PD. */
 export async function startCollector(
   parts: CollectorParts,
   settings: CollectorSettings,
@@ -47,7 +50,7 @@ export async function startCollector(
 ): Promise<GarbageCollector> {
   const { pd, modeParts } = parts;
   const { keyspaceId } = modeParts;
-  // PD never issues a timestamp twice.
+  // The id is unique, because PD never issues a timestamp twice.
   const id = `tikv-client-${await pd.getTimestamp(limits)}`;
   const isOwn = keyspaceId !== undefined && (await hasOwnSafePoint(pd, keyspaceId, limits));
   parts.assertOpen();
@@ -57,8 +60,9 @@ export async function startCollector(
 }
 
 /**
- * On every tick, it renews this process's hold, and then claims, renews or records a round. Only ticks and `close` write the election
- * record, so those writes never overlap.
+ * On every tick, it renews this process's hold, and then claims a round of garbage collection, renews its claim or
+ * records the round's end. It does so in a record in PD's etcd that all collectors share. Only ticks and `close` write
+ * that record, so this collector's writes never overlap.
  */
 class RunningCollector implements GarbageCollector {
   readonly #parts: CollectorParts;
@@ -73,7 +77,7 @@ class RunningCollector implements GarbageCollector {
   #ticking: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
   #heldTimestamp: bigint | undefined;
-  /** The start of the retention at the last renewal. */
+  /** The oldest timestamp within `retentionMs` at the last renewal of the hold. */
   #retainedFrom: bigint | undefined;
   #missingHistoryMs = 0;
   #wasTidbRunning = false;
@@ -92,7 +96,7 @@ class RunningCollector implements GarbageCollector {
     this.#hold = new ProcessHold(parts.pd, id, settings.holdTtlMs, ownKeyspaceId);
   }
 
-  /** Runs the first tick for the caller, and the others in the background. */
+  /** Runs the first tick, whose failure the caller receives, and the later ticks in the background. */
   async start({ deadline }: { readonly deadline: number }): Promise<void> {
     this.#parts.running.add(this);
     const first = this.#tick({ deadline, signal: this.#stop.signal });

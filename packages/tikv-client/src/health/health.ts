@@ -36,7 +36,7 @@ export interface TikvHealth {
   readonly stores: readonly StoreHealth[];
 }
 
-/** Number of regions searched for one that each store leads. */
+/** Number of regions that are searched to find a region that each store leads. */
 const regionsSearched = 256;
 /** Timeout of the PD checks if the call has no deadline. */
 const maxPdMs = 5000;

@@ -46,8 +46,9 @@ export async function probeApiVersion(
 }
 
 /**
- * Holds back the requests of an API v1 client that could reach no store when it connected, until a store has confirmed the version. An API
- * v2 store accepts v1 transactions on keys that begin with `m` or `t`, and stores them outside every keyspace.
+ * Holds back the requests of a client that assumes API v1 because it could not detect the version when it connected,
+ * until a store has confirmed that version. This is needed because an API v2 store accepts v1 transactions on keys that
+ * begin with `m` or `t`, and stores them outside every keyspace.
  */
 export function apiV1Guard(): RpcInterceptor {
   let running: ApiVersion | undefined;

@@ -64,7 +64,7 @@ export async function fetchApiVersion(
   }
 }
 
-/** The version to use. Throws `ConfigError` when it is not the one that the cluster runs. */
+/** The API version to use. Throws `ConfigError` if the configured version differs from the detected one. */
 export function resolveApiVersion(
   {
     apiVersion: wanted,

@@ -14,7 +14,7 @@ export type HttpGet = (url: string, signal: AbortSignal, authority?: string) => 
 
 const maxBodyBytes = 4 * 1024 * 1024;
 
-/** One connection per request, so that nothing stays open. */
+/** An `HttpGet` over Node's HTTP client. It uses one connection per request, so that nothing stays open. */
 export function systemHttpGet(tls: ChannelTls | undefined): HttpGet {
   return async (url, signal, authority) => {
     const target = new URL(url);

@@ -7,7 +7,7 @@ import type { Clock } from '@tikv-client/runtime';
 export interface FeedMetricSources {
   readonly feeds: () => readonly ChangeFeedSnapshot[];
   readonly clock: Clock;
-  /** Removes the gauges. */
+  /** Unregisters the gauges when aborted. */
   readonly closing: AbortSignal;
 }
 

@@ -8,8 +8,8 @@ import { callSeconds, entryBytes } from './instruments.js';
 type Given<Call extends keyof RawClient> = RawClient[Call] extends (...given: infer G) => unknown ? G : never;
 
 /**
- * A raw client that measures its calls, with client-go's names and labels. Of iterators, only the requests are
- * measured.
+ * A raw client that measures its calls, with client-go's names and labels. Iterators are not measured as calls, and
+ * appear only in the metrics of their requests.
  */
 export class ObservedRawClient extends RawClient {
   readonly #clock: Clock;

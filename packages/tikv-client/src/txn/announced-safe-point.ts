@@ -10,7 +10,10 @@ export async function announcedSafePoint(etcd: PdEtcd, options?: PdCallOptions):
   return safePointOf(await etcd.get(key, options));
 }
 
-/** Raises the announced safe point. It never lowers it, whatever other collectors do meanwhile. */
+/**
+ * Raises the announced safe point. The compare-and-swap ensures that this never lowers it, whatever other collectors do
+ * meanwhile.
+ */
 export async function announceSafePoint(etcd: PdEtcd, safePoint: bigint, options: PdCallOptions): Promise<void> {
   for (;;) {
     const entry = await etcd.get(key, options);

@@ -6,8 +6,8 @@ import { rowStores } from '../stores/row-stores.js';
 import { supportOf } from '../versions/feature-table.js';
 
 /**
- * Broadcasts a transaction's status to the stores. Failures are ignored, because readers can still check the primary
- * key.
+ * Broadcasts a pipelined transaction's status to the stores. A failed request to a store is ignored, because readers
+ * can still check the primary key.
  */
 export function broadcastStatus(pd: Pick<PdClient, 'getAllStores'>, rpc: Pick<StoreRpc, 'send'>): BroadcastStatus {
   return async ({ startTs, commitTs, minCommitTs, state }, { deadline, signal }) => {

@@ -5,8 +5,8 @@ import type { SafePointSource } from '@tikv-client/txnkv';
 import { announcedSafePoint } from './announced-safe-point.js';
 
 /**
- * The transaction safe point of the keyspace, or else of the cluster. PD up to 8.5 has none. There it is the higher of the GC safe point and
- * the one that a collector has announced.
+ * The transaction safe point of the keyspace, or else of the cluster. PD up to 8.5 has no transaction safe point.
+ * There, the result is the higher of the GC safe point and the safe point that a collector has announced in PD's etcd.
  */
 export function gcSafePoint(
   pd: Pick<PdClient, 'getGcState' | 'getGcSafePoint'>,

@@ -11,13 +11,15 @@ type Store = Pick<metapb.Store, 'id' | 'version' | 'gitHash'>;
 export interface ClusterFeaturesDeps {
   /** All TiKV stores, including those that are down. */
   readonly stores: (limits: CallLimits) => Promise<readonly Store[]>;
-  /** Whether the store that responds is a build of 9.0.0-beta.2 with every feature of the table. */
+  /** Whether the store that responds is a build of 9.0.0-beta.2 that has every feature in `featureTable`. */
   readonly isRecentBuild: (limits: CallLimits) => Promise<boolean>;
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
-/** How long a fallback stays in use before the stores' versions are read again. */
+/**
+ * How long `has` reuses the stores' versions, and so keeps reporting a feature as missing, before it reads them again.
+ */
 const rereadMs = 60_000;
 /** Timeout of one read of the versions, which concurrent calls share. */
 const readMs = 30_000;
