@@ -3,11 +3,14 @@ import type { LatchesOptions, Lock } from './latches.js';
 
 /** Options of a `LatchScheduler`. */
 export interface LatchSchedulerOptions extends LatchesOptions {
-  /** Maximum number of waiting locks. More are rejected with `RangeError`. @default 100_000 */
+  /** Maximum number of `acquire` calls that wait. More are rejected with `RangeError`. @default 100_000 */
   readonly maxWaiting?: number | undefined;
-  /** Released keys are evicted whenever commit timestamps have advanced by this many milliseconds. @default 60_000 */
+  /**
+   * Expired keys (see `expireMs`) are evicted whenever commit timestamps have advanced by this many milliseconds.
+   * @default 60_000
+   */
   readonly recycleEveryMs?: number | undefined;
-  /** Released keys are also evicted after this many releases. @default 50_000 */
+  /** Expired keys are also evicted at the next commit after this many releases. @default 50_000 */
   readonly recycleEveryReleases?: number | undefined;
 }
 
@@ -53,8 +56,8 @@ export class LatchScheduler {
   }
 
   /**
-   * Resolves when all keys are held or the lock is stale. The guard must be released in both cases. If aborted, it
-   * releases its latches and rejects with `signal.reason`.
+   * Resolves when all keys are held, or when one of them turns out to have been committed after `startTs` (`isStale`).
+   * The guard must be released in both cases. If aborted, it releases its latches and rejects with `signal.reason`.
    */
   async acquire(startTs: bigint, keys: readonly Uint8Array[], signal?: AbortSignal): Promise<LatchGuard> {
     signal?.throwIfAborted();

@@ -65,8 +65,8 @@ const logicalBits = 18n;
 
 /**
  * Local latches on keys. They are taken in key order, which prevents deadlocks, and granted in arrival order. Each key
- * remembers its latest commit for a while, so a transaction that began before it detects the write conflict without a
- * request. The class is pure and synchronous. `LatchScheduler` adds waiting.
+ * remembers its latest commit for a while, so a transaction that began before that commit detects the write conflict
+ * without a request to a store. The class is pure and synchronous. `LatchScheduler` adds waiting.
  */
 export class Latches {
   readonly #slots: Slot[];
