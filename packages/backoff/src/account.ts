@@ -46,8 +46,9 @@ export class BackoffAccount {
   }
 
   /**
-   * Returns the kind with the longest total sleep, ignoring excluded kinds. Returns `undefined` if there was no sleep,
-   * or if that kind was used only by a merged child.
+   * Returns the kind with the longest total sleep, ignoring kinds that are excluded from the budget. Returns
+   * `undefined` if there was no such sleep, or if that kind was used only by a fork whose totals were copied with
+   * `take`.
    */
   longest(): BackoffKind | undefined {
     let name = '';

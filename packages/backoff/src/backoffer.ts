@@ -48,8 +48,9 @@ export interface BackofferDeps {
 }
 
 /**
- * Paces the retries of one operation. Each failure causes a sleep on the backoff curve of its kind, until the budget,
- * the deadline or the caller's signal ends the operation. Use one per call, and forks for its parallel parts.
+ * Paces the retries of one operation. Each failure causes a sleep on the backoff curve (the sequence of growing delays)
+ * of its kind, until the budget, the deadline or the caller's signal ends the operation. Use one backoffer per call,
+ * and `fork` for the call's parallel parts.
  */
 export class Backoffer {
   /** The sleep budget in milliseconds, after `weight` is applied. */
@@ -170,9 +171,9 @@ export class Backoffer {
   }
 
   /**
-   * Charges this backoffer with what a descendant has slept, so that parallel parts cost the time of one part instead
-   * of their sum. Does nothing unless `child` descends from this backoffer. Kinds that only the child used count
-   * against the budget, but are never the reason of a `RetriesExhaustedError`.
+   * Replaces this backoffer's totals with those of a fork, so that parallel parts cost the time of one part instead of
+   * their sum. Does nothing unless `child` descends from this backoffer. Kinds that only the child used count against
+   * the budget, but are never the reason of a `RetriesExhaustedError`.
    */
   updateUsingForked(child: Backoffer): void {
     for (let ancestor = child.#parent; ancestor !== undefined; ancestor = ancestor.#parent) {

@@ -5,7 +5,7 @@ export type BackoffBudget = Pick<BackofferOptions, 'maxSleepMs' | 'weighted'>;
 
 const budget = (maxSleepMs: number, weighted = true): BackoffBudget => Object.freeze({ maxSleepMs, weighted });
 
-/** Budgets of client-go's operations, before the weight. */
+/** The sleep budgets of client-go's operations, in milliseconds, before `BackofferOptions.weight` multiplies them. */
 export const backoffBudgets = Object.freeze({
   prewrite: budget(40_000),
   commitPrimary: budget(40_000),
@@ -23,7 +23,7 @@ export const backoffBudgets = Object.freeze({
   pipelinedCommitRange: budget(41_000, false),
   pipelinedRollbackRange: budget(20_000, false),
   snapshotGet: budget(20_000),
-  /** Each call of `next` gets a new budget. */
+  /** Each page of a scan gets a new budget. */
   scan: budget(20_000),
   getTxnStatus: budget(20_000, false),
   asyncResolve: budget(40_000, false),

@@ -1,7 +1,7 @@
 import type { Random } from '@tikv-client/runtime';
 import type { Jitter } from './kinds.js';
 
-/** Parameters of one curve, in milliseconds; a base under 2 counts as 2. */
+/** Parameters of one backoff curve (a sequence of growing delays), in milliseconds. A base under 2 counts as 2. */
 export interface CurveShape {
   readonly baseMs: number;
   readonly capMs: number;

@@ -1,4 +1,4 @@
-// Backoffer: client-go's retry curves, budgets, exclusions, fork, clone and merge.
+// Retry backoff with client-go's delays and sleep budgets.
 export { Backoffer } from './backoffer.js';
 export type { BackofferDeps, BackofferOptions } from './backoffer.js';
 export { backoffBudgets, fullRefreshBudget, splitRegionsBudget } from './budgets.js';

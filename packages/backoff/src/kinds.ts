@@ -19,7 +19,10 @@ export interface BackoffKind {
   readonly label: string;
   /** The base is the `lockFastMs` of the backoffer. */
   readonly usesLockFastBase?: boolean | undefined;
-  /** Sleep of this kind does not count against the budget until it totals this many milliseconds. */
+  /**
+   * Sleep of this kind does not count against the budget. Instead, this kind is exhausted once all such sleep has
+   * reached both this many milliseconds and the budget.
+   */
   readonly excludedUpToMs?: number | undefined;
 }
 

@@ -9,8 +9,8 @@ export interface RegionErrorShape {
 }
 
 /**
- * Whether the error is an EpochNotMatch without regions. The sender synthesises one when no replica is left to try, and
- * stores never send one.
+ * Whether the error is an EpochNotMatch without regions. client-go's request sender synthesises such an error when no
+ * replica is left to try.
  */
 export function isFakeRegionError(regionError: RegionErrorShape | undefined): boolean {
   return regionError?.epochNotMatch !== undefined && regionError.epochNotMatch.currentRegions.length === 0;
