@@ -5,7 +5,10 @@ export type Client = 'T1' | 'T2' | 'T3';
 
 /** The observations from which an anomaly is detected. */
 export interface Evidence {
-  /** The result of the move at an index: one value per row, or `id:value` if whole rows were selected. */
+  /**
+   * The rows returned by the move (one session's statement) at an index in the test: one value per row, or `id:value`
+   * if whole rows were selected.
+   */
   readonly read: (place: number) => readonly string[];
   readonly changed: (place: number) => number;
   readonly waited: (place: number) => boolean;
@@ -30,7 +33,10 @@ const read = (id: number): string => `SELECT value FROM test WHERE id = ${id}`;
 const write = (id: number, value: number): string => `UPDATE test SET value = ${value} WHERE id = ${id}`;
 const where = (predicate: string): string => `SELECT id, value FROM test WHERE ${predicate} ORDER BY id`;
 
-/** Builds the moves of a test. Every client begins its transaction before the first move. */
+/**
+ * Builds the moves of a test: its statements, each with its session. `probeIsolation` begins every session's
+ * transaction before the first move.
+ */
 function moves(...steps: readonly [Client, string][]): Move<Client>[] {
   return steps.map(([session, sql]) => ({ session, sql }));
 }

@@ -44,7 +44,7 @@ const order = [
   'G2 two edges',
 ] as const satisfies readonly Anomaly[];
 
-/** Parses a column of the matrix, with its rows in the order above. */
+/** Parses a profile's space-separated verdicts, one for each anomaly in `order`. */
 function column(text: string): Record<Anomaly, AnomalyVerdict> {
   const verdicts = text.split(' ').map((word) => (/^\d+$/.test(word) ? Number(word) : (word as AnomalyVerdict)));
   return Object.fromEntries(order.map((anomaly, place) => [anomaly, verdicts[place]])) as Record<

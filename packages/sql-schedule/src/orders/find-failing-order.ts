@@ -27,9 +27,12 @@ export interface FindFailingOrderOptions
 
 /** The result of {@link findFailingOrder}. */
 export interface FoundOrder {
-  /** The number of distinct interleavings tried, including the written one. */
+  /**
+   * The number of distinct interleavings tried, including the order in which the schedule is written. It is 1 if a
+   * serial order already fails.
+   */
   readonly orders: number;
-  /** The failure, or absent if every rule held in every interleaving. */
+  /** The failure, or absent if every rule (an `always:` or `finally:` line) held in every interleaving tried. */
   readonly failure?:
     | {
         /** The smallest schedule that still fails, with the server's results. */
@@ -129,7 +132,10 @@ export function orderOf({ setup, lines, always, finally: last }: Schedule): Orde
 
 const isRule = ({ variants }: QueryLine): boolean => variants.length > 0;
 
-/** The serial orders, forwards and backwards. If a rule holds in both, a violation is caused by concurrency. */
+/**
+ * The two orders that run one session after another, first to last and last to first. If a rule holds in both, its
+ * violation in an interleaving is attributed to concurrency.
+ */
 function serialOrders(order: Order): readonly Order[] {
   const names = [...new Set(order.lines.map(({ session }) => session))];
   return [names, names.toReversed()].map((turns) => ({
@@ -188,7 +194,10 @@ async function shrink(
   return smallest;
 }
 
-/** The units to remove: single statements, and each transaction's first and last line as a pair. */
+/**
+ * The units that shrinking may remove: single statements, and each transaction's BEGIN and COMMIT or ROLLBACK as a
+ * pair.
+ */
 function partsOf(lines: readonly StatementLine[]): StatementLine[][] {
   const parts: StatementLine[][] = [];
   const open = new Map<string, StatementLine[]>();
@@ -205,7 +214,10 @@ function partsOf(lines: readonly StatementLine[]): StatementLine[][] {
   return parts;
 }
 
-/** Moves a session's next line directly after the line at `place`. Returns undefined if that saves no switch. */
+/**
+ * Moves the next line of the session at `place` directly after that line. Returns undefined unless the move reduces the
+ * number of switches between sessions.
+ */
 function joinAt(lines: readonly StatementLine[], place: number): readonly StatementLine[] | undefined {
   const { session } = lines[place]!;
   const next = lines.findIndex((line, at) => at > place && line.session === session);

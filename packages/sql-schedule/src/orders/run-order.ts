@@ -8,7 +8,7 @@ import type { Sandbox } from '../sandbox/sandbox.js';
 
 export type StatementLine = ScheduleLine & { readonly type: 'statement' };
 
-/** One interleaving: the sessions' lines in sending order, and the rules that must hold. */
+/** One interleaving: the sessions' lines in sending order, and the rules (`always:` and `finally:` lines) to check. */
 export interface Order {
   readonly setup: readonly QueryLine[];
   readonly lines: readonly StatementLine[];
@@ -38,8 +38,9 @@ export interface OrderResult {
 /**
  * Runs lines in this order as far as locks allow: while one session is blocked, the others continue.
  *
- * A session whose statement fails rolls back and stops, as an application would. `always` rules are checked in every
- * run, and `finally` rules only if no session failed. Rejects with the SqlError of an invalid statement.
+ * A session whose statement fails unexpectedly rolls back and stops, as an application would. `always` rules are
+ * checked after each line, and `finally` rules only if no session stopped. Rejects with the SqlError of an invalid
+ * statement, unless its line expects that error.
  */
 export async function runOrder(
   server: SqlServer,

@@ -23,7 +23,9 @@ export interface Assigned {
   readonly unread: readonly number[];
 }
 
-/** Gives each statement its session, its step number and the reporter's output. */
+/**
+ * Gives each statement of a pasted bug report its session, its step number and the output that the report shows for it.
+ */
 export function assignSessions(tokens: readonly Token[]): Assigned {
   const assigner = new Assigner(tokens);
   for (const token of tokens) assigner.take(token);
@@ -42,8 +44,8 @@ const finalResult =
 const reasons = { comment: 'a comment', remark: 'a remark', prose: 'prose', shell: 'a shell command' };
 
 /**
- * Whether the remark after a statement may state its result. That holds for a remark with any word, apart from a step
- * number such as "step 3". A remark that is only a number counts if the statement is a SELECT.
+ * Whether the remark (trailing comment) after a statement may state its result. That holds for a remark with any word,
+ * apart from a step number such as "step 3". A remark that is only a number counts if the statement is a SELECT.
  */
 function mayBeResult(remark: string, sql: string): boolean {
   const rest = remark.replace(/\bstep\W*\d+/i, '');
@@ -69,7 +71,7 @@ class Assigner {
   readonly #latest = new Map<string, Assigner['candidates'][number]>();
   /** Names such as `t1` that this report uses for tables, and never as a heading above transaction control. */
   readonly #tableNames: ReadonlySet<string>;
-  /** The first spelling of each name, by its lower case. */
+  /** The first spelling of each session name, keyed by the name in lower case. */
   readonly #spellings = new Map<string, string>();
   #scope: Scope = { type: 'setup' };
   #section: Section = 'steps';
@@ -89,7 +91,7 @@ class Assigner {
   readonly #inTransaction = new Set<string>();
   /** Whether a statement may have made one connection behave differently from another. */
   #hasConnectionState = false;
-  /** The fingerprints of the queries so far. */
+  /** The queries so far, normalized by `fingerprint` so that case and white space do not matter. */
   readonly #queries = new Set<string>();
 
   constructor(tokens: readonly Token[]) {
@@ -147,7 +149,10 @@ class Assigner {
     if (this.#isFenced) this.#headingsInBlock++;
   }
 
-  /** Whether a statement has used the current step number. If not, the number applies to the next heading. */
+  /**
+   * Whether the previous statement has the current step number. If not, the number is unused and carries over to the
+   * statements under the new heading.
+   */
   #isBelowStatement(): boolean {
     return this.candidates.at(-1)?.step === this.#step;
   }

@@ -1,4 +1,5 @@
-// Rejects a pasted report if a line that is not used may be a step, a label or the start of another scenario.
+// Rejects a pasted bug report if a line that would be ignored may be a step (a session's statement), a label (the name
+// of the session that runs the steps below it) or the start of another scenario.
 import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import { undecorated } from './labels.js';
 import { hasMisspeltLabel, remarkMarker, SessionNames } from './mentions.js';
@@ -9,7 +10,7 @@ import { createdTable, isTypicalSetup } from './sql-shape.js';
 /** The title of a further scenario: `Case 2`, `Another example`, `How to repeat`. */
 const scenario =
   /^(?:(?:scenario|test ?case|case|test|example|variant|experiment|repro\w*)[ #]*(?:\d+|[b-z]|two)\b|(?:an?other|second|next|alternative) (?:scenario|test|case|example|variant|repro)|how to (?:repeat|reproduce)\W*$|steps to reproduce\W*$)/i;
-/** A remark on the statement above it, which can be neither a step nor a label. */
+/** Matches a comment such as `-- this blocks T2`. It names a session, but only describes the statement above it. */
 const blockingRemark = /^-- this (?:un)?blocks \w+(?: \w)?$/;
 
 /** The error for a line that names a session or resembles a label, but is not a label. */

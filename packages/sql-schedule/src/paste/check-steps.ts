@@ -1,4 +1,4 @@
-// Looks for signs that steps of a report are missing or misplaced.
+// Looks for signs that steps (the sessions' statements) of a pasted bug report are missing or misplaced.
 import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import { prerequisiteIn } from './labels.js';
 import { isSession } from './model.js';
@@ -23,8 +23,8 @@ export function checkSteps(steps: readonly Step[], tokens: readonly Token[]): No
   rejectMistypedNames(sessions);
   rejectUnmetPrerequisite(sessions);
   rejectStepsInProse(steps, tokens);
-  // Skip this check if the report has an invariant, such as a `finally:` line. The user can then search for the failing
-  // order with --interleavings.
+  // Skip the concurrency check if the report has a line such as `finally:`, which is neither setup nor a session's
+  // step. With such an invariant, the user can search for the failing order with --interleavings.
   const serial = sessions.length + setup.length < steps.length ? [] : checkConcurrency(sessions, tokens);
   const unseen = setup
     .filter(({ sql }) => changesConnection(sql))

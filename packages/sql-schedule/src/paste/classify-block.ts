@@ -20,8 +20,9 @@ const signs: readonly (readonly [what: string, line: RegExp])[] = [
 ];
 
 /**
- * Why a fenced block is not read, or undefined if it is read line by line. The language tag alone does not decide:
- * transcripts of `mysql` are often tagged `shell`, and version output `sql`.
+ * Returns why a fenced code block of a pasted bug report is skipped, or undefined if it is read line by line. Only the
+ * tag of a programming or configuration language decides by itself, because transcripts of `mysql` are often tagged
+ * `shell`, and version output `sql`.
  */
 export function reasonToSkip({ language, lines }: Block): string | undefined {
   if (programs.test(language)) return 'program code';

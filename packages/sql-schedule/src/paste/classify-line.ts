@@ -5,7 +5,7 @@ import { remarkMarker } from './mentions.js';
 import type { Section } from './model.js';
 import { hasTerminator, sqlShape, startsSql } from './sql-shape.js';
 
-/** The classification of a line in isolation. */
+/** The classification of a line of a pasted bug report, without regard to the lines around it. */
 export type LineClass =
   | { readonly type: 'blank' | 'comment' | 'remark' | 'prose' | 'shell' | 'columns' | 'unknown' }
   | ({ readonly type: 'sql' } & Prefix)
@@ -47,7 +47,8 @@ export function classifyLine(text: string, isProse: boolean): LineClass {
   if (prefix.label !== undefined && rest !== '' && !isComment && !isProse)
     return { type: reportsWait(rest) ? 'comment' : isSentence(rest) && rest.endsWith(':') ? 'prose' : 'unknown' };
   const heading = headingIn(text, isComment);
-  // `/* session 2, then come back */` is a label in front of a statement, but not alone on a line.
+  // `/* session 2, then come back */` names the session of a statement on the same line. Alone on a line, it is not
+  // read as a session heading.
   if (prefix.label !== undefined && rest === '' && (!isComment || /^\/\* *\w+ *\*\/$/.test(text)))
     return { type: 'heading', session: prefix.label, step: prefix.step, extra: heading?.extra };
   if (heading !== undefined) return { type: 'heading', ...heading };

@@ -22,8 +22,8 @@ export function describeReported(result: ReportedResult): string {
 }
 
 /**
- * Compares the reporter's output with the results that were written into the schedule. Returns a verdict and a line
- * per difference.
+ * Compares the output shown in a pasted bug report with this server's results, which are in `recorded`. Returns the
+ * lines to print: a verdict, then the differences or the report's lines that were not compared.
  *
  * @param isComplete Whether the run reached the end. If not, a statement without a result may not have run.
  */

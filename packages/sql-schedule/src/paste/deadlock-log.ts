@@ -1,4 +1,5 @@
-// Reads the section of SHOW ENGINE INNODB STATUS that describes a deadlock. It quotes statements that must not run again.
+// Finds the section of SHOW ENGINE INNODB STATUS that describes a deadlock in a pasted bug report. The section is
+// skipped, because the statements that it quotes must not be run as steps.
 import { findFrom } from './blocks.js';
 import { headingIn, splitPrefix } from './labels.js';
 import type { SourceLine } from './model.js';
@@ -23,7 +24,10 @@ export function deadlockLogAt(lines: readonly SourceLine[], at: number): number 
   return end - at;
 }
 
-/** The server quotes a statement without its delimiter and without a prompt. */
+/**
+ * Returns the index of the line after a statement that the log quotes. The server prints no delimiter, prompt or
+ * session label there, so a line with any of these is past the statement.
+ */
 function endOfQuotedStatement(lines: readonly SourceLine[], from: number): number {
   return findFrom(lines, from, (text) => {
     const { label, hasPrompt } = splitPrefix(text);

@@ -1,4 +1,4 @@
-// Reports often show their statements twice: once as steps, and again with output.
+// Pasted bug reports often show their statements twice: once as steps to reproduce, and again with output.
 import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import { describeReported } from './compare-output.js';
 import { checkCount } from './limits.js';
@@ -13,7 +13,10 @@ export interface Unique {
   readonly unread: readonly number[];
 }
 
-/** Keeps each step once, and attaches the output of its repetition. Stops after the first step that has a `doubt`. */
+/**
+ * Keeps each step once, and attaches the output of its repetition. Stops after the first new step whose session is
+ * unknown (`doubt` is set), so that the caller can reject that step.
+ */
 export function dropRepetitions(candidates: readonly Candidate[]): Unique {
   // Some issue templates put the results before the steps.
   const hasSteps = candidates.some(({ section, session }) => !isResult(section) && isSession(session));
@@ -85,7 +88,9 @@ export function dropRepetitions(candidates: readonly Candidate[]): Unique {
 
 const keys = new WeakMap<Step, string>();
 
-/** The fingerprint of a step. It is computed on demand, because most of a long setup is never compared. */
+/**
+ * A step's SQL, normalized for comparison. It is computed on demand, because most of a long setup is never compared.
+ */
 function keyOf(step: Step): string {
   const key = keys.get(step) ?? fingerprint(step.sql);
   keys.set(step, key);
@@ -153,7 +158,10 @@ function placeOfWaiting(kept: readonly Candidate[], next: Candidate): number {
   return first.reported.length > 0 || (before?.reported.length ?? 0) > 0 ? place : -1;
 }
 
-/** Returns the indexes of the steps that an excerpt quotes. Undefined if it has a statement that is not a step. */
+/**
+ * Returns the indexes of the steps that an excerpt (a block of SQL in the report's results) quotes. Returns `ambiguous`
+ * if the excerpt has several interpretations, and undefined if it does not match steps in their order.
+ */
 function placesOf(excerpt: readonly Candidate[], kept: readonly Candidate[]): number[] | 'ambiguous' | undefined {
   let place = -1;
   const earliest = excerpt.map((one) => (place = kept.findIndex((step, at) => at > place && isSame(step, one))));

@@ -1,4 +1,4 @@
-// The ways in which reports name a session or number a step.
+// Recognizes the labels with which pasted bug reports name a statement's session, and their step numbers.
 import { hasTerminator, startsSql } from './sql-shape.js';
 
 /** The words for a session, as a pattern. */
@@ -40,7 +40,10 @@ export function isShortName(text: string): boolean {
   return wholeShortName.test(text);
 }
 
-/** The number in `Step 3`, anywhere in a remark, unless the remark only refers to that step. */
+/**
+ * Returns the number in `Step 3`, anywhere in a text. A reference to another step, such as "after step 3", does not
+ * count.
+ */
 export function stepIn(text: string): number | undefined {
   const found = /(?<!\b(?:after|before|until|by|in|at|of|from|as|see|for|like|to) )\bstep[ #:_-]*(\d+)\b/i.exec(text);
   return found === null ? undefined : Number(found[1]);
@@ -97,7 +100,10 @@ export function splitPrefix(text: string): Prefix {
   return { label, hasPrompt, step, rest };
 }
 
-/** Any word can be a label, so an unusual one counts only in front of SQL. */
+/**
+ * Whether `name` labels a session. Any word can be a session name, so an unusual word counts only as a prompt
+ * (`alice>`) or in front of SQL.
+ */
 function isLabel(name: string, written: string, rest: string): boolean {
   if (isSessionName(name) || /^(?:setup|finally|always|needs)$/.test(name)) return true;
   if (/>\s*$/.test(written)) return true;
@@ -150,7 +156,10 @@ export interface Heading {
   readonly step: number | undefined;
   /** Whether the line could also be an ordinary comment, as `-- session alice` and `-- connection lost` could. */
   readonly mayBeComment?: boolean;
-  /** Set if the line has further words, which are not read: a remark, or the rest of a caption. */
+  /**
+   * Set if the line has words besides the session's name, which are not interpreted: a remark in parentheses or in a
+   * comment, or the rest of the sentence that introduces a code block.
+   */
   readonly extra?: 'remark' | 'caption' | undefined;
 }
 

@@ -1,7 +1,8 @@
-// Recognises text that is not a label, but names a session or nearly matches a label.
+// Recognizes text in a pasted bug report that names a session without being a valid session label, or that looks like a
+// misspelt label.
 import { noun, ordinalName, undecorated } from './labels.js';
 
-/** Marks a line as a remark, which is never read. */
+/** Marks a line as a remark, which is never interpreted as a step or a session label. */
 export const remarkMarker = '-- remark:';
 
 const nouns = ['session', 'client', 'connection', 'terminal', 'window', 'thread', 'transaction', 'conn', 'txn'];
@@ -11,7 +12,7 @@ const numbered = new RegExp(
   String.raw`(?<![\w.])(?:${noun}s?(?:(?: no\.?| number)?[ _#-]*\d| ["'(]\w["')]|[ _-](?:two|three|four|one(?! \w+(?<!s)\b))\b)|(?:session|client)[b-f]\b|(?:2nd|3rd|second|third) ${noun}\b|switch(?:ing)? ${noun}s?\b|${ordinalName})`,
   'i',
 );
-/** In "this transaction a row", the letter is not a name. */
+/** Matches a session noun and a letter, such as "session B". It excludes the article in "this transaction a row". */
 const lettered = new RegExp(String.raw`(?<![\w.])${noun}[ _-]+(?:[b-hj-z]|a(?! \w+(?<!s)\b))(?![\w'])`, 'i');
 const nounAndWord = new RegExp(String.raw`^${noun}(?:[ _#-]+(?!(?:start|end|begin|commit)s?$)\S+|\d\w*)?$`, 'i');
 

@@ -27,7 +27,7 @@ const scripting =
   /^(?:let|inc|dec|if|while|exec|system|perl|die|skip|exit|change_user|reset_connection|shutdown_server|(?:write|append|remove|copy)_file)$/;
 const harmlessInclude = /\b(?:have_\w+|not_\w+|count_sessions|wait_until_\w+|wait_condition)\.inc/;
 
-/** Whether a line can only be mysqltest. `-- connection 1`, with a space, is an ordinary comment. */
+/** Whether a line is certainly a mysqltest command. `-- connection 1`, with a space, is an ordinary comment. */
 export function isDirective(text: string): boolean {
   return /^(?:(?:--\s*)?connect\s*(?:\(\s*\w+\s*,|\s\w+\s*,\s*(?:localhost|127\.))|--connection [a-z]\w*;?$|connection \w+;|--(?:send|reap)\b|reap;|--source )/i.test(
     text,

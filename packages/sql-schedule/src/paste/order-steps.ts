@@ -23,7 +23,8 @@ export function orderSteps(given: readonly Step[]): { steps: readonly Step[]; wa
       waiting.push(one);
       continue;
     }
-    // Unnumbered statements have one possible place if no other session acts between their numbered neighbours.
+    // The position of unnumbered statements is certain only if no other session has a step between the numbered
+    // statements before and after them.
     const isCertain = predecessors.get(one) === previous.get(one.session);
     for (const unnumbered of isCertain ? [] : waiting) {
       if (!isPreamble(unnumbered.sql)) throw needsNumber(unnumbered);

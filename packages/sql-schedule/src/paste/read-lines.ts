@@ -61,11 +61,13 @@ class LineReader {
   readonly #lines: readonly SourceLine[];
   readonly #options: LineOptions;
   readonly #tokens: Token[] = [];
-  /** The index of a title such as "How to repeat:" that no statement precedes, or -1. */
+  /** The index of a title such as "How to repeat:" that comes before the first statement, or -1. */
   readonly #startOfSteps: number;
   /** Caches the index of the statement that `#mayNameSession` found last, so that long prose takes linear time. */
   #nextStatement = 0;
-  /** The index of the next empty line or delimiter that `#isProseAfterAll` found last, for the same reason. */
+  /**
+   * Caches the index of the empty line or delimiter that `#isProseAfterAll` found last, also to keep the time linear.
+   */
   #endOfParagraph = -1;
   /** The index of the line that may be the caption of a code block, or -1. */
   readonly #captionAt: number;
@@ -75,7 +77,7 @@ class LineReader {
   #delimiter = ';';
   /** The statement that has no delimiter yet. */
   #open: Open | undefined;
-  /** The error that mysqltest announces for the next statement. */
+  /** The error that a mysqltest `--error` directive expects from the next statement. */
   #announced: Token | undefined;
 
   constructor(lines: readonly SourceLine[], options: LineOptions) {
@@ -103,7 +105,7 @@ class LineReader {
       return 1;
     }
     if (this.#open === undefined && text === this.#delimiter) return 1;
-    // The rows of a long INSERT need no classification.
+    // A further row of a multi-row INSERT is appended directly, which saves classifying each line of a long dump.
     if (text.startsWith('(') && this.#open !== undefined && this.#lines[at - 1]?.text.endsWith('),') === true) {
       this.#scan(text, line);
       return 1;
@@ -255,7 +257,7 @@ class LineReader {
     if (splitPrefix(text).label !== undefined) return false;
     if (at < this.#startOfSteps && !text.endsWith(';')) return true;
     if (isPlainEnglish(text)) return !/^[a-z].*:$/.test(text) && !this.#mayNameSession(at);
-    // The last words of a sentence that is wrapped.
+    // Accept the last words of a sentence that was wrapped from the line above.
     const above = this.#tokens.at(-1);
     const isUnfinished = above?.type === 'text' && above.kind === 'prose' && /[a-z,]$/.test(above.text);
     return isUnfinished && above.line === line - 1 && /^[a-z ]+\.$/.test(text) && sqlShape(text) === 'none';
@@ -341,7 +343,7 @@ class LineReader {
 
   #emit({ scanner, prefix, line, until }: Open, remark: string, expectation: string): void {
     const { label, hasPrompt, step } = prefix;
-    // `update … (blocked)`, in a statement without a delimiter.
+    // Split off a trailing note, as in `update … (blocked)`. Without a delimiter, it was scanned as part of the SQL.
     const whole = scanner.sql;
     const aside = / (\([a-z .]+\))$/i.exec(whole.slice(-40))?.[1] ?? '';
     const code = whole.slice(0, -aside.length - 1);
@@ -395,8 +397,8 @@ class LineReader {
 }
 
 /**
- * Returns the index of the steps' title, or -1. A bug tracker's page has fields and a description above it, and few of
- * those lines are sentences.
+ * Returns the index of a title such as "How to repeat:" that precedes all SQL, or -1. The lines above the title are
+ * accepted as prose, because a bug tracker's page has fields there that are not well-formed sentences.
  */
 function startOfSteps(lines: readonly SourceLine[]): number {
   for (const [at, { text }] of lines.entries()) {

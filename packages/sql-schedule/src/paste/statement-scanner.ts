@@ -23,12 +23,12 @@ export class StatementScanner {
   #piece = '';
   #head = '';
   #tail = '';
-  /** Caches `#program` until the head grows. */
+  /** Caches `#program` until `#head`, the first `headLength` characters of the statement, grows. */
   #knownProgram: Program | undefined;
   /** The delimiter that closes the open quote or comment. Empty if none is open. */
   #closer = '';
   #parentheses = 0;
-  /** The blocks of a stored program that are open at the end of `#earlier`. */
+  /** The number of a stored program's blocks (BEGIN, IF, LOOP and so on) that are open at the end of `#earlier`. */
   #blocks = 0;
 
   constructor(line: number, delimiter: string) {
@@ -56,12 +56,18 @@ export class StatementScanner {
     return this.#earlier === '' && this.#program === 'open';
   }
 
-  /** Whether only the delimiter ends the statement, because its lines can look like statements themselves. */
+  /**
+   * Whether only the delimiter ends the statement. That holds under a custom delimiter, in a versioned comment and in a
+   * stored program, where a continuation line can look like a new statement.
+   */
   get needsDelimiter(): boolean {
     return this.#delimiter !== ';' || startsVersioned(this.#head.trimStart()) || this.#program !== 'none';
   }
 
-  /** Whether the head starts a stored program, and whether it lacks its body or opens a block. */
+  /**
+   * `none` if the statement is not a stored program, `open` if the program's body is still missing or opens a block,
+   * and `flat` if the body is a single statement.
+   */
   get #program(): Program {
     if (this.#knownProgram !== undefined) return this.#knownProgram;
     const body = programBodyIn(this.#head);

@@ -65,7 +65,7 @@ function echoedOutput(lines: readonly SourceLine[], at: number): Output {
   return { length: end - at, session, result: gridRows(grid, undefined) };
 }
 
-/** The rows of a grid, unless the reporter has shortened it or a value contains a bar. */
+/** Parses the rows of an ASCII result table. Returns undefined if the table was shortened or a value contains `|`. */
 function gridRows(grid: readonly string[], count: string | undefined): ReportedResult | undefined {
   const [top = '', , rule = '', ...body] = grid;
   if (!border.test(rule) || !border.test(grid.at(-1) ?? '')) return undefined;

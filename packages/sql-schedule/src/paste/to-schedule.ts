@@ -16,7 +16,7 @@ export function toSchedule({ steps, comments }: Reading): SourceLine[] {
     const isShared = next?.line === until && next.remark === remark;
     const text = `${session}: ${sql}`;
     if (remark === '' || isShared) lines.push({ line, text });
-    // A remark in the middle of a statement goes above it.
+    // The trailing comment of a multi-line statement goes on a separate line above the statement.
     else if (until > line) lines.push({ line, text: `-- ${remark}` }, { line, text });
     else lines.push({ line, text: `${text} -- ${remark}` });
   }

@@ -9,7 +9,10 @@ import { readLines, withPlainSpaces } from './read-lines.js';
 import { readTable } from './read-table.js';
 import { changesConnection, opensTransaction } from './sql-shape.js';
 
-/** Reads each block of a pasted report in its own layout. */
+/**
+ * Splits a pasted bug report into blocks (fenced code, tables and the text between them), and tokenizes each block
+ * according to its kind.
+ */
 export function tokenize(paste: string): Token[] {
   const blocks = splitBlocks(paste);
   const isMysqltest = blocks.some(({ lines }) => lines.some(({ text }) => isDirective(withPlainSpaces(text).trim())));

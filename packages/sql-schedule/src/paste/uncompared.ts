@@ -1,4 +1,5 @@
-// Finds lines of a report that may state results, apart from the output that is attached to its steps.
+// Finds lines of a pasted bug report that may state results but were not parsed as a statement's output. The user is
+// asked to compare these lines.
 import { isSession } from './model.js';
 import type { Section, Span, Step, Token } from './model.js';
 
@@ -17,7 +18,7 @@ const expectationOnly =
  * has a word such as "returns".
  */
 export function possibleResults(steps: readonly Step[], tokens: readonly Token[], span: Span): number[] {
-  // The row counts of the setup describe the starting point, and not the behaviour.
+  // The setup's affected-row counts are left out, because they describe the initial state and not the reported bug.
   const lines = steps
     .filter(({ session }) => !isSession(session))
     .flatMap(({ reported }) => reported.filter(({ type }) => type !== 'changed').map(({ line }) => line));

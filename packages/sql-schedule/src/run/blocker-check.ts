@@ -17,7 +17,10 @@ export class BlockerCheck {
     this.#alternatives = alternatives;
   }
 
-  /** Undefined if the server named the blockers, or the line names none. */
+  /**
+   * Creates a check for a lock wait. Returns undefined if the server named the blockers, or the schedule's line accepts
+   * a wait without naming a blocker.
+   */
   static of(wait: LockWait, expected: readonly Expectation[]): BlockerCheck | undefined {
     const alternatives = expected.flatMap((one) => (one.type === 'waits' ? [one.behind] : []));
     const isNeeded =

@@ -21,7 +21,8 @@ import type { FoundAnswer, RunScheduleOptions, ScheduleRun, ScheduleWarning, Sen
 /** An unexpected wait that ends within this time is ignored. */
 const transientWaitMs = 500;
 /**
- * How much longer a statement must stay pending before it is recorded as waiting, if no lock view confirms the wait.
+ * How much longer a statement must stay pending before it is recorded as waiting, if the server's lock views (its
+ * system tables of lock waits) do not confirm the wait.
  */
 const silenceMs = 2_000;
 
@@ -52,7 +53,9 @@ export class ScheduleRunner {
   readonly #transcript: string[] = [];
   readonly #found: FoundAnswer[] = [];
   readonly #warnings: ScheduleWarning[] = [];
-  /** The statement sent for each line. A result-only line refers to its blocked statement. */
+  /**
+   * The statement sent for each line. For a line that only states a result (`B: => …`), it is the blocked statement.
+   */
   readonly #sent = new Map<object, SentStatement>();
   #checks = 0;
   #nameOf: (serverId: number) => string | undefined = () => undefined;
@@ -216,7 +219,7 @@ export class ScheduleRunner {
         expected,
         `${describeWait(wait, this.#nameOf)} until a line of ${blockerCheck.active.join(' or ')}`,
       );
-    // A recording does not store blockers. They were checked when it was made.
+    // Do not warn when replaying a recording. It does not store blockers, which were checked when it was made.
     if (verdict === 'unverified' && this.#server.hasRecorded === undefined)
       this.#warn(
         line,

@@ -21,9 +21,9 @@ export interface AnalyzedLine extends QueryLine {
   readonly analysis: Analysis;
   /** The effects of the line and of all SQL embedded in it. */
   readonly effects: readonly Effects[];
-  /** The error numbers that the line accepts. */
+  /** The error numbers and error classes that the line accepts. */
   readonly errors: readonly (number | string)[];
-  /** The names that it captures, without the `$`. */
+  /** The `$name` placeholders in its expected rows, which capture values from the result. Without the `$`. */
   readonly captures: readonly string[];
 }
 

@@ -41,7 +41,10 @@ const maxNesting = 100;
 class Analyzer {
   readonly #effects: Effects;
   readonly #options: AnalyzeOptions;
-  /** Variable tokens that are assigned a literal, or are executed. */
+  /**
+   * The user variable tokens that are accounted for: assigned a literal that is analyzed as SQL, or executed by PREPARE
+   * or EXECUTE IMMEDIATE. `#clauses` does not report these tokens as computed at run time.
+   */
   readonly #understood = new Set<Token>();
   #rowVariables: ReadonlySet<string> = new Set();
   #isInBody = false;
@@ -73,8 +76,8 @@ class Analyzer {
     }
     const verb = keyAt(tokens, 0);
     const kind = kindOf(tokens.slice(0, 3).map(({ key }) => key));
-    // A statement that is a single keyword, apart from numbers and placeholders, names no object to change. Of these
-    // statements, only SHUTDOWN and RESTART need a permission.
+    // A bare statement is a single keyword, apart from numbers and placeholders, so it names no object to change. It
+    // needs the `server` permission only if it is SHUTDOWN or RESTART.
     const isBare = tokens.every((token, at) => at === 0 || token.kind === 'number' || /^\$\w+$/.test(token.key));
     if (this.#special(verb, tokens, kind !== undefined && kind !== 'server')) return;
     this.#effects.locksServer ||= /^(?:FLUSH|BACKUP)$/.test(verb) || (verb === 'LOCK' && kind === 'session');
@@ -92,7 +95,13 @@ class Analyzer {
       this.#effects.need('server', `${headOf(tokens)} is not a statement that is known to stay inside the schema`);
   }
 
-  /** Handles the statements whose effect depends on more than their first keywords. `isListed`: the allow-list has an entry. */
+  /**
+   * Records the effects of a statement whose first keywords are not enough to classify it, such as SET, KILL or CREATE.
+   *
+   * @param isListed Whether the table in statement-kinds.ts gives the statement a kind other than `server`. Such a
+   * statement is left to the caller, unless it is EXECUTE IMMEDIATE or an ANALYZE that runs a query.
+   * @returns True if the statement was handled here, and false if the caller must classify it by its kind.
+   */
   #special(verb: string, tokens: readonly Token[], isListed: boolean): boolean {
     if (verb === 'EXECUTE' && keyAt(tokens, 1) === 'IMMEDIATE') this.#dynamic(tokens.slice(2));
     else if (verb === 'ANALYZE' && findKey(tokens, keywords('TABLE TABLES')) < 0) this.#explain(tokens);
@@ -129,7 +138,10 @@ class Analyzer {
     if (isIdentifier(token)) this.#effects.schemas.push({ token, access });
   }
 
-  /** CREATE, ALTER or DROP. Returns false for an object that belongs to the server. */
+  /**
+   * Records the effects of CREATE, ALTER or DROP. Returns false, so that the caller requires the `server` permission,
+   * for an unsupported kind of object or a stored program whose body cannot be located.
+   */
   #definition(verb: string, tokens: readonly Token[]): boolean {
     const at = objectKindAt(tokens);
     const kind = keyAt(tokens, at);
@@ -169,7 +181,7 @@ class Analyzer {
     }
   }
 
-  /** Clauses that have the same meaning in every statement. */
+  /** Records the effects of clauses that mean the same in every statement, such as INTO OUTFILE. */
   #clauses(tokens: readonly Token[]): void {
     const mayAssign = this.#isInBody || /^(?:SET|CALL|LOAD|IMPORT|GET|EXECUTE)$/.test(keyAt(tokens, 0));
     let isAfterInto = false;
@@ -245,7 +257,7 @@ class Analyzer {
       );
   }
 
-  /** The source of PREPARE or EXECUTE IMMEDIATE. */
+  /** Records the SQL that PREPARE or EXECUTE IMMEDIATE runs, which is a literal or a user variable. */
   #dynamic(tokens: readonly Token[]): void {
     const using = findKey(tokens, keywords('USING'));
     const source = using < 0 ? tokens : tokens.slice(0, using);

@@ -37,7 +37,7 @@ export class Effects {
   readonly executedVariables: string[] = [];
   /** The user variables that may get a value other than a string literal. */
   readonly computedVariables: string[] = [];
-  /** The captured values that are passed to KILL, without the `$`. */
+  /** The `$name` placeholders (values captured from earlier results) that are passed to KILL, without the `$`. */
   readonly killed: string[] = [];
   /** XA statements with their transaction ids as SQL. */
   readonly xa: { readonly verb: string; readonly xid: string }[] = [];

@@ -8,7 +8,10 @@ export interface MappedSchema {
   readonly name: string;
   /** The number of the first line that names the schema. */
   readonly line: number;
-  /** `home`: the test's own schema. `existing`: another one, created beforehand. `new`: left to the schedule to create. */
+  /**
+   * What replaces the schema. `home`: the test's own schema. `existing`: another temporary schema, which is created
+   * before the run. `new`: a temporary name under which the schedule itself may create a schema.
+   */
   readonly role: 'home' | 'existing' | 'new';
 }
 

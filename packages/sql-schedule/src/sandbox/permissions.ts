@@ -7,8 +7,9 @@ export const permissions = ['schemas', 'globals', 'accounts', 'files', 'kill', '
 export type Permission = (typeof permissions)[number];
 
 /**
- * A recording has no state to protect, so replay rejects nothing. Schemas are still mapped, because the recording may
- * contain the temporary names.
+ * The permissions for replaying a recording of a server's responses. No real server can be changed, so no statement is
+ * rejected. `schemas` is left out so that schemas are still mapped, because the recording may contain the temporary
+ * names.
  */
 export const replayPermissions: readonly Permission[] = ['globals', 'accounts', 'files', 'kill', 'server'];
 

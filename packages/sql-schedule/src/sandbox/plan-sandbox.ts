@@ -28,7 +28,9 @@ export interface Rejection {
   readonly message: string;
 }
 
-/** The plan that confines a schedule. It depends only on the schedule's text. */
+/**
+ * The plan that confines a schedule to its own schemas. It depends on the schedule and the options, not on a server.
+ */
 export interface SandboxPlan extends SchemaMapping {
   /** The global variables to restore, each with the first line that sets it. */
   readonly globals: readonly { readonly name: string; readonly line: number }[];
@@ -40,7 +42,10 @@ export interface SandboxPlan extends SchemaMapping {
   readonly rejections: readonly Rejection[];
   /** The analysis of each line, keyed by its SQL. */
   readonly analyses: ReadonlyMap<string, Analysis>;
-  /** Captured values that are passed to KILL, and that must be checked at run time to be ids of the schedule's sessions. */
+  /**
+   * The `$name` placeholders that are passed to KILL, and whose values must be checked at run time to be connection ids
+   * of the schedule's sessions.
+   */
   readonly uncheckedIds: ReadonlySet<string>;
 }
 
@@ -136,7 +141,7 @@ function findNeeds(lines: readonly AnalyzedLine[], allow: readonly Permission[])
   });
 }
 
-/** Names that are only ever captured from `SELECT CONNECTION_ID()`. */
+/** The `$name` placeholders whose values are only ever captured from `SELECT CONNECTION_ID()`. */
 function ownConnectionIds(lines: readonly AnalyzedLine[]): ReadonlySet<string> {
   const isOwn = ({ sql }: AnalyzedLine): boolean => /^select\s+connection_id\s*\(\s*\)\s*;?$/i.test(sql);
   const others = new Set(lines.filter((line) => !isOwn(line)).flatMap(({ captures }) => captures));

@@ -58,7 +58,7 @@ export function findSchemaUses(tokens: readonly Token[], options: ScanOptions): 
       const isTable = scope.expectsTables && !(deletesFrom && second.key === '*');
       const isSchema =
         parts.length > 2 || isTable || isCall || isSequence || !tableNames.has(first.value.toLowerCase());
-      // A stored function can write from inside a query. Those of the system schemas only format and look up values.
+      // A stored function can write from inside a query. The system schemas' functions only format and look up values.
       const changes = isSequence || (isCall && !isSystemSchema(first.value));
       const isRead = access === 'read' || (access === 'mixed' && scope.isRead) || !scope.expectsTables;
       // The server rejects a column whose table the statement does not list, so any other qualifier must be a schema.

@@ -70,7 +70,7 @@ export function waitFits(
 ): boolean {
   return expected.some((one) => {
     if (one.type !== 'waits') return one.type === 'anything';
-    // Where the views name no blocker, the caller checks it with a BlockerCheck.
+    // If the server's lock views name no blocker, any blocker matches here. The caller checks it with a BlockerCheck.
     const known = wait.blockers.map(nameOf);
     const behind = one.behind.length === 0 || known.length === 0 || one.behind.every((name) => known.includes(name));
     return behind && (one.kind === undefined || wait.kind === 'unknown' || wait.kind === one.kind);
