@@ -11,7 +11,10 @@ import { isUsageError } from './usage-error.js';
 
 /** How long the clean-up after an unexpected error may take. */
 const cleanupMs = 60_000;
-/** `timeout` and `npx` pass a signal on, so that it arrives twice. A repeat within this time is the same request. */
+/**
+ * `timeout` and `npx` forward a signal, so it can arrive twice. A repeat within this time is ignored, instead of
+ * counting as a second Ctrl-C.
+ */
 const duplicateSignalMs = 100;
 
 const interruption = new AbortController();
@@ -27,7 +30,8 @@ watchStrayErrors((error) => {
   interruption.abort(error);
   setTimeout(() => process.exit(), cleanupMs).unref();
 });
-// A command outlives its output, so that it still cleans up, writes its reports and exits with its own code.
+// A write error on stdout or stderr must not stop the command, which still has to clean up, write its reports and set
+// its exit code.
 process.stderr.on('error', () => undefined);
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   // A reader such as `head` may close the pipe early, and a terminal may hang up. Neither is a failure.

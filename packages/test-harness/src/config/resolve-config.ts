@@ -84,7 +84,8 @@ function flatten(content: unknown, file: string, known: Settings, problems: stri
     for (const [name, value] of Object.entries(table)) {
       const key = `${prefix}${name}`;
       if (Object.hasOwn(known, key)) values[key] = value;
-      // Tables of plugins that this command does not load.
+      // `[plugin.NAME]` tables may belong to test modules that this command does not load. Keys are checked only for
+      // the modules that are loaded.
       else if (prefix === '' && name === 'plugin') visitPlugins(value);
       else if (Object.keys(known).some((one) => one.startsWith(`${key}.`))) visit(value, `${key}.`);
       else problems.push(`${file}: unknown key ${key}; available keys: ${namesBelow(prefix, known).join(', ')}`);

@@ -1,7 +1,10 @@
 import { describeValue } from '@tikv-client/errors';
 import { z } from 'zod';
 
-/** A setting: its flag, environment variable, validation and help. Every source may give its value as a string. */
+/**
+ * A setting: its flag, environment variable, validation and help. Its value may arrive as a string from any source
+ * (flag, environment or configuration file).
+ */
 export interface Setting<Value = unknown> {
   /** The flag in commander's syntax, such as `-H, --host <address>`. */
   readonly flag: string;

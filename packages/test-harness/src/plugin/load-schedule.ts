@@ -26,9 +26,12 @@ const maxParentheses = 200;
 export interface ScheduleModule extends TestModule {
   /** How the file was read and what the sandbox does with it, for a dry run. */
   readonly describe: (allow: unknown) => { readonly lines: readonly string[]; readonly isAllowed: boolean };
-  /** The list of the unused lines between the steps of a pasted bug report. Empty if there are none. */
+  /** The printable list of the lines between a pasted bug report's steps that were ignored. Empty if there are none. */
   readonly unused: readonly string[];
-  /** How the results written into a pasted bug report compare with the reporter's. Empty until they are written. */
+  /**
+   * Printable lines that compare this server's results with the output shown in a pasted bug report. Empty until
+   * `--write-answers` has written the results.
+   */
   readonly comparison: () => readonly string[];
 }
 

@@ -36,7 +36,8 @@ export function onOneLine(statement: string): string {
 
 /** A statement's result in a few words. */
 export function answerOf({ answer, durationMs, errno, error, rows, affectedRows = 0 }: StatementRecord): string {
-  // Results store this text, and comparisons with earlier releases depend on it.
+  // Saved results contain the text 'asked of a mock'. It is translated only for display, because changing the stored
+  // text would show up as a difference from the results of earlier releases.
   if (answer === 'asked of a mock') return 'mock result';
   if (answer !== undefined && (error === undefined || errno !== undefined)) return shorten(answer, maxResultLength);
   if (errno !== undefined) return `error ${errno}`;

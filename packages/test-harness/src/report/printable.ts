@@ -14,7 +14,7 @@ export function printable(text: string): string {
   });
 }
 
-/** Masks secrets and escapes control characters. Everything that the program prints passes through here. */
+/** Masks secrets and escapes control characters, so that a text is safe to print on a terminal. */
 export function forTerminal(text: string): string {
   return printable(maskSecrets(text));
 }

@@ -38,7 +38,7 @@ export function formatTestSummary(run: TestRunResult): string {
     if (outcome === 'skipped') reasons.set(reason, (reasons.get(reason) ?? 0) + 1);
   for (const [reason, count] of reasons) lines.push(`skipped ${count}: ${reason}`);
   const bare = tests.filter(
-    // A Python handler's final state counts as one assertion.
+    // Every passing Python handler has one assertion, the check of its final state. A count of 1 means no `assert`.
     ({ suite, outcome, assertions }) => suite === 'python' && outcome === 'passed' && assertions === 1,
   );
   if (bare.length > 0)
@@ -57,7 +57,7 @@ export function formatTestSummary(run: TestRunResult): string {
   return lines.join('\n');
 }
 
-/** A line for each distinct remark. Remarks do not affect the verdict. */
+/** A line for each distinct warning or clean-up failure, up to `maxRemarks`. Neither affects the verdict. */
 function listed(
   label: string,
   tests: readonly TestResult[],
@@ -70,7 +70,10 @@ function listed(
   return [...lines.slice(0, maxRemarks), `${label}: ${lines.length - maxRemarks} more (see --report or --json)`];
 }
 
-/** An unreachable server fails every test with the same message, which would bury earlier failures. */
+/**
+ * Groups tests that failed for the same reason before their first statement. An unreachable server fails every test
+ * with the same message, and listing them all would bury the earlier failures.
+ */
 function withoutRepetition(failed: readonly TestResult[]): {
   readonly shown: readonly TestResult[];
   readonly repeated: ReadonlyMap<string, readonly string[]>;

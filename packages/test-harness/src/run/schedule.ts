@@ -12,7 +12,7 @@ export function faultsOf({ faults, pd, etcd }: Pick<DemoOptions, 'faults' | 'pd'
   return faults ?? (isReal({ pd, etcd }) ? [] : etcd === undefined ? defaultTikvFaults : etcdFaultNames);
 }
 
-/** How often brief, mild faults are injected per workload. Others are injected once. */
+/** How many times each brief, mild fault is injected per workload. Any other fault is injected once. */
 const frequent: Readonly<Record<string, number>> = { split: 2, 'transfer-leader': 4 };
 
 /** A fault lasts this fraction of the workload, up to `maxFaultMs`. */
@@ -58,7 +58,7 @@ export function planFaults(
     .sort((a, b) => a.atMs - b.atMs);
 }
 
-/** Without explicit limits, the demo finishes within a minute even on a busy machine. */
+/** The time that the workloads share if no limits are given, chosen so that the demo finishes within a minute. */
 const budgetMs = 51_000;
 /** The longest duration of a workload without explicit limits. */
 const maxWorkloadMs = 5000;

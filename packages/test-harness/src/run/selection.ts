@@ -31,7 +31,10 @@ export function isFeedSafe(options: Parameters<typeof selectWorkloads>[0]): bool
 /** The demo's last workload, which starts a separate etcd cluster. */
 export const etcdRow = { mode: 'etcd', name: 'cluster', title: 'a lock, watches' } as const;
 
-/** Whether the demo includes the etcd workload. It does only if the user chose neither the workloads nor the target. */
+/**
+ * Whether the demo includes the etcd workload. It does only if no option selects the workloads, data file, mode, API
+ * version or target.
+ */
 export function wantsEtcd({
   mode,
   apiVersion,

@@ -15,7 +15,7 @@ export interface UnderFaultsOptions extends Omit<FaultPlanOptions, 'faults' | 'd
   readonly clock: Clock;
   readonly random: Random;
   readonly startedAt: number;
-  /** Receives a mark for each injected fault. */
+  /** An array to which the time and description of each injected fault are appended. */
   readonly marks: FaultMark[];
   readonly logger?: Logger | undefined;
 }

@@ -34,7 +34,10 @@ const workloadList = textParsedBy((value): string[] =>
         ),
 );
 
-/** The flags of `demo`. None has an environment variable, so that TIDB_URL cannot redirect the demo to a real server. */
+/**
+ * The flags of `demo`. Its target and login flags have no environment variables, so that TIDB_URL cannot redirect the
+ * demo to a real server.
+ */
 export const demoSettings = {
   ...inGroup('Workloads', {
     'demo.workloads': {

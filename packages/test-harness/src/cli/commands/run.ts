@@ -119,7 +119,10 @@ function planRun(invocation: RunInvocation): Plan {
   return { ...plan, source };
 }
 
-/** Prints how each file was read. The exit code is 2 if the sandbox rejects a line. */
+/**
+ * Plans `--dry-run`, which prints how each schedule or pasted bug report was parsed. The exit code is 2 if a line needs
+ * a permission that `--allow` does not grant.
+ */
 function planDryRun({ config, args, io }: RunInvocation): ToolPlan {
   if (args.length === 0 || !args.every(isSchedulePath))
     throw new UsageError('--dry-run: takes only schedules and pasted reports, as in run report.md --dry-run');

@@ -6,7 +6,10 @@ import type { Job } from '../../run/tests/job.js';
 import type { TestRunResult } from '../../run/tests/run-result.js';
 import type { Baseline } from '../plan/baseline.js';
 
-/** How often tests with changed results are rerun, to distinguish real changes from values that differ in every run. */
+/**
+ * How many times tests with changed results are rerun, to distinguish real changes from values that differ in every
+ * run.
+ */
 const confirmationRounds = 4;
 
 export interface ComparisonOptions {
@@ -16,7 +19,7 @@ export interface ComparisonOptions {
   readonly signal: AbortSignal;
 }
 
-/** Compares a run with its baseline, rerunning the tests whose results differ. */
+/** Compares a run with its baseline, the earlier run that `--compare` names. Tests whose results differ are rerun. */
 export async function compareWithBaseline(
   { run: before, covers }: Baseline,
   { server, tests }: Pick<TestRunResult, 'server' | 'tests'>,

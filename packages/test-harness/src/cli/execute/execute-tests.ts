@@ -17,7 +17,7 @@ import { openPythonJobs, openSqlJobs, openWorkloadJobs } from './open-jobs.js';
 import type { OpenedJobs } from './open-jobs.js';
 import { TestProgress } from './test-progress.js';
 
-/** Runs the tests of a plan, and compares them with its baseline if it has one. */
+/** Runs the tests of a plan, and compares the results with the earlier run that `--compare` names, if any. */
 export async function executeTests(plan: TestsPlan, io: CliIo): Promise<CommandOutcome> {
   const opened = await openJobs(plan.source, io);
   const outcome = await runOpenedJobs(opened, plan, io).catch(async (error: unknown) => {
@@ -87,7 +87,10 @@ function openJobs(source: TestsPlan['source'], io: CliIo): Promise<OpenedJobs> {
   return source.kind === 'python' ? openPythonJobs(source, io) : openWorkloadJobs(source, io);
 }
 
-/** Wraps a job so that it shows in the progress, has its results masked, and is found in `jobOf` by their IDs. */
+/**
+ * Wraps a job (a test, or a Python file of tests). The wrapper reports progress, masks secrets in each result, and
+ * registers itself in `jobOf` under each result's test ID.
+ */
 function observed(job: Job, progress: TestProgress, jobOf: Map<string, Job>, io: CliIo): Job {
   const wrapped: Job = {
     ...job,

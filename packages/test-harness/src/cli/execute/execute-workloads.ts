@@ -21,7 +21,7 @@ export async function executeClusterWorkloads(
   { options: given, login, announces, replay }: ClusterWorkloadsPlan,
   io: CliIo,
 ): Promise<CommandOutcome> {
-  // Only the demo chooses its workloads by the API version.
+  // `announces` is set only by `demo`, the one command whose choice of workloads depends on the API version.
   const options = announces ? await withDetectedApiVersion(given, io.log) : given;
   if (announces) io.print(`${announcement(options)}\n`);
   const stream = announces ? io.stdout : io.progress;

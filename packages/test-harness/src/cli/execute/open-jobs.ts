@@ -21,7 +21,7 @@ import { openSqlTarget } from './open-sql-target.js';
 import { openTarget } from './open-target.js';
 import { blameStrayErrors } from './stray-errors.js';
 
-/** Jobs that are ready to run on an open target. */
+/** Jobs (tests, workloads or Python files of tests) that are ready to run on an open server or cluster. */
 export interface OpenedJobs {
   readonly jobs: readonly Job[];
   /** The target's address and version, for reports. */
@@ -31,7 +31,7 @@ export interface OpenedJobs {
   /** Text to print before the summary. */
   readonly findings?: (() => Promise<string>) | undefined;
   readonly close: () => Promise<void>;
-  /** Writes the recording, once the target is closed. */
+  /** Writes the file of `--record`. Call it after `close`. */
   readonly save?: (() => void) | undefined;
 }
 

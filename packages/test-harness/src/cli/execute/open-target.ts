@@ -97,7 +97,10 @@ function tlsOf({ ca, cert, key }: DemoOptions): ChannelTls | undefined {
     : { ca: readPem('ca', ca), cert: readPem('cert', cert), key: readPem('key', key) };
 }
 
-/** A client with a custom transport needs this to read the stores' versions. It bypasses the faults. */
+/**
+ * Fetches a URL over plain HTTP. A client with a custom transport needs this function to read the stores' versions. The
+ * requests bypass the proxy, so network faults do not affect them.
+ */
 async function http(url: string, signal: AbortSignal): Promise<string> {
   const response = await fetch(url, { signal });
   if (!response.ok) throw new Error(`status ${response.status}`);

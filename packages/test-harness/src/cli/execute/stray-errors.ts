@@ -35,7 +35,10 @@ export function blameStrayErrors(job: Job): Job {
   };
 }
 
-/** Handles uncaught errors for the lifetime of the process. Those outside any job go to `otherwise`. */
+/**
+ * Handles uncaught errors for the lifetime of the process. An error that does not come from a job wrapped by
+ * `blameStrayErrors` is passed to `otherwise`.
+ */
 export function watchStrayErrors(otherwise: (error: unknown) => void): void {
   const handle = (error: unknown): void => {
     const strays = current.getStore();

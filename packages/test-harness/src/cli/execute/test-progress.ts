@@ -41,7 +41,7 @@ export class TestProgress {
     this.#running.delete(id);
   }
 
-  /** `isPrinted`: the caller prints a line for this test itself, as with `--verbose`. */
+  /** Counts a finished test. `isPrinted` is true if the caller prints the test's line itself, as with `--verbose`. */
   testEnded(test: TestResult, isPrinted: boolean): void {
     this.#counts[test.outcome]++;
     if (this.#isTerminal) {

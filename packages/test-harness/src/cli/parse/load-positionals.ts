@@ -7,8 +7,8 @@ import { isModulePath } from '../../plugin/load-module.js';
  * Loads the positional arguments for which `isFile` holds, and returns them in the order of the command line. The value
  * of a flag is never loaded, whatever it is called.
  *
- * A loaded file may define more flags. So a word that follows an unknown flag is loaded only once no other file is left
- * that could define that flag.
+ * A loaded file may define more flags, so a word that follows an unknown flag may be that flag's value. Such a word is
+ * loaded only after all files that are certainly positional, and only if it is still not a known flag's value.
  */
 export async function loadPositionals<Loaded extends { readonly settings: Settings }>(
   args: readonly string[],

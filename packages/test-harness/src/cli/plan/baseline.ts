@@ -7,7 +7,9 @@ import { readTestRun } from './read-results.js';
 /** An earlier run to compare with. */
 export interface Baseline {
   readonly run: TestRunResult;
-  /** Which of its tests the new run should repeat. The others are not reported as missing. */
+  /**
+   * Which of the earlier run's tests the new run should repeat. Tests outside this scope are not reported as missing.
+   */
   readonly covers: 'everything' | 'the same suites' | 'the same tests';
 }
 

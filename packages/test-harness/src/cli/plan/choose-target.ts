@@ -51,7 +51,10 @@ export function chooseTarget(config: ServerConfig, io: CliIo): ServerChoice {
   return choice;
 }
 
-/** Registers a password for masking, unless it equals the user name: masking that would reveal it. */
+/**
+ * Registers a password for masking, unless it equals the user name. The user name would then be masked too, which would
+ * reveal that it is the password.
+ */
 export function addPassword(io: CliIo, user: string | undefined, password: string | undefined): void {
   if (password !== user) io.secrets?.add(password);
 }

@@ -31,7 +31,9 @@ export async function parseFaults(text: string, target: FaultTarget): Promise<st
   );
 }
 
-/** Imports the embedded cluster only if its catalogue is needed. */
+/**
+ * The names of the faults that a target supports. The embedded TiKV package is imported only for that kind of target.
+ */
 async function availableFaults({ system, real, started }: FaultTarget): Promise<readonly string[]> {
   if (real) return realFaultNames(started);
   if (system === 'etcd') return etcdFaultNames;

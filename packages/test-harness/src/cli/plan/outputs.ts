@@ -21,7 +21,10 @@ export function planOutputs(values: Partial<Values<typeof outputSettings>>): Out
   return { ...files, verbose: values['output.verbose'], showSql: values['output.showSql'] };
 }
 
-/** Creates the file's directory but not the file, which could be mistaken for a result. Throws UsageError. */
+/**
+ * Throws UsageError if `file` cannot be written. Creates its directory, but not the file itself, because an empty file
+ * could be mistaken for a result.
+ */
 export function assertWritable(flag: string, file: string): void {
   try {
     mkdirSync(dirname(file), { recursive: true });

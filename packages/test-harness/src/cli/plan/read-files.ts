@@ -3,7 +3,10 @@ import { readPasswordFile, readTextFile, TextFileError } from '@tikv-client/text
 import type { TextFileOptions } from '@tikv-client/text-file';
 import { UsageError } from '../usage-error.js';
 
-/** Results and recordings grow with the run. V8 cannot hold a string of much more than this. */
+/**
+ * The limits for reading `--json` results and recordings, which can be very large. V8 cannot hold a string of much more
+ * than this size.
+ */
 export const resultLimits: TextFileOptions = { maxBytes: 500 * 2 ** 20, syntax: 'json' };
 
 /** Reads a file that the user named. Throws UsageError, whose message starts with `prefix`. */

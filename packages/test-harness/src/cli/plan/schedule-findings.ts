@@ -17,7 +17,7 @@ export function scheduleFindings(
   return {
     prepare() {
       if (writesAnswers) for (const path of paths) originals.set(path, readFileSync(path, 'utf8'));
-      // A file from an earlier run would be taken for a result of this one.
+      // Delete the NAME.smallest.txt of an earlier run, which would be mistaken for a result of this run.
       if (interleaves) for (const path of paths) rmSync(smallestOf(path), { force: true });
     },
     describe: () =>
@@ -28,8 +28,8 @@ export function scheduleFindings(
 }
 
 /**
- * Lists the unused lines of each pasted bug report. If results were written into it, also reports whether it was
- * reproduced.
+ * Lists the unused lines of each pasted bug report. If the server's results were written into the report's file, also
+ * states whether they match the output in the report.
  */
 function describePastes(schedules: readonly ScheduleModule[]): string {
   return schedules

@@ -30,7 +30,7 @@ export function selectSqlTests(
 ): readonly Test[] {
   const suites = args.filter((argument) => !isModulePath(argument) && !isSchedulePath(argument));
   const fromFiles = files.flatMap((file) => file.tests(values));
-  // Files without a suite name select only the tests in those files.
+  // If the arguments name test files and no suite, the built-in tests are left out.
   const tests =
     fromFiles.length > 0 && suites.length === 0
       ? fromFiles

@@ -14,7 +14,7 @@ import { KeySample } from './key-sample.js';
 import { readKeyValues } from './read-key-values.js';
 import { RecordError } from './record-error.js';
 
-/** The number of keys that are sampled for reads and compared with the file. */
+/** The maximum number of the file's keys that are sampled for reads and compared with the file. */
 const maxSampleKeys = 100_000;
 /** The limits of one write. */
 const maxBatchPairs = 512;

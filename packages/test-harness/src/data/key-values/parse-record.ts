@@ -154,7 +154,7 @@ function endOfText(line: Uint8Array): number {
   let [whole, broken] = [0, line.length];
   while (broken - whole > 1) {
     const middle = (whole + broken) >>> 1;
-    // A truncated character is not an error here.
+    // With `stream: true`, a character that is cut off at the end of the prefix is not an error.
     try {
       new TextDecoder('utf-8', { fatal: true }).decode(line.subarray(0, middle), { stream: true });
       whole = middle;

@@ -11,7 +11,7 @@ import type { RecordReader } from './record-format.js';
 
 /** RFC 4180 with a comma, semicolon or tab between the fields. */
 export const readCsv: RecordReader = (file, chunks) => readQuoted(file, chunks, [',', ';', '\t']);
-/** The same with tabs, as spreadsheets write it. */
+/** RFC 4180 quoting with tabs between the fields, as spreadsheets write TSV. */
 export const readQuotedTsv: RecordReader = (file, chunks) => readQuoted(file, chunks, ['\t']);
 
 const syntax = {

@@ -1,6 +1,6 @@
 import type { Pair } from '@tikv-client/workloads';
 
-/** No store accepts a larger record. */
+/** The maximum size of one record in a key-value file. TiKV and etcd reject larger ones by default. */
 export const maxRecordBytes = 16 * 2 ** 20;
 
 /** Parses a stream of chunks into batches of records. Throws RecordError. */

@@ -1,7 +1,7 @@
 import type { Clock } from '@tikv-client/runtime';
 import type { StepResult } from '@tikv-client/sql-test';
 
-/** Times the phases of a handler: `connect`, `enter`, `execute` and `exit`. */
+/** Times the phases of a Python test handler, such as `connect`, `enter`, `execute` and `exit`. */
 export class PhaseTimes {
   readonly #clock: Clock;
   readonly #begin: number;

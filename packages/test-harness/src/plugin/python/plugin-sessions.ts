@@ -13,7 +13,7 @@ export interface PluginSessionsOptions {
   readonly clock: Clock;
 }
 
-/** The handler that owns the sessions. */
+/** The Python test handler that owns the sessions. */
 export interface SessionsOwner {
   /** The handler's ID, which keeps its sessions apart in recordings. */
   readonly handler: string;
@@ -45,7 +45,7 @@ const productNames = { tidb: 'TiDB', mysql: 'MySQL', mariadb: 'MariaDB' } as con
 const maxStatementLength = 500;
 const maxStatements = 2000;
 
-/** Manages a plugin's connections and records their statements. */
+/** Manages the SQL connections of a plugin (a Python file of test handlers), and records their statements. */
 export class PluginSessions {
   readonly #options: PluginSessionsOptions;
   readonly #sessions = new Map<number, OpenSession>();
@@ -65,7 +65,7 @@ export class PluginSessions {
     this.#startedAt = options.clock.monotonic();
   }
 
-  /** Handles a request from the bridge. */
+  /** Handles a JSON-RPC request from python/bridge.py, which runs the plugin in the Python process. */
   handle = async (method: string, parameters: unknown): Promise<unknown> => {
     if (method === 'connect') return this.#connect(parameters as Connect);
     if (method === 'query') {
@@ -159,7 +159,7 @@ export class PluginSessions {
     const address = { name: `${this.#owner?.handler}/${name}`, ...(database === null ? {} : { database }) };
     const connection = await server.connect(address);
     const number = ++this.#next;
-    // Sessions with the same name would share a lane in reports.
+    // Make the name unique, because the report's timeline would show sessions with the same name in one row.
     const names = new Set([...this.#sessions.values()].map((session) => session.name));
     this.#sessions.set(number, { name: names.has(name) ? `${name} (${number})` : name, server, address, connection });
     return { connection: number, product: productNames[server.product], version: server.version };
@@ -184,7 +184,7 @@ export class PluginSessions {
     if (opened === undefined) {
       opened = openServer(options);
       this.#servers.set(key, opened);
-      // The next connection tries again.
+      // Forget a failed attempt, so that the next connection opens the server again.
       opened.catch(() => this.#servers.delete(key));
     }
     return opened;

@@ -13,7 +13,7 @@ export class PythonMissingError extends Error {
   override readonly name = 'PythonMissingError';
 }
 
-/** A plugin's process exited unexpectedly. */
+/** The process of a plugin (a Python file of test handlers) exited unexpectedly. */
 export class PythonEndedError extends Error {
   override readonly name = 'PythonEndedError';
 }
@@ -34,8 +34,8 @@ export interface PythonProcessOptions {
 const keptOutput = 64 * 1024;
 
 /**
- * A Python process that runs the bridge. JSON-RPC uses a dedicated socket, the child's descriptor 3, so a plugin may
- * freely print, read its input and start processes.
+ * A Python process that runs python/bridge.py, which loads a plugin and runs its handlers. JSON-RPC uses a dedicated
+ * socket, the child's descriptor 3, so a plugin may freely print, read its input and start processes.
  */
 export class PythonProcess {
   readonly #child: ChildProcess;
@@ -140,7 +140,7 @@ export class PythonProcess {
     try {
       if (this.#child.pid !== undefined) process.kill(-this.#child.pid, 'SIGKILL');
     } catch {
-      // It has already exited.
+      // The process group has already exited.
     }
   }
 

@@ -10,7 +10,7 @@ import { PhaseTimes } from './phase-times.js';
 import { PluginSessions } from './plugin-sessions.js';
 import { PythonEndedError, PythonProcess } from './python-process.js';
 
-/** The connection settings in a handler's context. Unknown values are null. */
+/** The connection settings in the `context` argument of a handler (a Python test class). Unknown values are null. */
 export interface PluginContext {
   readonly host: string | null;
   readonly port: number | null;
@@ -150,7 +150,7 @@ export async function* runPythonFile(
       const output = await process.takeOutput();
       if (outcome !== late) {
         const failure = failureOf(file, outcome);
-        // The final state counts as one more assertion.
+        // The check that the handler finished in the state Completed counts as one more assertion.
         return { ...endedBy(failure), assertions: outcome.assertions + (failure === undefined ? 1 : 0), output };
       }
       const phase = steps.phase;
@@ -195,7 +195,7 @@ export async function* runPythonFile(
     const database = schema ?? options.context.database;
     let ended = await perform(handler, { ...options.context, database }, server !== undefined);
     const phases = steps.end(ended.outcome === 'failed');
-    // Heal first, because connections cannot close on a stalled network.
+    // Heal the injected faults first, because connections cannot close on a stalled network.
     const healing = await faults.end().catch((error: unknown) => error);
     const statements = await sessions.end();
     const open = describeOpen(statements.statements.filter(({ durationMs }) => durationMs === undefined));

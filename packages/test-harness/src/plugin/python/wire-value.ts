@@ -2,7 +2,10 @@ import type { SqlResult, SqlValue } from '@tikv-client/sql-session';
 
 type Kind = NonNullable<SqlResult['kinds']>[string];
 
-/** A SQL value as the bridge receives it. A type that JSON lacks is an object with one key. */
+/**
+ * A SQL value as it is sent to python/bridge.py. A value of a type that JSON lacks is an object whose only key names
+ * the type.
+ */
 export type WireValue =
   | null
   | number

@@ -14,7 +14,7 @@ export type TimelineKind =
   | 'verdict'
   | 'note';
 
-/** An event in one lane of a timeline. */
+/** An event in one lane of a timeline. A lane is a horizontal row for one actor, such as a session or a store. */
 export interface TimelineEvent {
   /** The index of its lane in the section's `lanes`. */
   readonly lane: number;

@@ -12,8 +12,8 @@ export interface DispatchOptions {
 }
 
 /**
- * Hands jobs to a pool of workers in order, then runs the exclusive ones alone. Rejects with the first error that a job
- * throws.
+ * Hands jobs (tests, or Python files of tests) to a pool of workers in order. Then runs the `exclusive` jobs one at a
+ * time. Rejects with the first error that a job throws.
  */
 export async function dispatchJobs(jobs: readonly Job[], options: DispatchOptions): Promise<readonly TestResult[]> {
   const results: TestResult[] = [];

@@ -19,7 +19,7 @@ export interface PythonJobOptions extends Omit<PythonRunOptions, 'signal' | 'ser
  * does not load. For a file that the user named, both throw PluginLoadError.
  */
 export function pythonJob({ path, found }: PythonFile, options: PythonJobOptions, deps: PythonRunDeps): Job {
-  // In a schema that the user named, concurrent files would see each other's tables.
+  // If the user named a schema, all files share it and would see each other's tables, so each file must run alone.
   const isShared = options.openServer !== undefined && options.context.database !== null;
   let injectsFaults = false;
   return {

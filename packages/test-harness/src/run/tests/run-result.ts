@@ -22,7 +22,7 @@ export interface TestRunResult {
   readonly assertions: number;
   /** In order of completion. A repeated test appears once per round. */
   readonly tests: readonly TestResult[];
-  /** The changes since the baseline, if the run had one. */
+  /** The changes since the earlier run that `--compare` named, if any. */
   readonly comparison?: RunComparison | undefined;
 }
 

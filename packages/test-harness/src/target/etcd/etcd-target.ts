@@ -95,7 +95,8 @@ async function connector(endpoints: readonly string[], reads: EtcdReads, deps: E
   const { etcdTxnTarget } = await import('./etcd-txn-target.js');
   const { clock = systemClock, random = systemRandom } = deps;
   return (timeoutMs: number) => {
-    // One client per member, so that reads reach other members than writes did and reveal stale data.
+    // One client per member, used in rotation. A read then often reaches a different member than the write before it,
+    // which reveals stale reads.
     const clients = endpoints.map((_, at) =>
       createEtcdClient({ endpoints: [...endpoints.slice(at), ...endpoints.slice(0, at)], timeoutMs, ...access }, deps),
     );

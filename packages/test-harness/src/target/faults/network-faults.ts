@@ -2,7 +2,10 @@ import type { ProxyMode, ConnectionFaults } from '@tikv-client/simulator';
 import type { TargetFault, TargetFaults } from '@tikv-client/workloads';
 import { networkFaultNames } from '@tikv-client/workloads/internal';
 
-/** The proxied network. If faults overlap, the earlier one resumes when the later one is healed. */
+/**
+ * The proxied network. If two faults that set a proxy mode overlap, the later mode applies until it is healed, and then
+ * the earlier mode resumes.
+ */
 interface Network extends Pick<ConnectionFaults, 'reset' | 'loseResponses'> {
   /** Returns a function that heals the fault. */
   during(mode: ProxyMode): () => Promise<void>;
@@ -23,7 +26,7 @@ const during = (text: string, mode: ProxyMode): NetworkFault => ({
 
 const catalogue: Readonly<Record<string, NetworkFault>> = {
   'reset-connections': { text: 'all connections are reset', lasts: false, begin: (network) => void network.reset() },
-  // The write is applied but the client cannot know, which clients often mishandle.
+  // The write is applied, but the client cannot know that. Clients often mishandle this case.
   'lost-answers': {
     text: 'requests are applied but their responses are lost',
     lasts: true,
@@ -36,8 +39,8 @@ const catalogue: Readonly<Record<string, NetworkFault>> = {
 };
 
 /**
- * Returns the faults that a proxy can inject. `lost-answers` drops the response to a request that contains the text
- * `commit`. If `commit` is undefined, it drops the next response on each connection.
+ * Returns the faults that a proxy can inject. `lost-answers` drops the response to a request that contains the value of
+ * the `commit` parameter, such as `COMMIT`. If `commit` is undefined, it drops the next response on each connection.
  */
 export function networkFaults(connections: ConnectionFaults, commit?: string): TargetFaults {
   const active = new Set<ProxyMode>();

@@ -31,7 +31,7 @@ export interface StartServerOptions {
 
 /**
  * Runs a shell command and waits until every `host:port` address accepts connections. Rejects with ServerStartError if
- * one already does, or if the command exits or times out first.
+ * an address is in use beforehand, or if the command exits or times out first.
  */
 export async function startServer(
   command: string,

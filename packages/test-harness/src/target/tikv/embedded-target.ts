@@ -26,7 +26,7 @@ export interface EmbeddedTargetDeps extends Pick<EmbeddedClusterDeps, 'clock' | 
 /** Id of the keyspace DEFAULT. */
 const defaultKeyspace = 0;
 const pds = 1;
-/** With TiKV's defaults, a feed would be up to 4 s behind in a workload that lasts 5 s. */
+/** Makes change feeds deliver promptly. With TiKV's defaults, a feed would lag by up to 4 s in a 5 s workload. */
 const promptFeeds = { cdcResolvedTsIntervalMs: 200, rawTimestampLagMs: 0 };
 
 /** The RPCs that faults may drop, delay or fail, by mode. */

@@ -2,7 +2,10 @@ import { compare, operation } from '@tikv-client/etcd-client';
 import type { EtcdClient } from '@tikv-client/etcd-client';
 import type { PerformRegisterCall } from '@tikv-client/workloads';
 
-/** Performs register calls on etcd. The client never resends a write. */
+/**
+ * Performs the calls of the register workload (get, put, delete and compare-and-swap on one key) on etcd. The client
+ * never resends a write, so each call is applied at most once.
+ */
 export function registerCalls(client: EtcdClient): PerformRegisterCall {
   return async ({ kind, key, value }, expected) => {
     switch (kind) {
