@@ -53,7 +53,10 @@ export function recordServer(
   const resultText = (value: string): string => secrets.maskValues(maskSecrets(neutralize(value), maskOf), maskOf);
   const names = new SessionNames();
   const sessions: Listened[] = [];
-  /** For each test, the number of responses so far, and the `after` value that identifies the latest response. */
+  /**
+   * For each test, the number of responses so far, and the latest response as its session and that session's response
+   * count. A statement that was pending meanwhile stores this pair in `after`, so that a replay keeps the order.
+   */
   const newest = new Map<string, { readonly responseCount: number; readonly after: [string, number] }>();
 
   const listen = (session: Listened): QueryInterceptor => {

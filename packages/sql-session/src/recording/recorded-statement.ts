@@ -26,8 +26,8 @@ export function recordStatement(
 }
 
 /**
- * Matches a statement against the recorded one, in which a mask matches any text. Returns the text that each mask
- * matched, or undefined if the statements differ.
+ * Matches a statement against the recorded one, in which each mask (the `***` that replaced a secret) matches any text.
+ * Returns the text that each mask matched, or undefined if the statements differ.
  */
 export function hiddenTexts(
   recorded: RecordedStatement,

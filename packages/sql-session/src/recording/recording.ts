@@ -13,8 +13,8 @@ const responseSchema = z.strictObject({
   ask: z.string(),
   parameters: z.array(value).optional(),
   /**
-   * For each mask in `ask` and `parameters`, the number of its secret. Masks in results identify secrets by these
-   * numbers.
+   * For each masked secret (`***`) in the statement `ask` and its `parameters`, the secret's number. A result refers to
+   * the same secret as `***(number)`.
    */
   masks: z.array(z.number()).optional(),
   /** SHA-256 of the bytes that LOAD DATA read, in hex. */
@@ -30,7 +30,7 @@ const responseSchema = z.strictObject({
   info: z.string().optional(),
   /** The number, SQLSTATE and message of an error. */
   error: z.tuple([z.number(), z.string(), z.string()]).optional(),
-  /** A session and its response count. This response came only after that session had received that many. */
+  /** Another session and a count. This response arrived only after that session had received this many responses. */
   after: z.tuple([z.string(), z.number()]).optional(),
   /** The kind of lock that the server reported the statement waiting for. */
   waits: z.enum(['row', 'table', 'metadata', 'global', 'named', 'unknown']).optional(),

@@ -50,8 +50,9 @@ export function replayServer(
 }
 
 /**
- * A recording made without lock views marks no waits. A response counts as blocked if it is withheld for this many
- * polls while no other response is delivered. Sessions poll every 5 ms.
+ * A recording marks no lock waits if the server's lock views (its system tables of lock waits) were unavailable. A
+ * pending statement then counts as blocked after this many `lockWaits` calls without a response to any session.
+ * Sessions poll every 5 ms.
  */
 const stalledPolls = 1_000;
 
@@ -131,7 +132,10 @@ class ReplayServer implements SqlServer {
 
   async [Symbol.asyncDispose](): Promise<void> {}
 
-  /** Waits until this response is due, then counts it. */
+  /**
+   * Waits until the response that preceded this one in the recording has been delivered, then adds this response to its
+   * session's count.
+   */
   async #waitUntilDue(
     session: RecordedSession,
     answer: RecordedResponse,
@@ -163,7 +167,7 @@ class ReplayServer implements SqlServer {
     for (const { answer, seenWaiting, release } of this.#pending) {
       const [session, count] = answer.after ?? ['', 0];
       const isDue = (this.#responseCounts.get(session) ?? 0) >= count;
-      // A wait that no other response ended, such as a lock timeout, lasts until it has been observed.
+      // A wait that no other response ended, such as a lock timeout, lasts until `lockWaits` has reported it.
       const hasWaited = answer.waits === undefined || answer.after !== undefined || seenWaiting;
       if (isDue && hasWaited) release();
     }

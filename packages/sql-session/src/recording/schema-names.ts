@@ -5,8 +5,8 @@
 const own = /(?<![a-z0-9])th_([a-z0-9]+)_([a-z0-9]{8})(?![a-z0-9])/g;
 const neutral = /(?<![a-z0-9])th_([a-z0-9]+)_~/g;
 /**
- * Matches the sandbox's temporary schemas, such as `schedule_7_1700000000000_1`, without their final number. The
- * sandbox uses such names if the caller chose the name of the test's schema.
+ * Matches the extra temporary schemas that sql-schedule creates for a schedule, such as `schedule_7_1700000000000_1`,
+ * without their final number. It uses such names if the caller chose the name of the test's schema.
  */
 const standIn = /\bschedule_\d+_\d+(?=_\d+\b)/g;
 const neutralStandIn = 'schedule_~';

@@ -15,7 +15,8 @@ export function connectionNameOf(session: string): string {
 }
 
 /**
- * The test that a session belongs to: the part before the last slash. Only sessions of one test wait for each other.
+ * The test that a session belongs to: the part of its name before the last slash. A recording preserves the order of
+ * responses only among the sessions of one test.
  */
 export function groupOf(session: string): string {
   return session.slice(0, Math.max(0, session.lastIndexOf('/')));

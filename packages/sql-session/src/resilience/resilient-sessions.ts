@@ -16,7 +16,7 @@ export interface ResilientSessionsOptions {
   readonly retry?: Omit<RetryOptions, 'shouldRetry' | 'worthwhile' | 'clock' | 'random'> | undefined;
   /** Options of the circuit breaker. */
   readonly breaker?: Omit<CircuitBreakerOptions, 'counts' | 'clock'> | undefined;
-  /** The clock for all three parts. Default: the system clock. */
+  /** The clock for the pool, the retries and the circuit breaker. Default: the system clock. */
   readonly clock?: RetryOptions['clock'];
   /** The source of retry jitter. Default: system randomness. */
   readonly random?: RetryOptions['random'];

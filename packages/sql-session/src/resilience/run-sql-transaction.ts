@@ -62,7 +62,8 @@ function isTransient(error: unknown): boolean {
 }
 
 /**
- * Whether a COMMIT that failed with this error may have been applied. TiDB closes the connection when it does not know.
+ * Whether a COMMIT that failed with this error may have been applied. Connection errors count, also because TiDB closes
+ * the connection when it does not know a commit's outcome itself.
  */
 function isUndetermined(error: unknown): boolean {
   return !(error instanceof SqlError) || error.class === 'connection' || error.class === 'interrupted';

@@ -15,7 +15,7 @@ export interface OpenSessionsOptions extends SessionOptions {
 export type Sessions<Name extends string> = Readonly<Record<Name, Session>> & AsyncDisposable;
 
 /**
- * Opens one session, with its own connection, for each name. If one fails to open, the others are closed.
+ * Opens one session, with a separate connection, for each name. If any session fails to open, the others are closed.
  *
  * @example
  * await using sessions = await openSessions(server, ['A', 'B']);

@@ -55,8 +55,8 @@ export interface SessionOptions {
   /** The statement timeout in milliseconds, after which the statement is killed on the server. Default 30,000. */
   readonly timeoutMs?: number | undefined;
   /**
-   * The time in milliseconds after which a pending statement counts as blocked even if the server's lock views do not
-   * list it. Default: 250 if the lock views cannot be read, otherwise never.
+   * The time in milliseconds after which a pending statement counts as blocked even if the server's lock views (its
+   * system tables of lock waits) do not list it. Default: 250 if the lock views cannot be read, otherwise never.
    */
   readonly quietMs?: number | undefined;
   /** The maximum number of queued statements. A further one throws SessionError. Default 1,000. */

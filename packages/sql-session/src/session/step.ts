@@ -16,7 +16,10 @@ export interface Step {
   readonly statement: string;
   /** Resolves to `true` as soon as the statement waits for a lock, or to `false` when it finishes. */
   blocked(): Promise<boolean>;
-  /** Like `blocked`, but resolves to the lock wait. A statement queued behind a blocked one reports that one's wait. */
+  /**
+   * Like `blocked`, but resolves to the lock wait, or to undefined when the statement finishes. A statement that is
+   * queued behind a blocked statement of its session reports the earlier statement's wait.
+   */
   waitsFor(): Promise<LockWait | undefined>;
   /** Resolves to the result. Rejects as `Session.query` does. */
   result(): Promise<SqlResult>;
@@ -38,7 +41,10 @@ export interface StepParts {
   readonly onWait: (wait: LockWait) => void;
 }
 
-/** Most statements finish within this time. Only slower ones justify a query of the lock views. */
+/**
+ * Most statements finish within this time. Only slower ones justify a query of the server's lock views (its system
+ * tables of lock waits).
+ */
 const promptMs = 5;
 
 export class SessionStep implements Step {
@@ -106,7 +112,8 @@ export class SessionStep implements Step {
       const own = waits?.find(({ waiter }) => waiter === serverId());
       if (own !== undefined) return own;
       hasViews ||= waits !== undefined;
-      // A statement that the lock views do not list is merely slow, however long it takes.
+      // Unless `quietMs` is set, a statement that readable lock views do not list is merely slow, however long it
+      // takes.
       const quietMs = this.#parts.quietMs ?? (hasViews ? Infinity : 250);
       const leftMs = since + quietMs - clock.monotonic();
       if (leftMs <= 0) return { waiter: serverId(), blockers: [], kind: 'unknown', statement };

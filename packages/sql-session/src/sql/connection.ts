@@ -86,13 +86,13 @@ export interface SqlServer extends AsyncDisposable {
   /** Kills a connection's current statement, or the connection itself. */
   kill(serverId: number, what: 'query' | 'connection'): Promise<void>;
   /**
-   * Returns the current lock waits from the server's lock views. If it is undefined, the server has no such views, and
-   * only a timeout can detect a wait.
+   * Returns the current lock waits from the server's lock views (its system tables of lock waits). Resolves to
+   * undefined if the server has no such views. Only a timeout can then detect a wait.
    */
   lockWaits(): Promise<readonly LockWait[] | undefined>;
   /**
-   * Whether the recording contains this statement on a connection with this name. Only a replayed server has this
-   * member. Nothing that is sent to it has an effect.
+   * Whether the recording contains this statement on a connection with this name. Only a server from `replayServer` has
+   * this member, so its presence also shows that statements have no real effect.
    */
   readonly hasRecorded?: ((statement: string, connectionName: string) => boolean) | undefined;
   /** Closes every connection that is still open. */

@@ -1,9 +1,9 @@
 /** The replacement for a secret. */
 export const masked = '***';
 
-/** A quoted string, which a shortened statement may leave open. */
+/** A quoted string. The closing quote is optional, because the statement may have been truncated. */
 const quoted = String.raw`'(?:[^'\\]|\\[^]|''){0,4096}'?|"(?:[^"\\]|\\[^]|""){0,4096}"?`;
-/** The same inside another string, as in the result of SHOW CREATE USER or in JSON. */
+/** A quoted string inside another string, as in the result of SHOW CREATE USER or in JSON. */
 const nested = String.raw`''[^'\s,;)][^']{0,4096}(?:'')?|\\(?:'[^'\\]{0,4096}(?:\\')?|"[^"\\]{0,4096}(?:\\")?)`;
 const literal = String.raw`(?:_\w+\s*|[xn])?(?:${nested}|${quoted})|0x[\da-f]+|\?`;
 const gap = String.raw`(?:\s|/\*[^*]{0,200}\*/)`;

@@ -1,6 +1,9 @@
 import { masked, maskSecrets } from './secret-patterns.js';
 
-/** A shorter value occurs in ordinary text so often that masking it would make the text unreadable. */
+/**
+ * The minimum length of a known value to mask. Shorter values occur in ordinary text so often that masking them would
+ * make the text unreadable.
+ */
 const minLength = 4;
 
 /** Masks secrets in everything that the harness prints or stores: known values wherever they occur, others by context. */

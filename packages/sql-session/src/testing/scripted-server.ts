@@ -21,7 +21,7 @@ export class ScriptedServer implements SqlServer {
   readonly address = 'scripted';
   /** Every statement and event, as `connection: text`. */
   readonly log: string[] = [];
-  /** What the lock views report, or undefined for a server without them. */
+  /** The result of `lockWaits`. Undefined imitates a server that cannot report lock waits. */
   waits: readonly LockWait[] | undefined;
   readonly #respond: (statement: string, serverId: number) => Response | Promise<Response>;
   #connections = 0;

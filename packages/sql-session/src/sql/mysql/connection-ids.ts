@@ -6,7 +6,7 @@ const maxRemembered = 10_000;
 
 /**
  * Translates between the server's connection ids and `serverId`, which is a number. An id that a number cannot hold
- * exactly, as in TiDB 6.1 to 7.2, is represented by a handle.
+ * exactly, as in TiDB 6.1 to 7.2, is represented by a handle: a unique number that this class assigns.
  */
 export class ConnectionIds {
   readonly #handles = new Map<bigint, number>();

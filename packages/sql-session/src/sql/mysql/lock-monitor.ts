@@ -8,7 +8,10 @@ import { lockViews, readLockWaits } from './lock-views.js';
 import { metadataBlockers, metadataLocksQuery } from './metadata-locks.js';
 import { blockedJobsQuery, isDdl, readTidbWaits, runningQuery } from './tidb-waits.js';
 
-/** InnoDB serves its lock views from a cache, which it refreshes only when no client has read it for 100 ms. */
+/**
+ * The pause between polls. InnoDB serves its lock views (`innodb_trx` and related tables) from a cache, which it
+ * refreshes only when no client has read it for 100 ms.
+ */
 const viewRestMs = 110;
 /**
  * Two processes that poll in alternation would keep InnoDB's cache stale forever. After this many polls in a row, a
@@ -38,7 +41,10 @@ export class LockMonitor {
     this.#parts = parts;
   }
 
-  /** Callers share a poll that has not started yet. Rejects if the row lock views cannot be read. */
+  /**
+   * Returns the current lock waits. Callers share a poll that has not started yet. Rejects if the row lock views cannot
+   * be read.
+   */
   waits(): Promise<readonly LockWait[]> {
     this.#next ??= this.#poll();
     return this.#next;

@@ -34,10 +34,10 @@ export const lockViews: Readonly<Record<SqlProduct, LockViews>> = {
       WHERE w.trx_state = 'LOCK WAIT'`,
     states,
   },
-  // TIDB_TRX reports LockWaiting as soon as a transaction requests a lock, even a free one. DATA_LOCK_WAITS lists real
-  // waits, including autocommit statements, which meet the lock when they commit. Locks left by a finished transaction
-  // block no session. Behind a load balancer the sessions are on different nodes, and only the CLUSTER_ view covers
-  // them all.
+  // TIDB_TRX alone is not enough, because it reports LockWaiting as soon as a transaction requests a lock, even a free
+  // one. DATA_LOCK_WAITS lists real waits, including autocommit statements, which meet the lock when they commit. The
+  // join with the holder omits locks left by a finished transaction, which block no session. The CLUSTER_ view is used
+  // because sessions behind a load balancer are on different nodes.
   tidb: {
     engine: `SELECT w.session_id AS waiter, b.session_id AS blocker, 'RECORD' AS type, NULL AS tbl, NULL AS idx,
         l.key_info AS lock_key, w.current_sql_digest_text AS statement

@@ -32,7 +32,8 @@ export class MysqlConnection implements SqlConnection {
   constructor(parts: MysqlConnectionParts) {
     this.#parts = parts;
     this.serverId = parts.serverId;
-    // The next statement reports an error that occurs between statements.
+    // Ignore an error event between statements, which would otherwise crash the process. The next statement fails and
+    // reports the broken connection.
     parts.driver.on('error', () => {});
   }
 

@@ -4,12 +4,15 @@ import type { LockWait } from '../lock-wait.js';
 /** The statements that are running on all nodes. */
 export const runningQuery = `SELECT id, db, time, info FROM information_schema.cluster_processlist WHERE info IS NOT NULL`;
 
-/** One row for each open transaction that blocks a DDL job. The view exists from TiDB 6.3, like the lock itself. */
+/**
+ * One row for each open transaction that blocks a DDL job. The view exists from TiDB 6.3, which introduced metadata
+ * locks.
+ */
 export const blockedJobsQuery = `SELECT db_name, table_name, query, session_id FROM mysql.tidb_mdl_view`;
 
 type Rows = SqlResult['rows'];
 
-/** If the user may not read that view, DDL that has run for this many seconds counts as a possible wait. */
+/** If the user may not read `tidb_mdl_view`, DDL that has run for this many seconds counts as a possible wait. */
 const silentDdlSeconds = 5;
 
 export function isDdl(statement: unknown): boolean {
