@@ -8,7 +8,10 @@ export interface ComparedRun {
   readonly server: string;
   /** The results. A test that appears several times reveals which of its results vary. */
   readonly tests: readonly TestResult[];
-  /** Further rounds that only reveal which results vary. Their outcomes are ignored. */
+  /**
+   * Results of extra repetitions, which are used only to tell varying results from changed ones. Whether they passed or
+   * failed is ignored.
+   */
   readonly again?: readonly TestResult[] | undefined;
 }
 
@@ -46,7 +49,7 @@ export interface TestChange {
   readonly answers: readonly ResultChange[];
 }
 
-/** A statement whose result changed. Results are in schedule syntax. */
+/** A statement whose result changed. Results are written as in a schedule file, such as `1 changed` or `error 1062`. */
 export interface ResultChange {
   /** The session that sent the statement. */
   readonly session: string;
@@ -54,9 +57,9 @@ export interface ResultChange {
   readonly statement: string;
   /** The result in the earlier run. */
   readonly before: string;
-  /** A result that no earlier round had. */
+  /** A result in the later run that no repetition of the earlier run had. */
   readonly now: string;
-  /** How many of the later rounds had a new result. Absent if all did. */
+  /** How many of the later run's repetitions had a new result, and out of how many. Absent if all did. */
   readonly share?: { readonly runs: number; readonly of: number } | undefined;
 }
 
@@ -137,7 +140,7 @@ interface Execution {
 interface Answer {
   readonly fingerprint: string;
   readonly text: string;
-  /** The text without current times. Undefined if it has none, or was truncated. */
+  /** The text with current dates and times replaced by `~`. Undefined if it contains none, or was truncated. */
   readonly timeless: string | undefined;
 }
 
@@ -166,8 +169,9 @@ function compareAnswers(
 
 /**
  * Whether a statement returns a new result in each run, like a random number. That requires that no result repeats in
- * `before`, and that the results in `now` are not all equal. If `now` has only one, `before` must have several. A race
- * between a few possible results does not qualify. Call it only if `before` and `now` have no result in common.
+ * `before`, and that the results in `now` are not all equal. If `now` has only one execution, `before` must have
+ * several. A race between a few possible results does not qualify. Call it only if `before` and `now` have no result in
+ * common.
  */
 function isNewEachRun(before: readonly Execution[], now: readonly Execution[]): boolean {
   const cameTwice = before.some((one, at) => before.slice(at + 1).some((other) => isSame(one, other)));

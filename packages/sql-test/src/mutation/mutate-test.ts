@@ -56,7 +56,7 @@ export async function mutateTest(
   if (plain.outcome !== 'passed') return { test: test.id, caught: 0, survivors: [], problem: plain.reason };
   let caught = 0;
   const survivors: Mutation[] = [];
-  // Tests mostly assert on their last statements, so start there to find a catch sooner.
+  // Tests mostly assert on their last statements, so start there to reach a detected mutation sooner.
   for (const { place, session, statement, possible } of seen.toReversed()) {
     for (const wrong of possible) {
       const { outcome } = await runTest(test, withCorruptedResponse(await open(), place, wrong), options);

@@ -9,8 +9,9 @@ const maxResultLength = 300;
 const maxRowsShown = 20;
 
 /**
- * Formats a result in schedule syntax and computes its fingerprint. Equal results have equal fingerprints in every run
- * and on every server. `waited` means that the statement was blocked until another session acted.
+ * Formats a result as in a schedule file, such as `1 changed`, and computes its fingerprint: a hash that is equal for
+ * equal results in every run and on every server. `waited` means that the statement was blocked until another session
+ * acted.
  */
 export function describeAnswer(
   statement: string,

@@ -31,7 +31,7 @@ export class DataFolder {
   async #make(): Promise<string> {
     await mkdir(this.#parent, { recursive: true });
     const folder = await mkdtemp(join(this.#parent, 'tikv-harness-'));
-    // The server reads it as a different OS user.
+    // Make the directory readable by others, because the SQL server may run as a different OS user.
     await chmod(folder, 0o755);
     return folder;
   }

@@ -37,8 +37,8 @@ interface Blockable {
 }
 
 /**
- * Assertions about a server's results. Each throws ExpectationError, and `what` names the checked value in its message.
- * They are counted, because a test without assertions fails.
+ * Assertions about a server's results. Each throws ExpectationError on failure, and `what` names the checked value in
+ * its message. Passed assertions are counted, because a test without any fails.
  */
 export class Expectations {
   #held = 0;

@@ -11,7 +11,10 @@ export interface OpenStatement {
   readonly serverId: number;
 }
 
-/** A hung server does not respond to the lock view query either. */
+/**
+ * The timeout for querying the server's lock waits. It is needed because a hung server does not respond to that query
+ * either.
+ */
 const lockViewTimeoutMs = 2_000;
 
 /**
@@ -34,7 +37,9 @@ export async function noteWaits(
   }
 }
 
-/** Formats the statements as one line in schedule syntax. `nameOf` gives a session's display name. */
+/**
+ * Formats the statements as one line, each as `session: statement => result`. `nameOf` gives a session's display name.
+ */
 export function describeOpen(
   open: readonly StatementRecord[],
   nameOf: (session: string) => string = (session) => session,

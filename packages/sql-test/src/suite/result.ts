@@ -33,7 +33,7 @@ export interface TestResult {
   readonly statements: readonly StatementRecord[];
   /** The number of further statements that were not retained. */
   readonly statementsLeftOut: number;
-  /** The last part of a plugin's output. */
+  /** The last part of what the test printed, if it is a Python plugin. */
   readonly output?: string | undefined;
   /** The seed that reproduces the test's random numbers. */
   readonly seed: string;
@@ -64,7 +64,7 @@ export interface TestFailure {
   readonly stack?: string | undefined;
   /** The failing `file:line` in the user's code, if any. */
   readonly place?: string | undefined;
-  /** The failed line of a schedule or plugin. */
+  /** The failed line of a schedule (a multi-session test in text form) or a Python plugin. */
   readonly source?: SourceLine | undefined;
   /** The index of the failed statement in `TestResult.statements`, if it is known. */
   readonly statement?: number | undefined;

@@ -44,7 +44,7 @@ export interface RunTestOptions {
 export interface RunTestDeps {
   /** The clock for timeouts and timings. Default: the system clock. */
   readonly clock?: Clock | undefined;
-  /** The source of the run tag. A test's own random numbers come from the seed. */
+  /** The source of the default `runTag`. A test's own random numbers come from the seed. */
   readonly random?: Random | undefined;
 }
 
@@ -112,7 +112,9 @@ class TestRun {
   readonly #notes: string[] = [];
   readonly #warnings = new Set<string>();
   readonly #cleanupFailures: string[] = [];
-  /** Strips the test's id from a connection name. The prefix distinguishes connections in logs. */
+  /**
+   * Strips the prefix `TEST_ID/` from a connection name. The prefix distinguishes different tests' connections in logs.
+   */
   readonly #nameOf = (name: string): string => name.slice(this.#test.id.length + 1);
   #size: TestResult['belowNominalSize'];
   #isSchemaDenied = false;
@@ -221,7 +223,7 @@ class TestRun {
     }
   }
 
-  /** Attempts every step, so that one failure leaves as little as possible on the server. */
+  /** Attempts every clean-up step even if an earlier one fails, so that as little as possible is left on the server. */
   async #tearDown(admin: SqlConnection | undefined, outcome: Outcome): Promise<void> {
     const attempt = async (what: string, work: () => PromiseLike<unknown>): Promise<void> => {
       try {

@@ -27,7 +27,7 @@ export class StatementLog {
   readonly #pending = new Set<Pending>();
   /** Connection names by server id. */
   readonly #names = new Map<number, string>();
-  /** The number of statements and closed connections so far. */
+  /** The number of statements started and connections closed so far. Either can release a lock. */
   #events = 0;
   #leftOut = 0;
 
@@ -70,7 +70,8 @@ export class StatementLog {
           this.#pending.add(pending);
           const before = this.#events;
           const recordOutcome = (outcome: StepOutcome): void => {
-            // A wait counts only if another session had to act before it ended.
+            // A lock wait counts only if another statement started, or a connection closed, before this statement
+            // finished.
             const waited = pending.seenWaiting && this.#events > before;
             Object.assign(record, describeAnswer(call.statement, outcome, waited));
           };

@@ -29,7 +29,10 @@ export class TestFaults {
     return `cannot inject ${missing.join(', ')}: ${remedy}`;
   }
 
-  /** Injects a fault. Throws RangeError if the test did not declare it, because other tests may then be running. */
+  /**
+   * Injects a fault. Throws RangeError if the test did not declare it. Only tests that declare faults run alone, so an
+   * undeclared fault could disturb other tests.
+   */
   async begin(name: string, steps: Pick<StepLog, 'run'>): Promise<Heal> {
     if (!this.#declared.includes(name)) throw new RangeError(`the test does not declare ${name} in its faults`);
     const fault = this.#available!.draw(name, this.#random, 'txn', []);

@@ -53,8 +53,8 @@ export interface TestContext {
   /** Opens a session for each name, all in the test's schema. */
   sessions<const Name extends string>(...names: readonly Name[]): Promise<Readonly<Record<Name, Session>>>;
   /**
-   * Returns `nominal` multiplied by the run's scale, but at least `least` (default 1). The result reports a reduced
-   * size.
+   * Returns the row count `nominal` multiplied by the run's scale, but at least `least` (default 1), or `nominal` if
+   * that is smaller. The test's result records when the count was reduced.
    */
   rows(nominal: number, least?: number): number;
   /** Selects the value for the server under test. */
@@ -79,8 +79,8 @@ export interface TestContext {
   /** Reports a reason to doubt the outcome, without changing it. Repeated warnings are reported once. */
   warn(line: string): void;
   /**
-   * Registers a teardown statement for state outside the schema, such as users or global variables. They run in reverse
-   * order.
+   * Registers a teardown statement for state outside the schema, such as users or global variables. The statements run
+   * in reverse order of registration.
    */
   afterwards(statement: string): void;
   /** Restarts the test's timeout from now. A test that repeats its work calls it before each round. */

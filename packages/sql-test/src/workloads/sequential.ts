@@ -4,7 +4,10 @@ import type { SqlOperation, SqlWorkload } from './sql-workload.js';
 const tables = 3;
 const links = 6;
 
-/** One read of a chain: which links were present, last link first. */
+/**
+ * One read of a chain, which is a sequence of rows (links) that one client inserts in order. `there` has whether each
+ * link was present, last link first.
+ */
 export interface ChainRead {
   readonly chain: number;
   readonly there: readonly boolean[];
@@ -16,7 +19,10 @@ interface Chain {
   broken: boolean;
 }
 
-/** Creates a workload that writes chains across several tables, one link per transaction, and reads them backwards. */
+/**
+ * Creates a workload in which each client inserts a chain of rows across several tables, one row per transaction.
+ * Readers read a chain backwards, and must not find a row without the earlier ones.
+ */
 export function sqlSequential(): SqlWorkload {
   return {
     name: 'sequential',

@@ -2,7 +2,10 @@ import type { Random } from '@tikv-client/runtime';
 import type { Session } from '@tikv-client/sql-session';
 import type { Invariant } from '@tikv-client/workloads';
 
-/** The outcome of an operation. `unknown` means that its connection broke, so it may have taken effect or still may. */
+/**
+ * The outcome of an operation. `unknown` means that its connection broke or its statement was interrupted, so it may
+ * have taken effect or still may.
+ */
 export type OperationOutcome = 'done' | 'failed' | 'unknown';
 
 /** One operation of a client, which records itself in the history. */
@@ -25,7 +28,7 @@ export interface SqlWorkloadRun {
 
 /** A concurrent SQL workload and the invariants that the server must maintain under it. */
 export interface SqlWorkload {
-  /** The name, as `--workloads` selects it. */
+  /** The name, as `tikv-harness workload NAME` selects it. */
   readonly name: string;
   /** A short description for reports. */
   readonly title: string;

@@ -7,7 +7,7 @@ const suite = 'import';
 const tags = ['load-data'];
 const needs = ['load-data-local'] as const;
 
-/** Sends the lines unchanged. */
+/** Yields the text unchanged, as the content of the file for LOAD DATA. */
 async function* file(text: string): AsyncGenerator<Uint8Array, void> {
   yield Buffer.from(text);
 }

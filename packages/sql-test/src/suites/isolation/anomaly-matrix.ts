@@ -18,7 +18,7 @@ export interface AnomalyFound {
  */
 export const anomalyMatrix = anomalyTests();
 
-/** Creates those tests. `onFound` receives each verdict. */
+/** Creates the tests of `anomalyMatrix`. `onFound` receives each verdict. */
 export function anomalyTests(onFound?: (found: AnomalyFound) => void): readonly Test[] {
   return Object.entries(isolationLevels).flatMap(([level, about]) =>
     Object.entries(hermitage).map(([anomaly, { title }]) =>

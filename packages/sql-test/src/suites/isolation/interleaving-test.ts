@@ -16,8 +16,8 @@ export interface InterleavingTestOptions extends ScheduleSource {
 }
 
 /**
- * Creates a test that tries many interleavings of a schedule. Throws ScheduleSyntaxError, also if the schedule has no
- * rule to check.
+ * Creates a test that tries many interleavings of a schedule's sessions. Throws ScheduleSyntaxError, also if the
+ * schedule has no `always:` or `finally:` line to check.
  */
 export function interleavingTest(
   id: string,

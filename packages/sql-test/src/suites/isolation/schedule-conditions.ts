@@ -29,7 +29,7 @@ export function conditionsOf({ lines, finally: last, always, exactlyOne }: Sched
   const all = new Map([['', asItIs]]);
   for (const { variants } of [...lines, ...last, ...always, ...exactlyOne])
     for (const { when } of variants) {
-      // Sort the facts, so that equal conditions run only once.
+      // Sort the settings, so that `when` clauses that differ only in order run only once.
       const facts = [...when.filter(isIsolationLevel), ...when.filter((fact) => fact.includes('=')).toSorted()];
       const together = facts.map(conditionOf).reduce(join, asItIs);
       all.set(together.suffix, together);

@@ -50,7 +50,10 @@ export class ScheduleReporter {
     };
   }
 
-  /** Stops mapping line numbers, because the file now contains the converted schedule. */
+  /**
+   * Stops mapping line numbers. Call it once a pasted bug report's file has been replaced by the schedule converted
+   * from it.
+   */
   fileWasRewritten(): void {
     this.#source = { ...this.#source, lineOf: undefined };
   }

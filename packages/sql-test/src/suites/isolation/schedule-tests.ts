@@ -21,8 +21,8 @@ export interface ScheduleTestOptions extends ScheduleSource {
 type Rewrite = (text: string, isComplete: boolean) => void;
 
 /**
- * Creates a schedule's tests: one with the server's defaults, and one for each further condition. Throws
- * ScheduleSyntaxError.
+ * Creates a schedule's tests: one with the server's defaults, and one for each combination of isolation level and
+ * settings that a `when` clause names. Throws ScheduleSyntaxError.
  */
 export function scheduleTests(
   id: string,
