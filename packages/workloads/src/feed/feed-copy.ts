@@ -4,7 +4,9 @@ import { textOf } from '../target/text.js';
 import type { KeyWrite } from '../target/txn-target.js';
 import type { Invariant } from '../workload/invariant.js';
 
-/** Keys and values are kept as Latin-1 strings, which preserve every byte and sort as bytes do. */
+/**
+ * The contents of a `FeedCopy`. Keys and values are Latin-1 strings, which preserve every byte and sort as bytes do.
+ */
 export type CopyState = ReadonlyMap<string, string>;
 
 /** A committed put or delete that is known without the feed. */
@@ -21,7 +23,10 @@ export interface FeedEvidence {
     readonly pairs: readonly Pair[];
   }[];
   readonly writes: readonly KnownWrite[];
-  /** Whether `writes` has every write of the range. Only then is a change that is not among them a violation. */
+  /**
+   * Whether `writes` has every write of the range. Only then is a delivered change that is missing from `writes` a
+   * violation.
+   */
   readonly isComplete: boolean;
   /** False for raw keys and after a garbage collection, where a change may lack its previous value. @default true */
   readonly hasPreviousValues?: boolean;
@@ -118,7 +123,7 @@ export class FeedCopy {
   #write(name: string, { key, value, previous }: FeedChange): void {
     const at = textOf(key);
     const replaced = this.#values.get(at);
-    // TiKV sends an empty old value and a missing one alike.
+    // TiKV's change events do not distinguish an empty previous value from a missing one, so treat both as equal.
     if ((textOf(previous) ?? '') !== (replaced ?? '')) {
       note(this.#wrongPrevious, `${name} replaced ${shown(replaced)}, not ${shown(textOf(previous))}`);
     }

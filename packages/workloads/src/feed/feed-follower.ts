@@ -3,15 +3,18 @@ import { codeOf } from '../target/failure.js';
 import type { FeedTarget } from '../target/feed-target.js';
 import type { FeedCopy } from './feed-copy.js';
 
-/** Starting a feed can time out during a fault. Every other failure stops the follower. */
+/**
+ * The error codes after which the feed is reopened, because they can occur during a fault. Any other failure stops the
+ * `FeedFollower`.
+ */
 const transientCodes: ReadonlySet<string> = new Set(['DEADLINE_EXCEEDED', 'RETRIES_EXHAUSTED', 'TIMESTAMP_FALLBACK']);
 const retryDelayMs = 50;
-/** The follower reopens its feed this often, as a consumer that restarts from a saved timestamp would. */
+/** `FeedFollower` reopens its feed at this interval, as a consumer that restarts from a saved timestamp would. */
 const restartEveryMs = 2000;
 
-/** Applies a change feed to a copy in the background. */
+/** Consumes a change feed in the background and applies it to a `FeedCopy`, the local copy of the watched keys. */
 export class FeedFollower {
-  /** How often the feed was opened. */
+  /** The number of times that the feed was opened. */
   starts = 0;
   readonly #copy: FeedCopy;
   readonly #clock: Clock;

@@ -15,9 +15,12 @@ import { FeedFollower } from './feed-follower.js';
 const keyCount = 512;
 const maxWriters = 16;
 const maxWritesPerTransaction = 4;
-/** TiKV leaves values above 255 bytes out of its commit events, so some values are longer than that. */
+/** TiKV leaves values above 255 bytes out of its commit events. Some values are this long to exercise that case. */
 const longValueBytes = 300;
-/** A feed lags by about 1 s, and by 4 s under API v2. The margin allows for locks that a fault left behind. */
+/**
+ * How long to wait for the feed to catch up. A feed normally lags by about 1 s, or 4 s under API v2. The rest allows
+ * for locks that a fault left behind.
+ */
 const catchUpTimeoutMs = 60_000;
 
 /** Transactions put and delete keys, while a consumer keeps a copy of them from a snapshot and the change feed. */
@@ -81,7 +84,8 @@ function open({ clock, settings, target, prefix, random, signal }: WorkloadEnvir
       const end = await txn.snapshot();
       // The scan resolves locks that faults left behind. The feed would do that itself, but only after some seconds.
       await scanAll(end);
-      // The timestamp of a one-phase commit can exceed the newest timestamp that PD has issued by 1.
+      // Wait for one timestamp beyond the snapshot, because the timestamp of a one-phase commit can exceed the newest
+      // timestamp that PD has issued by 1.
       await follower.finish(end.timestamp + 1n, catchUpTimeoutMs);
       const { timestamp } = copy;
       const snapshots = [{ timestamp, copy: copy.state(), pairs: await scanAll(await txn.snapshot(timestamp)) }];

@@ -24,7 +24,7 @@ export class Timeline {
   #latencies: number[] = [];
   #errors = 0;
 
-  /** @param maxPoints an even number. */
+  /** Creates a timeline whose intervals are initially `stretchMs` long. `maxPoints` must be even. */
   constructor(stretchMs = 250, maxPoints = 480) {
     this.#stretchMs = stretchMs;
     this.#maxPoints = maxPoints;

@@ -38,8 +38,8 @@ export interface BankBooks {
 }
 
 /**
- * The store-independent part of the bank workload. Each transfer changes two balances and writes a record. Every
- * snapshot must hold the same total, and every acknowledged transfer must be present exactly once.
+ * The store-independent part of the bank workload. Each transfer changes two balances and writes a record of itself.
+ * Every snapshot must hold the same total, and every acknowledged transfer must be present exactly once.
  */
 export class BankPlan {
   readonly #options: BankPlanOptions;
@@ -68,7 +68,10 @@ export class BankPlan {
   }
 }
 
-/** Returns a transfer's steps, including the balances that it found if they are known. */
+/**
+ * Returns a transfer's two balance changes as steps for the history. `found` has the balances that the transfer read,
+ * if they are known.
+ */
 export function stepsOf({ from, to, amount }: Transfer, found?: ReadonlyMap<string, number>): TransactionStep[] {
   const add = (key: string, by: number): TransactionStep =>
     found === undefined

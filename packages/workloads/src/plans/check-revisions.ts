@@ -4,7 +4,7 @@ import type { RegisterCall } from './register-call.js';
 
 /** One change of one key, as a watch reports it. */
 export interface Change {
-  /** The revision of the change. No run comes near 2^53 revisions. */
+  /** The revision of the change. A number is exact enough, because no run comes near 2^53 revisions. */
   readonly revision: number;
   /** The key that changed. */
   readonly key: string;
@@ -55,7 +55,8 @@ export function checkRevisions(truth: readonly Change[], calls: readonly Revisio
 }
 
 /**
- * Checks that each watch delivered every change once and in order. With `partly`, a watch may have seen only a prefix.
+ * Checks that each watch delivered every change in `truth` once and in order. With `partly`, a watch may have stopped
+ * early, after only the first changes.
  */
 export function checkWatches(
   truth: readonly Change[],
@@ -155,7 +156,7 @@ function* tooOld(calls: readonly RevisionedCall[], changes: Changes): Iterable<s
     if (answer !== undefined) known.push({ ended, revision: Math.max(answer.revision, known.at(-1)?.revision ?? 1) });
   }
   for (const { kind, key, value, began, answer } of calls) {
-    // A write without a response has a revision in the ground truth if it took effect.
+    // A write without a response may still have taken effect. Its revision is then found by its value in `changes`.
     const revision = answer?.revision ?? changes.revisionOf(value);
     if (revision === undefined) continue;
     const before = lastUpTo(known, began, ({ ended }) => ended, false)?.revision ?? 1;

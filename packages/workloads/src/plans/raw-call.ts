@@ -5,7 +5,7 @@ export type RawCall =
   | { readonly kind: 'get'; readonly key: string }
   | { readonly kind: 'put'; readonly key: string; readonly value: string }
   | { readonly kind: 'delete'; readonly key: string }
-  /** Expects the value that the session saw last. */
+  /** Its expected value is the one that the calling session last saw for the key. */
   | { readonly kind: 'compareAndSwap'; readonly key: string; readonly value: string }
   | { readonly kind: 'batchGet'; readonly keys: readonly string[] }
   | { readonly kind: 'batchPut'; readonly pairs: ReadonlyArray<{ readonly key: string; readonly value: string }> }
@@ -75,7 +75,7 @@ function randomKind(random: Random, mix: RawCallMix): RawCall['kind'] {
   return 'get';
 }
 
-/** Picks two to four distinct keys. */
+/** Picks two to four distinct keys, or fewer if 20 tries do not find enough. */
 function randomKeys(random: Random, randomKey: () => string): string[] {
   const picked = new Set<string>();
   const count = 2 + random.below(3);

@@ -94,7 +94,7 @@ export class RawSession {
     }
   }
 
-  /** A scan counts as a read of each key that it covers, at some point during the call. */
+  /** Runs a scan, and records it as a read of each key that it covers, at some point during the call. */
   async #scan(target: RawTarget, { start, end, limit, reverse }: RawCall & { readonly kind: 'scan' }): Promise<string> {
     const { keys, recorder } = this.#parts;
     const mark = recorder.mark();

@@ -11,7 +11,7 @@ import { checkRawHistory } from '../plans/check-raw-history.js';
 import { randomRawCall } from '../plans/raw-call.js';
 import { RawSession } from './raw-session.js';
 
-/** Few enough keys for contention, and enough to keep each key's history checkable. */
+/** Few enough keys to cause contention, but enough to keep each key's history short for the linearizability check. */
 const keyCount = 64;
 const maxClients = 32;
 

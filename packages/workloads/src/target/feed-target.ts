@@ -5,7 +5,7 @@ export interface FeedChange {
   readonly commitTs: bigint;
   /** `undefined` for a deletion. */
   readonly value?: Uint8Array | undefined;
-  /** The value before the write, or `undefined` if there was none or it has been collected. */
+  /** The value before the write, or `undefined` if there was none or garbage collection has removed it. */
   readonly previous: Uint8Array | undefined;
 }
 

@@ -39,7 +39,10 @@ export interface TargetFault {
 export interface TargetFaults {
   /** The names of the available faults. */
   readonly names: readonly string[];
-  /** Chooses a fault's victim and severity at random. `keys` are keys that the workload uses. */
+  /**
+   * Creates the named fault, choosing at random where it strikes (such as a store or region) and how severe it is.
+   * `keys` are keys that the workload uses.
+   */
   draw(name: string, random: Random, mode: KeyMode, keys: readonly Uint8Array[]): TargetFault;
 }
 

@@ -50,7 +50,7 @@ export async function checkTransactions(
   target: TxnTarget,
   { truth: readVersions }: CheckTransactionsOptions = {},
 ): Promise<TransactionsVerdict> {
-  // Read first, which resolves leftover locks and so fixes every outcome.
+  // Read the final state before the stored versions. The read resolves leftover locks, which decides their outcomes.
   const final = await target.snapshot();
   const last = { steps: [] as Transaction['steps'][number][] };
   for (const workload of workloads) last.steps.push(...(await workload.observe(final, true)));

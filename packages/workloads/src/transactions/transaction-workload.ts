@@ -7,7 +7,10 @@ import type { CheckResult } from '../workload/invariant.js';
 export interface PlannedTransaction {
   /** A plain-data description, for traces. */
   readonly plan: object;
-  /** Returns the intended writes as history steps. They are all that the history has if the client crashes. */
+  /**
+   * Returns the intended writes as history steps. They are recorded before the transaction runs, so that the history
+   * has them even if the client crashes.
+   */
   writes(id: string): TransactionStep[];
   /** Performs the reads and writes, and resolves to their steps. With `locks`, it locks the keys that it will write. */
   perform(txn: TransactionBody, id: string, locks: boolean): Promise<TransactionStep[]>;

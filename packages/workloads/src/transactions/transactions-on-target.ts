@@ -12,10 +12,10 @@ import { TransactionSession } from './transaction-session.js';
 import type { SessionStyle } from './transaction-session.js';
 import type { TransactionWorkload } from './transaction-workload.js';
 
-/** The clients contend on purpose, so more of them would only wait. */
+/** The maximum number of clients. They contend for the same keys on purpose, so further clients would only wait. */
 const maxClients = 16;
 
-/** The minimum interval between the auditor's snapshots. */
+/** The pause between the snapshots of the auditor, an extra client that only reads all keys. */
 const auditEveryMs = 50;
 
 /** The maximum attempts of one transaction. Each attempt has its own id. */
@@ -43,8 +43,8 @@ const conflicts: ReadonlySet<string> = new Set([
 const keyExists = 'KEY_EXISTS';
 
 /**
- * Wraps a transactional workload for the registry. It runs clients of every style, and an auditor that repeatedly reads
- * all keys.
+ * Wraps a transactional workload as a `Workload` that the harness can run. Its clients use each combination of
+ * optimistic or pessimistic mode and explicit commit or `runTransaction`. An auditor repeatedly reads all keys.
  */
 export function transactionsOnTarget(
   title: string,

@@ -57,7 +57,7 @@ export interface WorkloadJob {
   readonly keys: readonly Uint8Array[];
 }
 
-/** A workload for one key mode, as listed in the harness's registry. */
+/** A workload for either the raw or the transactional API, as listed in the harness's registry. */
 export interface Workload {
   /** The API that it uses. */
   readonly mode: KeyMode;

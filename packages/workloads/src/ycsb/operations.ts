@@ -73,10 +73,10 @@ export function recordKey(record: number): Uint8Array {
   return Buffer.from(`user${fnv64(record).toString().padStart(19, '0')}`, 'latin1');
 }
 
-/** The smallest value size that can hold a stamp. */
+/** The smallest value size that can hold the stamp, the serial number that makes each value unique. */
 export const minValueBytes = 16;
 
-/** Generates a unique value of `bytes` bytes: the stamp followed by filler. */
+/** Generates a value of `bytes` bytes: the serial number `stamp`, which makes the value unique, followed by filler. */
 export function uniqueValue(stamp: number, bytes: number): Uint8Array {
   const value = Buffer.alloc(bytes, 0x2e);
   value.write(`v${stamp}`, 'latin1');

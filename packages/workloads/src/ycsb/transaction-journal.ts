@@ -4,8 +4,8 @@ import type { TransactionBody, TransactionMode, TxnReads, TxnTarget } from '../t
 import { codeOf, undeterminedCode } from '../target/failure.js';
 
 /**
- * Runs transactions and records their reads, writes, timestamps and reported outcomes. Once it is full, it records only
- * which keys were written, and those keys cannot be checked.
+ * Runs transactions and records their reads, writes, timestamps and reported outcomes. Once it holds `maxSteps` steps,
+ * it records only which keys were written, and those keys cannot be checked.
  */
 export class TransactionJournal {
   readonly #recorder: TransactionRecorder;

@@ -25,7 +25,7 @@ export async function verifyTransactions(
 ): Promise<Invariant[]> {
   const { transactions } = journal;
   const final = await readBack(target, records, transactions.length);
-  // Read the versions after the snapshot, which has resolved the locks that it met.
+  // Read the stored versions only now, because the snapshot read above has resolved any leftover locks.
   const commits = truth === undefined ? undefined : await commitsOf(records, truth);
   const resolved = new Map<string, TransactionTruth>();
   if (commits !== undefined) {

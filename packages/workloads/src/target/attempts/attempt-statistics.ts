@@ -13,7 +13,7 @@ export interface AttemptCounts {
   readonly failures: Readonly<Record<string, number>>;
 }
 
-/** The commands that resolve locks, with and without their prefix. */
+/** The names of the command that resolves locks, with and without the `Kv` prefix. */
 const resolving: ReadonlySet<string> = new Set(['ResolveLock', 'KvResolveLock']);
 
 /** Counters of a TiKV client's attempts, retries and errors, filled in by an interceptor. */

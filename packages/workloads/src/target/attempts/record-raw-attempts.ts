@@ -47,8 +47,9 @@ export interface RecordRawAttemptsOptions {
 /**
  * Creates an interceptor that records every attempt of a raw command as one history entry per key.
  *
- * An attempt without a response has an unknown outcome. One that was rejected or never sent (`sent: false` in its
- * error) has failed. A scan is recorded as reads of the keys that it returned and of those that it skipped.
+ * An attempt without a response has an unknown outcome. An attempt that the store rejected before proposing it, or that
+ * was never sent (`sent: false` in its error), has failed. A scan is recorded as a read of each returned key, and as a
+ * read of nothing for each known key that it skipped.
  */
 export function recordRawAttempts(
   recorder: HistoryRecorder,
@@ -200,7 +201,7 @@ function found(response: RawResponseMessage): Value {
   return response.notFound === true ? null : valueOf(response.value ?? new Uint8Array(0));
 }
 
-/** Column families are separate key spaces; the default one has two names. */
+/** The prefix that keeps column families apart in the history. The default family is named `''` or `default`. */
 function familyPrefix(cf: string | undefined): string {
   return cf === undefined || cf === '' || cf === 'default' ? '' : `${cf}:`;
 }
