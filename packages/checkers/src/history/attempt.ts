@@ -1,9 +1,15 @@
 import type { HistoryEntry, RegisterInput, RegisterOp, RegisterOutput } from './entry.js';
 
-/** The outcome of an attempt: the kind of its completion entry, or `info` if it has none. */
+/**
+ * The outcome of an attempt: `ok` (it succeeded), `fail` (it certainly had no effect) or `info` (unknown). It is the
+ * kind of the attempt's completion entry in the history, or `info` if there is no such entry.
+ */
 export type AttemptOutcome = 'ok' | 'fail' | 'info';
 
-/** An attempt with its invocation and completion joined. The checkers work on this form. */
+/**
+ * An attempt (one request that a client sent), with the history entries of its invocation and completion joined. The
+ * checkers work on this form.
+ */
 export interface Attempt {
   /** The `attempt` number of its entries. */
   readonly id: number;
@@ -21,7 +27,7 @@ export interface Attempt {
   readonly outcome: AttemptOutcome;
   /** The `index` of the invocation. */
   readonly invoked: number;
-  /** The `index` of the completion, or `Infinity` for an open attempt. */
+  /** The `index` of the completion, or `Infinity` for an open attempt, which is one whose outcome is unknown. */
   readonly completed: number;
   /** The time of the invocation in milliseconds. */
   readonly invokedTime: number;

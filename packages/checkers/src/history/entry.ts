@@ -6,7 +6,7 @@ import type { Value } from './value.js';
  * - `invoke`: the request was sent.
  * - `ok`: it succeeded, and its output is known.
  * - `fail`: it certainly had no effect.
- * - `info`: its outcome is unknown. It stays open until the run ends, and may take effect at any later time.
+ * - `info`: its outcome is unknown. The request stays open: it may take effect at any later time, or never.
  *
  * An attempt without a completion entry is open too.
  */

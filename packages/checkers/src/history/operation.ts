@@ -20,8 +20,8 @@ export interface Operation<Input, Output> {
 }
 
 /**
- * A handle that completes an operation in progress. Only the first completion counts. Without one, the operation stays
- * open.
+ * A handle that completes an operation in progress. Only the first completion counts. If neither method is called, the
+ * operation stays open: its outcome is unknown.
  */
 export interface RecordedOperation<Output> {
   /** Records success and its output. */

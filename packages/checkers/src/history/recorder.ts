@@ -2,7 +2,7 @@ import type { Attempt, AttemptOutcome } from './attempt.js';
 import { entriesOf } from './attempt.js';
 import type { HistoryEntry, RegisterInput, RegisterOp, RegisterOutput } from './entry.js';
 
-/** The position in a history at which an attempt was sent. */
+/** The position in a history at which an attempt (one request of a client) was sent. */
 export interface HistoryMark {
   /** The position in the history's total order. */
   readonly index: number;
@@ -11,8 +11,8 @@ export interface HistoryMark {
 }
 
 /**
- * A handle that completes an attempt in progress. Only the first completion counts. Without one, the attempt stays
- * open.
+ * A handle that completes an attempt in progress. Only the first completion counts. If no method is called, the attempt
+ * stays open: its outcome is unknown.
  */
 export interface RecordedAttempt {
   /** Records success and its output. */

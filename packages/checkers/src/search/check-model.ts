@@ -4,8 +4,8 @@ import { searchLinearization } from './linearization-search.js';
 import type { Move, SearchResult, SearchSpace } from './linearization-search.js';
 
 /**
- * The sequential specification of a system. States are immutable values: `step` must not modify one, and may return the
- * same one.
+ * The sequential specification of a system. States are immutable values: `step` must not modify its state argument, but
+ * may return it unchanged.
  */
 export interface Model<State, Input, Output> {
   /** The state before the first operation. */
@@ -161,7 +161,7 @@ class ModelSpace<State, Input, Output> implements SearchSpace<State> {
       .filter((index) => {
         const after = this.#after(state, index);
         if (after === undefined) return false;
-        // An open operation that changes nothing can be skipped.
+        // An operation with an unknown outcome that would change nothing can be skipped.
         return this.#completed(index) !== Infinity || (after !== state && this.keyOf(after) !== this.keyOf(state));
       })
       .sort((a, b) => (this.#completed(a) < this.#completed(b) ? -1 : 1));

@@ -2,8 +2,8 @@ import type { Interval, SearchResult } from './linearization-search.js';
 
 /**
  * Finds the first response that makes a non-linearizable history fail. Every prefix of a linearizable history is
- * linearizable, so bisection works. `decide` checks the history up to an index, and treats later responses as open.
- * Returns `undefined` if `decide` gives up.
+ * linearizable, so bisection works. `decide` checks the history up to an index, and treats operations with later
+ * responses as having an unknown outcome. Returns `undefined` if `decide` returns `unknown`.
  */
 export function firstImpossible<A extends Interval>(
   answered: readonly A[],

@@ -1,7 +1,10 @@
 /** The history indexes of an operation's invocation and response. */
 export interface Interval {
   readonly invoked: number;
-  /** `Infinity` for an open operation, which may take effect at any time after its invocation, or never. */
+  /**
+   * `Infinity` for an open operation: one whose outcome is unknown, and which may take effect at any time after its
+   * invocation, or never.
+   */
   readonly completed: number;
 }
 
@@ -11,7 +14,12 @@ export interface Move<State> {
   readonly state: State;
 }
 
-/** The operations of a search, by index, and their effects. States are immutable values. */
+/**
+ * The operations of a search, by index, and their effects. States are immutable values.
+ *
+ * The `running` operations are the candidates for the next place in the linearization. They are not linearized yet, and
+ * were invoked before the earliest response of any such operation.
+ */
 export interface SearchSpace<State> {
   readonly operations: readonly Interval[];
   readonly initial: State;
@@ -149,7 +157,7 @@ class Search<State> {
     return this.#space.choices(this.#state, running);
   }
 
-  /** Returns the operations that were invoked before the first unexplained response. */
+  /** Returns the operations that are not linearized yet and were invoked before the earliest remaining response. */
   #running(): number[] {
     const running: number[] = [];
     let event = this.#at(this.#next, this.#head);

@@ -36,7 +36,7 @@ export type TransactionStep =
 export interface TransactionInput {
   /** The name by which the data refers to the transaction, as a transfer's record does. */
   readonly id?: string | undefined;
-  /** The planned steps, without the results of reads. For an open transaction, nothing more is known. */
+  /** The planned steps, without the results of reads. If the outcome stays unknown, the history has only these. */
   readonly steps: readonly TransactionStep[];
   /** The locking mode. @default 'optimistic' */
   readonly mode?: 'optimistic' | 'pessimistic' | undefined;

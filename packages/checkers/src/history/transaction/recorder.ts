@@ -14,8 +14,8 @@ export interface TransactionResult {
 }
 
 /**
- * A handle that completes a transaction in progress. Only the first completion counts. Without one, the transaction
- * stays open.
+ * A handle that completes a transaction in progress. Only the first completion counts. If no method is called, the
+ * transaction stays open: its outcome is unknown.
  */
 export interface RecordedTransaction {
   /** The transaction's id in the history. */
@@ -23,8 +23,8 @@ export interface RecordedTransaction {
   /** Records that the transaction committed. */
   ok(result?: TransactionResult): void;
   /**
-   * Records a failure. Call it only if the transaction has not committed and never will. `startTs` allows it to be
-   * looked up later.
+   * Records a failure. Call it only if the transaction has not committed and never will. `startTs` lets a check look
+   * the transaction up in the store later.
    */
   fail(known?: Pick<TransactionResult, 'startTs' | 'steps'>): void;
   /**
@@ -39,7 +39,7 @@ export interface TransactionRecorderOptions {
   /** Returns monotonic time in milliseconds, such as `clock.monotonic()`. */
   readonly time: () => number;
   /**
-   * The maximum number of steps and scanned pairs in memory. Beyond it, `full` is true and nothing more is recorded.
+   * The number of steps, scanned pairs and list elements in memory at which `full` becomes true and `begin` throws.
    * @default 5000000
    */
   readonly maxSteps?: number | undefined;

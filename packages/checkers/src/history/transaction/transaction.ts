@@ -3,7 +3,7 @@ import type { TransactionEntry, TransactionStep } from './entry.js';
 
 /** A transaction with its invocation and completion joined. The checkers work on this form. */
 export interface Transaction {
-  /** The number of its attempt. */
+  /** The `attempt` number that links its invocation and completion entries. */
   readonly attempt: number;
   /** The id from its input, or `T` followed by the attempt number. */
   readonly id: string;
@@ -21,7 +21,7 @@ export interface Transaction {
   readonly commitTs: bigint | undefined;
   /** The `index` of the invocation. */
   readonly invoked: number;
-  /** The `index` of the completion, or `Infinity` for an open transaction. */
+  /** The `index` of the completion, or `Infinity` if the outcome is unknown. */
   readonly completed: number;
   /** The time of the invocation in milliseconds. */
   readonly invokedTime: number;

@@ -21,7 +21,7 @@ export interface BankFinding {
   readonly text: string;
 }
 
-/** Keeps the first findings and counts all. */
+/** Collects invariant violations. It keeps the first `max` findings and counts all of them. */
 export class Findings {
   readonly kept: BankFinding[] = [];
   total = 0;

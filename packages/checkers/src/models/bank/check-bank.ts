@@ -11,7 +11,10 @@ import type { TransferRecord } from './transfer.js';
 export interface BankOptions {
   /** The integer balance of every account before the first transfer. */
   readonly opening: ReadonlyMap<string, number>;
-  /** The balances, and the records by transfer id. Read them in one snapshot after all transactions have completed. */
+  /**
+   * The final balances, and the record that each transfer wrote of itself, by transfer id. Read both in one snapshot
+   * after all transactions have completed.
+   */
   readonly final: {
     readonly balances: ReadonlyMap<string, number>;
     readonly records: Iterable<readonly [id: string, record: TransferRecord]>;

@@ -7,7 +7,7 @@ const { order, own, time, ww, wr, rw } = edgeKinds;
 const writes = order | own | time | ww;
 const withReads = writes | wr;
 
-/** The number of cycles that are tried per component to find a short one. */
+/** The number of cycles that are tried in each strongly connected component, in search of a short one. */
 const triesPerComponent = 32;
 
 /** The common names of these cycles. */
@@ -60,15 +60,18 @@ function withoutPairs(graph: Graph): Graph {
     const component = of[from] ?? -1;
     if (component !== of[to] || (sizes[component] ?? 0) < 2) continue;
     result.edge(2 * from, kind === rw ? 2 * to + 1 : 2 * to, kind, text);
-    // Leaving a helper node is not a dependency, so after an `order` edge the last dependency is still the
-    // anti-dependency.
+    // An `order` edge is not a dependency: it only leaves a helper node, which belongs to no transaction. After an
+    // `order` edge, the last dependency is therefore still the anti-dependency.
     if (kind !== rw) result.edge(2 * from + 1, kind === order ? 2 * to + 1 : 2 * to, kind, text);
   }
   result.freeze();
   return result;
 }
 
-/** One shortest cycle over edges of `kinds` for each component, with at least one edge of kind `through`. */
+/**
+ * Returns a short cycle for each strongly connected component over edges of `kinds`: the shortest of up to
+ * `triesPerComponent` candidates. Each cycle has at least one edge of kind `through`.
+ */
 function shortestCycles(graph: Graph, kinds: number, through: number): Iterable<readonly Edge[]> {
   const { of, sizes } = graph.components(kinds);
   const best = new Map<number, readonly Edge[]>();
@@ -140,7 +143,7 @@ function report(
   });
 }
 
-/** The cycle without helper nodes. */
+/** Converts a cycle of edges to dependencies between transactions, skipping nodes that belong to no transaction. */
 function dependenciesOf(dependencies: DependencyGraph, cycle: readonly Edge[]): Dependency[] {
   const begin = cycle.findIndex(({ from }) => dependencies.ownerOf(from) !== undefined);
   const turned = [...cycle.slice(begin), ...cycle.slice(0, begin)];

@@ -5,7 +5,10 @@ import { name } from './list-reads.js';
 import { Graph, edgeKinds } from './graph.js';
 import type { ListVersions } from './version-orders.js';
 
-/** The committed appends to one list that no read saw, and the helper node that precedes them. */
+/**
+ * The transactions whose committed appends to one list no read saw. `end` is a helper node with an edge to each of
+ * them. A helper node belongs to no transaction, and only reduces the number of edges.
+ */
 interface Unseen {
   readonly end: number;
   readonly writers: ReadonlySet<number>;
@@ -145,8 +148,8 @@ export class DependencyGraph {
   }
 
   /**
-   * Adds edges from each transaction to those that began after it ended. A time-ordered chain of helper nodes keeps
-   * their number linear.
+   * Adds paths from each transaction to the transactions that began after it ended. The paths share a time-ordered
+   * chain of helper nodes, which keeps the number of edges linear.
    */
   #addTimes(
     transactions: readonly Transaction[],

@@ -16,7 +16,8 @@ export interface ListRead {
 }
 
 /**
- * Returns a committed transaction's reads, one for each list and kind of read, and reports internal inconsistencies.
+ * Returns a committed transaction's reads: for each list, at most one snapshot read and one locking read. Reports reads
+ * that contradict the transaction's own appends or earlier reads.
  */
 export function readsOf(transaction: Transaction, anomalies: Anomalies): ListRead[] {
   const appended = new Set<string>();

@@ -17,7 +17,7 @@ export interface Append {
 export interface ListVersions {
   readonly key: string;
   readonly appends: Map<ListElement, Append>;
-  /** The longest state that was read: the order of its appends. */
+  /** The order of the list's appends, which is taken from the longest state that any transaction read. */
   order: readonly ListElement[];
   /** Reads that agree with the order. */
   reads: ListRead[];
@@ -53,7 +53,7 @@ export function versionsOf(lists: Map<string, ListVersions>, key: string): ListV
   return list;
 }
 
-/** Infers the order of a list from the longest read, and reports what no order explains. */
+/** Infers the order of a list from the longest read, and reports the anomalies that its reads show by themselves. */
 export function inferOrder(list: ListVersions, anomalies: Anomalies): void {
   const { key, appends, reads } = list;
   const longest = reads.reduce<ListRead | undefined>(

@@ -9,9 +9,9 @@ import { RegisterVersions } from './register-versions.js';
  * Checks a history of register reads and writes for snapshot isolation, or for the level in `options`.
  *
  * A write that follows a read of the same register in one transaction reveals the order of their values. A register is
- * therefore treated as a list of which only the last element is visible. The result is that of `checkListAppend`, and
- * calls a write an append. The predecessor of a blind write is unknown, which can hide anomalies but never creates one.
- * Scans are not checked.
+ * therefore treated as a list of which only the last element is visible. The result comes from `checkListAppend`, so
+ * its messages call a write an append. The predecessor of a blind write is unknown, which can hide anomalies but never
+ * creates one. Scans are not checked.
  *
  * @throws TypeError if a value is written to a register twice, or a register is deleted
  */

@@ -25,7 +25,8 @@ export interface FinalStateVerdict {
 
 /**
  * Checks that every acknowledged write is in the final state or was overwritten. A key's final value must come from a
- * write after which no other write was both sent and acknowledged. An open write can explain its value at any time.
+ * write after which no other write was both sent and acknowledged. A write with an unknown outcome may take effect at
+ * any time, so its value is always accepted.
  *
  * This is weaker than linearizability, and independent of its search. Read `final` after every call has completed.
  */

@@ -16,13 +16,16 @@ export interface CheckOptions {
 
 /** The shortest evidence that a key's history is not linearizable. */
 export interface Violation {
-  /** The attempt whose response no linearization explains. All earlier responses can be explained. */
+  /**
+   * The attempt (one request of a client) whose response no linearization explains. All earlier responses can be
+   * explained.
+   */
   readonly attempt: Attempt;
   /** The number of responses up to and including that of `attempt`. */
   readonly answered: number;
   /**
-   * A linearization of all earlier responses, with the open attempts that it needs. No longer prefix of the history has
-   * one.
+   * A linearization of all earlier responses, including the attempts of unknown outcome that it needs. No longer prefix
+   * of the history is linearizable.
    */
   readonly longest: readonly Attempt[];
   /** The value after `longest`. */
@@ -41,7 +44,7 @@ export interface KeyVerdict {
   readonly attempts: number;
   /** The number of attempts with an unknown outcome. */
   readonly open: number;
-  /** The algorithm that produced the result. */
+  /** The algorithm that produced the result: Gibbons and Korach's fast test (`zones`), or a backtracking `search`. */
   readonly method: 'zones' | 'search';
   /** The number of states visited. It is 0 if the zones algorithm decided. */
   readonly visited: number;

@@ -3,12 +3,16 @@ import type { Step } from './steps.js';
 import { absent, isReadLike } from './steps.js';
 
 /**
- * The search space of one register. Four rules prune it, and none can change the verdict:
+ * The search space of one register's linearizability check. An operation is running if it is not linearized yet and may
+ * come next in real-time order. A write is open if its outcome is unknown. Four rules prune the search, and none can
+ * change the verdict:
  *
  * - An open write is tried only when a running operation reads its value.
  * - Of running writes with the same effect, only the one that completes first is tried.
  * - A write whose value is never read is placed right before the next write that overwrites the state.
  * - A value that has remaining readers and no remaining writer must not be overwritten.
+ *
+ * The first and third rules are off if `#excludes` is set.
  */
 export class RegisterSpace implements SearchSpace<number> {
   readonly initial = absent;

@@ -2,15 +2,18 @@ import type { Attempt } from '../../history/attempt.js';
 import type { Value } from '../../history/value.js';
 
 /**
- * An attempt reduced to the state that it requires, the state that it excludes, and the state that it writes. States
- * are small integers, and -1 means none. Every register operation has this form.
+ * An attempt (one request of a client) reduced to the register state that it requires, the state that it excludes, and
+ * the state that it writes. States are small integers, and -1 means none. Every register operation has this form.
  */
 export interface Step {
   readonly attempt: Attempt;
   readonly require: number;
   readonly exclude: number;
   readonly write: number;
-  /** An open attempt: it may be linearised at any time after its invocation, or never. */
+  /**
+   * Whether the attempt is open, so that its outcome is unknown. It may be linearized at any time after its invocation,
+   * or never.
+   */
   readonly optional: boolean;
 }
 
@@ -61,7 +64,10 @@ export function isReadLike(step: Step): boolean {
   return step.write === -1 || step.write === step.require;
 }
 
-/** An unreachable state. A self-contradictory response requires it. */
+/**
+ * A state that the register never has. A self-contradictory response is given this as its required state, so that it
+ * fails the check.
+ */
 const impossible = Number.MAX_SAFE_INTEGER;
 
 function stepOf(attempt: Attempt, values: ValueTable, optional: boolean): Step | undefined {

@@ -16,9 +16,9 @@ interface Cluster {
  * Decides linearizability in O(n log n) if there are only plain reads and writes, and every value is written once
  * (Gibbons and Korach, "Testing Shared Memories", 1997). Returns `undefined` for any other history.
  *
- * Each value has a zone between the first response and the last invocation of its operations. If the response comes
- * first, the register must hold the value throughout that forward zone. A linearization exists if no forward zones
- * overlap, and none contains the whole zone of another value.
+ * Each value has a zone: the time between the first response and the last invocation among the operations that write or
+ * read it. If the response comes first, the zone is called forward, and the register must hold the value throughout it.
+ * A linearization exists if no two forward zones overlap, and no forward zone contains the whole zone of another value.
  */
 export function decideByZones(steps: readonly Step[]): 'ok' | 'violation' | undefined {
   const clusters = new Map<number, Cluster>([[absent, { writeCall: -1, firstResponse: -1, lastCall: -1 }]]);

@@ -8,8 +8,8 @@ import { VersionTable } from './version-table.js';
 /** The options of `checkSnapshotReads`. */
 export interface SnapshotReadsOptions {
   /**
-   * The outcomes that clients did not learn, by transaction id. An example is an undetermined transaction that
-   * committed.
+   * Outcomes from a source other than the clients, such as the store, by transaction id. They decide the transactions
+   * whose clients did not learn whether they committed.
    */
   readonly truth?: ReadonlyMap<string, TransactionTruth> | undefined;
   /** The values before the first transaction. @default every key is absent */
@@ -40,7 +40,7 @@ export interface SnapshotReadsVerdict {
  * Checks that every read of a committed transaction returned the data committed by its timestamp.
  *
  * - Snapshot reads (`get`, `scan`) are checked at `startTs`.
- * - A `current` read of a key that the transaction then writes is checked just before `commitTs`.
+ * - A `current` (locking) read of a key that the transaction then writes is checked just before `commitTs`.
  * - A read of the transaction's own write must return that write.
  * - A scan must return exactly the keys that exist in the part it covered, once each and in order.
  *
