@@ -74,8 +74,8 @@ export class Coordinator {
   }
 
   /**
-   * Waits until no member is in the `waiting` state. Rejects, naming the members at fault, if one fails first or the
-   * wait times out.
+   * Waits until no member is in the `waiting` state. If a member fails first or the wait times out, rejects with an
+   * error that names the failed or late members.
    */
   async allReady(options: WaitOptions = {}): Promise<void> {
     const behind = (): string[] => this.#where((state) => state === 'waiting');

@@ -153,16 +153,19 @@ class WorkflowRunner<State extends string, Context> {
       await phase('enter', signal, (all) => handler.enter?.(all));
       next = await phase('execute', signal, (all) => handler.execute(all));
     } catch (error) {
-      // Report the first failure. The trace keeps a second one from `exit`.
+      // Throw the error of `enter` or `execute`. If `exit` fails too, its error appears only in the trace.
       await phase('exit', undefined, (all) => handler.exit?.(all)).catch(() => {});
       throw error;
     }
-    // Cleanup runs even after the run's deadline.
+    // `exit` gets no signal from the run, so that it can clean up even after the run's deadline.
     await phase('exit', undefined, (all) => handler.exit?.(all));
     return next;
   }
 
-  /** Runs one phase. A handler that ignores its signal is abandoned, and the workflow continues without it. */
+  /**
+   * Runs one phase (`enter`, `execute` or `exit`). On a timeout or cancellation, it aborts the handler's signal and
+   * rejects without waiting for the handler to return.
+   */
   async #phase<T>(
     which: Pick<TraceEntry, 'step' | 'state' | 'phase'>,
     ends: AbortSignal | undefined,
