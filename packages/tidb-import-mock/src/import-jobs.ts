@@ -50,7 +50,10 @@ export class ImportJobs {
       throw new ServerError(8258, `Table ${table.shape.name} is in mode Import`);
   }
 
-  /** Starts an import and returns the job's row. Waits for completion unless it is detached. Throws ServerError. */
+  /**
+   * Starts an import and returns the job's row in the format of SHOW IMPORT JOB. Waits for completion unless the
+   * statement has the `detached` option. Throws ServerError.
+   */
   async start(request: ImportRequest, schema: string, table: Table): Promise<ResultSet> {
     const sourceBytes = await sizeOf(request.path);
     // Another import may have started during the await.
@@ -86,7 +89,7 @@ export class ImportJobs {
     return this.#describe([...this.#jobs.values()]);
   }
 
-  /** Returns one job's row. Throws ServerError if the job does not exist. */
+  /** Returns one job's row in the format of SHOW IMPORT JOB. Throws ServerError if the job does not exist. */
   one(id: number): ResultSet {
     return this.#describe([this.#find(id)]);
   }

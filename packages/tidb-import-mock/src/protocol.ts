@@ -31,8 +31,8 @@ export interface ProtocolConnection extends EventEmitter {
   writeEof(): void;
 }
 
-// Capability flags: protocol 4.1, a schema in the handshake, transactions, authentication plugins, long passwords and
-// LOCAL files.
+// Capability flags, in order: LONG_PASSWORD, CONNECT_WITH_DB, LOCAL_FILES, PROTOCOL_41, TRANSACTIONS, SECURE_CONNECTION
+// and PLUGIN_AUTH.
 const capabilities = 0x00000001 | 0x00000008 | 0x00000080 | 0x00000200 | 0x00002000 | 0x00008000 | 0x00080000;
 const utf8mb4 = 45;
 /** COM_RESET_CONNECTION, which pools send before they reuse a connection. */

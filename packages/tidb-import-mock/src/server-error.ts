@@ -9,7 +9,10 @@ export class ServerError extends Error {
   }
 }
 
-/** The error for a feature that the mock lacks. It must never look like a response of TiDB. */
+/**
+ * The error for a feature that the mock lacks. Its message names the mock, so that it cannot be mistaken for a response
+ * of TiDB.
+ */
 export function unsupported(what: string): ServerError {
   return new ServerError(1105, `the TiDB import mock does not support ${what}`);
 }
