@@ -17,7 +17,10 @@ export function flag(syntax: string, help: string, parse?: (text: string) => unk
   });
 }
 
-/** Defines a flag that cannot be repeated. If the last one won, a dump with two prefixes would silently lack the first. */
+/**
+ * Defines a flag that cannot be repeated. If the last occurrence won, a dump with two `--prefix` flags would silently
+ * lack the keys of the first.
+ */
 export function singleFlag(syntax: string, help: string): Option {
   return new Option(syntax, help).argParser((text, previous: string | undefined) => {
     if (previous !== undefined) throw new InvalidArgumentError('The flag is given twice. Run one command for each.');

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The `tikv` program: the process's streams and signals around `runTikvCommand`.
+// The `tikv` program: connects the process's streams and signals to `runTikvCommand`.
 import { fstatSync, writeFileSync } from 'node:fs';
 import { keepExitCodeAfterHangup } from '@tikv-client/runtime';
 import { version } from '../../package.json';
@@ -26,14 +26,14 @@ void runTikvCommand(process.argv.slice(2), {
   signal: interruption.signal,
   version,
 }).then((exitCode) => {
-  // An open stdin, or a stdout whose reader has stalled, would keep the process alive.
+  // Exit explicitly, because an open stdin, or a stdout whose reader has stalled, would keep the process alive.
   process.stderr.write('', () => process.exit(exitCode));
 });
 
 function outputOf(stream: NodeJS.WriteStream & { readonly fd: number }): CommandOutput {
   // Node's stream for a file ignores a short write, so a full disk would truncate the last chunk without an error.
   if (fstatSync(stream.fd, { bigint: true }).isFile()) return { write: (chunk) => writeFileSync(stream.fd, chunk) };
-  // The callback of each write receives the error.
+  // Ignore the event, because the callback of each write receives the same error.
   stream.on('error', () => undefined);
   return {
     isTerminal: stream.isTTY,

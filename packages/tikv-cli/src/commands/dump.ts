@@ -77,8 +77,8 @@ async function findDestination(context: Context, name: string, flags: DumpFlags)
     throw new CommandError('usage', 'stdout is a terminal: redirect it, or name a file');
   }
   const resume = flags.resume === true ? await findResumePoint(context, path) : undefined;
-  // Reject an existing file before setting the hold. With --at, the dump in that file can have the same hold id, and
-  // failing later would remove its hold.
+  // Reject an existing file before setting the hold on garbage collection. With --at, the dump in that file can have
+  // the same hold id, and failing later would remove that dump's hold.
   if (!isPipe && resume === undefined) await assertAbsent(context, path);
   return { path, isPipe, resume };
 }
@@ -121,7 +121,10 @@ function checkSameDump(
   }
 }
 
-/** A resumed dump takes over the hold of its first run. Dumps of one snapshot to different destinations have a hold each. */
+/**
+ * The id of a dump's hold on garbage collection. A resumed dump gets the same id as its first run, and so takes over
+ * that hold. Dumps of one snapshot to different destinations get different ids.
+ */
 function holdId(context: Context, { timestamp, start, end }: DumpHeader, { path, isPipe }: Destination): string {
   const owner = isPipe ? context.randomId() : toJson([resolve(path), [...start], [...end]]);
   return `tikv-dump-${timestamp}-${createHash('sha256').update(owner).digest('hex').substring(0, 8)}`;
@@ -157,7 +160,7 @@ async function writeHeld(
   }
 }
 
-/** Releases the hold of a complete dump, or keeps it for `--hold-for` and returns its name. */
+/** Releases the hold of a complete dump, or keeps the hold for `--hold-for` and returns its name. */
 async function finishHold(
   { call }: Context,
   hold: SnapshotHold | undefined,

@@ -15,7 +15,7 @@ export interface GcFlags {
   readonly allKeyspaces?: boolean;
 }
 
-/** TiDB's minimum for the same setting. */
+/** The lowest `--keep` without `--force`. It is TiDB's minimum for `tidb_gc_life_time`. */
 const minKeepMs = 600_000;
 
 /** Runs one garbage collection of the whole cluster. */

@@ -27,7 +27,7 @@ export interface ScanFlags extends ReadFlags, RangeFlags {
 
 /** A scan that prints to a terminal stops after this many keys, unless it has a limit. */
 export const terminalScanLimit = 100;
-/** A read that finishes within this time writes nothing to PD. */
+/** A read sets a hold on garbage collection only after this time, so that a short read writes nothing to PD. */
 const holdDelayMs = 10_000;
 /** A scan that is forgotten in a pager stops holding back garbage collection after a day, as the client's reads do. */
 const holdLimits = { ttlMs: 600_000, maxAgeMs: 86_400_000 };
@@ -80,7 +80,10 @@ export async function scan(context: Context, flags: ScanFlags): Promise<void> {
   });
 }
 
-/** Runs `use` on raw keys or on a snapshot. It rejects with `TxnAbortedByGcError` unless the snapshot was intact to the end. */
+/**
+ * Runs `use` on raw keys or on a snapshot. It rejects with `TxnAbortedByGcError` if garbage collection passed the
+ * snapshot before `use` finished.
+ */
 async function read<T>(context: Context, { raw, at }: ReadFlags, use: (reader: Reader) => Promise<T>): Promise<T> {
   const { call } = context;
   const client = await context.connect();

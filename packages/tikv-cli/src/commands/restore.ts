@@ -30,7 +30,8 @@ export async function restore(context: Context, name: string, flags: RestoreFlag
       () => ({ file: path, ...summaryOf(position, formats) }),
     );
   }
-  // A pipe can be read only once. Its blocks are still verified before they are written.
+  // A pipe can be read only once, so it gets no separate verification pass. Each of its blocks is still verified before
+  // it is written.
   const canReread = path !== '-' && (await context.files.stat(path)).isFile();
   const verified = canReread ? await verify(context, path, flags) : undefined;
   const { position, target } = await write(context, path, flags, verified);
@@ -109,7 +110,7 @@ async function* entriesOf(context: Context, path: string, { raw }: RestoreFlags)
     throw new CommandError('usage', `${path} is a directory`);
   const source = path === '-' ? context.stdin() : await openSource(context, path);
   try {
-    // Windows PowerShell saves redirected output as UTF-16.
+    // Convert the encoding, because Windows PowerShell saves redirected output as UTF-16.
     for await (const entry of readDump(transcodeToUtf8(source, nameOf(path)), nameOf(path))) {
       if (raw === true && entry.position.header?.data !== 'raw') {
         throw new CommandError('usage', `${nameOf(path)} holds transactional keys. Remove --raw`);

@@ -44,7 +44,7 @@ export async function put(
   }
   const key = formats.parseKey(keyText, 'the key');
   const value = valueText === undefined ? formats.decodeValue(await readStdin(context)) : formats.parseValue(valueText);
-  // An empty stdin usually means that the program before the pipe has failed.
+  // Reject an empty stdin, which usually means that the program before the pipe has failed.
   if (value.length === 0 && flags.stdin === true && flags.raw !== true) {
     throw new CommandError('usage', "the value is empty. To store an empty value, pass '' as the argument");
   }

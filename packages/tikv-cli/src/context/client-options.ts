@@ -6,7 +6,10 @@ export interface ConnectionFlags {
   readonly url?: string;
 }
 
-/** The largest key and value together. It fits in a line of a dump, and is far above TiKV's default limit, so the store decides. */
+/**
+ * The maximum size of a key and its value together. Such a pair fits in a line of a dump. The limit is far above TiKV's
+ * default, so in practice the store decides what is too large.
+ */
 export const maxPairBytes = 64 * 2 ** 20;
 
 /** The client's options from `--url` or `TIKV_URL`. There is no default address: a command must never reach a cluster by accident. */

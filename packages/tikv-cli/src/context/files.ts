@@ -33,7 +33,10 @@ export interface CommandFiles {
     isDirectory(): boolean;
     isFIFO(): boolean;
   }>;
-  /** Opens a file. A directory is opened with `r` to sync it, and `EISDIR` skips that. */
+  /**
+   * Opens a file. The command also opens a directory with `r` to sync it, and skips the sync if that fails with
+   * `EISDIR`.
+   */
   open(path: string, flags: 'r' | 'r+' | 'wx', mode?: number): Promise<CommandFile>;
 }
 

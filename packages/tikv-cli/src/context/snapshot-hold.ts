@@ -8,7 +8,7 @@ const maxRenewalIntervalMs = 60_000;
 
 /** The settings of a `SnapshotHold`. */
 export interface HoldSettings {
-  /** No other running command may have this id, because the first to finish would remove the hold. */
+  /** No other running command may have this id, because the first command to finish would remove the hold of both. */
   readonly id: string;
   readonly timestamp: bigint;
   /** How long the hold outlives a killed command. */
@@ -47,7 +47,10 @@ export class SnapshotHold {
     this.#renewLater();
   }
 
-  /** Sets the hold after a delay and keeps renewing it. A timer does that, because the command can be waiting on a slow pipe. */
+  /**
+   * Sets the hold after a delay and keeps renewing it. Renewals run on a timer, because the command can be waiting on a
+   * slow pipe.
+   */
   startAfter(delayMs: number): void {
     const { clock, print, signal } = this.#context;
     if (this.#isStopped || clock.monotonic() >= this.#renewUntil) return;

@@ -4,7 +4,10 @@ import { maxPairBytes } from '../context/client-options.js';
 import { escapeBytes } from '../format/escape.js';
 import { formatSize } from '../format/quantities.js';
 
-/** A block is one line of a dump, and one step of a restore. It is full at either limit. */
+/**
+ * A block is a group of pairs that forms one line of a dump, and one step of a restore. It is full when it reaches
+ * either of these limits.
+ */
 const blockKeys = 1024;
 const blockBytes = 2 ** 20;
 
@@ -27,7 +30,10 @@ export async function* inBlocks<P extends TxnPair>(pairs: AsyncIterable<P>): Asy
   if (block.length > 0) yield block;
 }
 
-/** Splits a block into transactions, in key order. A large pair gets its own, because it may fit in a Raft entry only alone. */
+/**
+ * Splits a block into transactions, in key order. A large pair gets a separate transaction, because it may fit in a
+ * Raft entry only alone.
+ */
 export function isolateLargePairs(block: readonly TxnPair[]): TxnPair[][] {
   const groups: TxnPair[][] = [[]];
   for (const pair of block) {

@@ -134,7 +134,8 @@ async function syncDirectory(files: CommandFiles, path: string): Promise<void> {
     directory = await files.open(path, 'r');
     await directory.sync();
   } catch (error) {
-    // Windows and some network file systems cannot sync a directory, and a drop folder cannot be opened.
+    // Windows and some network file systems cannot sync a directory, and a directory without read permission cannot be
+    // opened.
     const unsupported = ['EISDIR', 'EPERM', 'EINVAL', 'ENOTSUP', 'EACCES'];
     if (!unsupported.includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
   } finally {

@@ -5,7 +5,10 @@ import { asBuffer, toJson } from '../format/escape.js';
 
 /** Every dump starts with this text, whatever its version. */
 export const magic = '{"format":"tikv-dump","version":';
-/** The version that is written. Readers of version 1 skip empty values, and would restore raw keys as transactional ones. */
+/**
+ * The version that is written. It is not 1, because programs that read only version 1 skip empty values, and would
+ * restore raw keys as transactional keys.
+ */
 const version = 2;
 /** The versions that are read. */
 export const knownVersions: readonly number[] = [1, version];
@@ -201,7 +204,7 @@ function uint64Of(value: unknown, field: string): bigint {
 function bytesOf(value: unknown, field: string): Uint8Array {
   if (typeof value !== 'string') throw invalid(field);
   const bytes = Buffer.from(value, 'base64');
-  // Node skips characters that are not base64.
+  // Encode again to compare, because Node silently skips characters that are not base64.
   if (bytes.toString('base64') !== value) throw invalid(field);
   return bytes;
 }

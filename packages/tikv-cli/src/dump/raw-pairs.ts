@@ -16,7 +16,10 @@ export async function nowSeconds(client: TikvClient, { call }: Context): Promise
   return BigInt(Math.floor(extractPhysical(await client.pd.getTimestamp(call)) / 1000));
 }
 
-/** Scans raw keys with their expiry. TiKV's scans omit it, so that takes a request per key where keys can expire. */
+/**
+ * Scans raw keys with their expiry. TiKV's scans omit the TTL, so on a cluster that supports TTL this takes one extra
+ * request per key.
+ */
 export async function* scanRaw(context: Context, { start, end }: Range): AsyncGenerator<DumpPair, void> {
   const { call, clock } = context;
   const client = await context.connect();

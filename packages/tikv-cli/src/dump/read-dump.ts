@@ -13,7 +13,10 @@ export interface DumpEntry {
 }
 
 const byteOrderMark = Buffer.from('\ufeff');
-/** A header has two keys and little else. The limit rejects a large file of another kind early. */
+/**
+ * The longest header line. A header has only the range's two bounds and a few short fields, so the limit rejects a
+ * large file that is not a dump early.
+ */
 const maxHeaderBytes = 2 ** 20;
 
 /**

@@ -14,7 +14,8 @@ export class RemainingPairs {
   }
 
   /**
-   * Returns the pairs of the dump's next block that the target lacks. Call `assertNoMore` before writing them.
+   * Returns the pairs of the dump's next block that the target lacks. With `allowGaps`, the target may still have later
+   * keys that have not been compared, which `assertNoMore` detects.
    *
    * An interrupted transactional restore leaves exactly the first keys of the dump. An interrupted raw restore can
    * leave gaps, because raw keys expire and their batches are not atomic.

@@ -22,7 +22,10 @@ export interface TargetFlags {
 /** Stores count whole seconds, so a restored key can vanish this much before the expiry that its dump gives. */
 const expiryToleranceSeconds = 2n;
 
-/** The range that a dump is restored to. Without `overwrite`, it is not written until all its data has matched the dump. */
+/**
+ * The key range that a dump is restored to. Without `overwrite`, nothing is written until all existing data in the
+ * range has matched the dump. The exception is a block whose missing raw keys are all about to expire.
+ */
 export class RestoreTarget {
   written = 0;
   /** The number of raw keys that were skipped because they have expired. */

@@ -9,8 +9,9 @@ import { inBlocks } from './blocks.js';
 const maxFruitlessSnapshots = 3;
 
 /**
- * Scans transactional keys for a job that needs no single timestamp, and may outlast the GC life time. Pairs are yielded only
- * once their snapshot is known to have been intact. When garbage collection passes it, the scan continues with a new one.
+ * Scans transactional keys for a job that needs no single timestamp, and may outlast the GC life time. Pairs are
+ * yielded only after a check that garbage collection had not passed their snapshot. If it has, the scan continues with
+ * a new snapshot.
  */
 export async function* scanCurrent(
   context: Context,

@@ -16,7 +16,7 @@ export function describeSource({ header }: DumpPosition, formats: Formats): stri
   return `Source: ${describePlace(header!)}, ${describeRange(header!, formats)}`;
 }
 
-/** The same facts as JSON fields. */
+/** The facts of `describeContents` and `describeSource`, as JSON fields. */
 export function summaryOf({ header, keys, bytes, sha256 }: DumpPosition, formats: Formats): object {
   const { data, clusterId, keyspace, start, end, timestamp } = header!;
   const range = {

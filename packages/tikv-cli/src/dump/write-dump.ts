@@ -18,7 +18,7 @@ export interface Destination {
   readonly resume: ResumePoint | undefined;
 }
 
-/** Writes the records that the destination lacks. `onOpen` is called once it has been opened. */
+/** Writes the records that the destination lacks. `onOpen` is called once the destination has been opened. */
 export async function writeDump(
   context: Context,
   header: DumpHeader,
@@ -65,7 +65,8 @@ async function* blocksOf(context: Context, { data, timestamp, start, end }: Dump
   const client = await context.connect();
   const snapshot = await client.snapshot({ ...call, timestamp, cache: false, notFillCache: true });
   yield* inBlocks(snapshot.scanIterator({ start, end }, call));
-  // Reads notice a moved safe point late. If the hold had lapsed or was ignored, versions may be missing without any error.
+  // Check explicitly, because reads use a cached safe point. If the dump's hold on garbage collection had lapsed or was
+  // ignored, versions may be missing without any error.
   await client.admin.checkHistory(timestamp, call);
 }
 

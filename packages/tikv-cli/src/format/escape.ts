@@ -2,7 +2,8 @@ import { isUtf8 } from 'node:buffer';
 
 /**
  * Characters that a terminal acts on or hides: controls, format characters such as bidirectional overrides, and line
- * separators. U+FFFD is included because an argument cannot contain it.
+ * separators. U+FFFD is included because the command rejects it in arguments, so only its escaped form can be passed
+ * back.
  */
 const unsafe = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\ufffd]/gu;
 const byteEscapes = Array.from({ length: 256 }, (_, byte) => `\\x${byte.toString(16).padStart(2, '0')}`);

@@ -97,12 +97,18 @@ function parseTuple(text: string, what: string): { key: Uint8Array; isTuple: boo
   }
 }
 
-/** Node replaces the bytes of an argument that are not UTF-8, so the original is lost. A lone surrogate has no bytes. */
+/**
+ * Rejects an argument that was not valid UTF-8. Node replaces such bytes with U+FFFD, so the original is lost. It also
+ * rejects a lone surrogate, which has no UTF-8 encoding.
+ */
 function checkDecoded(text: string, what: string, advice: string): void {
   if (/[\ufffd\p{Cs}]/u.test(text)) throw new CommandError('usage', `${what} has bytes that are not UTF-8. ${advice}`);
 }
 
-/** Node's decoders skip or stop at bad characters without an error. White space, as in wrapped output, is allowed. */
+/**
+ * Decodes and validates hex or base64, because Node's decoders skip or stop at bad characters without an error. White
+ * space, as in wrapped output, is allowed.
+ */
 function decode(text: string, format: 'hex' | 'base64', what: string): Uint8Array {
   const digits = text.replace(/\s/g, '');
   const bytes = Buffer.from(digits, format);

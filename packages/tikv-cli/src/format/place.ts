@@ -14,7 +14,10 @@ export function placeOf({ clusterId, keyspace }: TikvClient): Place {
   return { clusterId, keyspace: keyspace?.name ?? null };
 }
 
-/** Names a place. A URL without a keyspace selects `DEFAULT`, which is easy to overlook. */
+/**
+ * Names a cluster and keyspace. The keyspace is shown because a URL without one selects `DEFAULT`, which is easy to
+ * overlook.
+ */
 export function describePlace({ clusterId, keyspace }: Place): string {
   return `cluster ${clusterId}${keyspace === null ? '' : `, keyspace ${escapeBytes(Buffer.from(keyspace))}`}`;
 }

@@ -23,7 +23,10 @@ interface KeyParser {
 const open = new Uint8Array(0);
 export const allKeys: Range = { start: open, end: open };
 
-/** The range that the flags select, or undefined if there are none. An empty flag is an error: it is usually an unset variable. */
+/**
+ * The range that the flags select, or undefined if no range flag is given. An empty flag value is an error, because it
+ * usually comes from an unset shell variable.
+ */
 export function parseRange({ prefix, start, end, all }: RangeFlags, formats: KeyParser): Range | undefined {
   if (all === true) return allKeys;
   if (prefix !== undefined) return formats.parsePrefix(prefix);
