@@ -39,8 +39,8 @@ export interface PdClientOptions {
   /** Maximum timestamp requests in flight, per stream. 1 to 1,024. @default 64 */
   readonly maxTsoBatchesInFlight?: number | undefined;
   /**
-   * Maximum calls waiting for a timestamp, per stream. Further calls fail with `PdError`. 1 to 1,000,000. @default
-   * 100,000
+   * Maximum calls waiting for a timestamp, per stream. Further calls fail with `PdError`. 1 to 1,000,000.
+   * @default 100,000
    */
   readonly maxTsoQueue?: number | undefined;
   /** Concurrent timestamp streams. More help when the round trip to PD is long. 1 to 16. @default 1 */

@@ -26,8 +26,8 @@ export interface GarbageCollectorOptions {
   /** The time limit of one round, not counting `graceMs`. @default 3600000 */
   readonly roundTimeoutMs?: number | undefined;
   /**
-   * Also advances the safe points of other keyspaces with keyspace-level GC, as in `admin.collectGarbage`. @default
-   * false
+   * Also advances the safe points of other keyspaces with keyspace-level GC, as in `admin.collectGarbage`.
+   * @default false
    */
   readonly allKeyspaces?: boolean | undefined;
   /** Collects on a cluster that TiDB has used, as long as no TiDB server is running. @default false */
