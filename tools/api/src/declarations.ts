@@ -11,7 +11,10 @@ const options: ts.CompilerOptions = {
   skipLibCheck: true,
 };
 
-/** Generated declarations of kvproto and etcd-proto. They have a compact list instead of a place in the reports. */
+/**
+ * Whether a file holds generated declarations of kvproto or etcd-proto. The type reports omit these declarations, and
+ * `api/protobuf.txt` lists them compactly.
+ */
 export function isGeneratedProtobuf(file: string): boolean {
   return /\/(kvproto|etcd-proto)\/dist\/types\/gen\//.test(file);
 }

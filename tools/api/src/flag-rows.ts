@@ -38,7 +38,10 @@ export async function flagRows(): Promise<Row[]> {
   ];
 }
 
-/** The programs build their Commander definition inside the function that parses, so it is captured as it is used. */
+/**
+ * Captures a program's Commander definition by intercepting `Command.parse`. The programs build the definition inside
+ * their parse function and do not export it.
+ */
 async function commandOf(parse: () => unknown): Promise<Command> {
   const original = Object.getOwnPropertyDescriptor(Command.prototype, 'parse')!;
   const captured: Command[] = [];
@@ -133,7 +136,10 @@ function sharedServerRows(command: string): Row[] {
   ];
 }
 
-/** A parser that accepts one of these takes free text, a number or a quantity. */
+/**
+ * Probe values. A parser that accepts any of them takes free text, a number or a quantity, so it has no enumerated
+ * values.
+ */
 const openValues = ['not-a-choice', '7', '700', '70000', '0.7', '7s', '7m', 'host:7', 'http://localhost:7', 'true'];
 
 /** The enumerated values of a flag: the words of its help and of its error message that its parser accepts. */

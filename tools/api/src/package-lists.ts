@@ -20,7 +20,10 @@ export function manifestRows(root: string): Row[] {
     ]);
 }
 
-/** What each entry point exports at run time. A type report looks the same if a class is exported only as a type. */
+/**
+ * What each entry point exports at run time. A type report cannot show this: it looks the same if a class is exported
+ * only as a type.
+ */
 export async function valueRows(entries: readonly EntryPoint[]): Promise<Row[]> {
   const rows: Row[] = [];
   for (const { specifier, module } of entries) {

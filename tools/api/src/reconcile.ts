@@ -5,7 +5,7 @@ import type { EntryPoint } from './entry-points.js';
 import { listRemovals } from './name-list.js';
 import { typeRemovals } from './type-removals.js';
 
-/** A freshly generated report. A type report has its entry point, and a list has none. */
+/** A freshly generated API report: either the types of one entry point, or a list of names, which has no `entry`. */
 export interface Report {
   readonly file: string;
   readonly text: string;
@@ -15,8 +15,8 @@ export interface Report {
 const approvalsFile = 'removed.json';
 
 /**
- * Compares generated reports with those in `folder`, and returns the problems. With `write`, it replaces the stale
- * reports, unless that would drop something that `removed.json` does not list. Then it writes nothing.
+ * Compares generated reports with the reports stored in `folder`, and returns the problems. With `write`, it replaces
+ * the stale reports. If that would remove part of the API that `removed.json` does not list, it writes nothing.
  */
 export function reconcile(folder: string, reports: readonly Report[], { write }: { write: boolean }): string[] {
   const stored = readReports(folder);
@@ -53,14 +53,17 @@ function readReports(folder: string): Map<string, string> {
   return new Map(files.map((file) => [file, readFileSync(join(folder, file), 'utf8')]));
 }
 
-/** Deleting a report and generating it again must not hide a removal. */
+/**
+ * A report as of the last commit. It replaces a missing file, so that deleting and regenerating a report cannot hide a
+ * removal.
+ */
 function committedText(folder: string, file: string): string | undefined {
   const options = { cwd: join(folder, '..'), encoding: 'utf8', maxBuffer: 2 ** 26 } as const;
   const { status, stdout } = spawnSync('git', ['show', `HEAD:./api/${file}`], options);
   return status === 0 ? stdout : undefined;
 }
 
-/** The removals that have a reason. */
+/** The API removals for which `removed.json` gives a reason. */
 function readApprovals(folder: string): Set<string> {
   const file = join(folder, approvalsFile);
   const reasons = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Record<string, unknown>) : {};

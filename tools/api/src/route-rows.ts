@@ -39,7 +39,10 @@ async function pdRows(): Promise<Row[]> {
   return rows;
 }
 
-/** Without a cluster, the handler responds with 503 to the routes that it has, and runs none of them. */
+/**
+ * Finds the admin routes by trying candidates. Without a cluster, the handler responds with 503 to the routes that it
+ * has, and runs none of them.
+ */
 async function adminRows(): Promise<Row[]> {
   const handle = createAdminApi(() => undefined);
   const rows: Row[] = [];
@@ -53,7 +56,10 @@ async function adminRows(): Promise<Row[]> {
   return rows;
 }
 
-/** The handler gets an empty store, so a route that it has may throw. Only other paths get "path not found". */
+/**
+ * Finds the status port's routes by trying candidates. The handler gets an empty object as its store, so an existing
+ * route may throw. Only unknown paths get "path not found".
+ */
 async function storeRows(): Promise<Row[]> {
   const handle = statusHandler({} as Store, 1, false);
   const isServed = async (method: string, url: string): Promise<boolean> => {
@@ -96,7 +102,10 @@ async function etcdClientRows(server: string, endpoint: string): Promise<Row[]> 
   ];
 }
 
-/** These routes have no table. A server on loopback is asked for every path that the handlers' sources mention. */
+/**
+ * Finds the health and status routes, which have no table, by requesting every path that the handlers' sources mention
+ * from a server on loopback.
+ */
 async function etcdStatusRows(server: string, endpoint: string): Promise<Row[]> {
   const words = ['health-endpoints', 'client-http'].flatMap((name) => wordsIn(`etcd-server/src/member/${name}.ts`));
   const names = [...new Set(words)].filter((word) => /^\/?[a-z][a-z_/]*$/.test(word));

@@ -13,7 +13,10 @@ function nodesOf(file: string): ts.Node[] {
   return nodes;
 }
 
-/** The string literals and identifiers of a file under `packages/`. Callers offer them to the real parser or router. */
+/**
+ * The string literals and identifiers of a file under `packages/`. Callers try them on the real parser or router, to
+ * see which it accepts.
+ */
 export function wordsIn(file: string): string[] {
   return [
     ...new Set(

@@ -9,7 +9,9 @@ export interface ChangedReport {
   readonly after: string;
 }
 
-/** Lists what the earlier reports offer and the later ones do not, as `SPECIFIER Export.member.member`. */
+/**
+ * Lists the API that is in the earlier reports and missing from the later reports, as `SPECIFIER Export.member.member`.
+ */
 export function typeRemovals(changes: readonly ChangedReport[]): string[] {
   if (changes.length === 0) return [];
   // Reports are placed in their package, where their imports resolve.
@@ -28,7 +30,7 @@ export function typeRemovals(changes: readonly ChangedReport[]): string[] {
   });
 }
 
-/** Generic methods can return ever larger instantiations of their own type. */
+/** Limits the walk, because generic methods can return ever larger instantiations of their own type. */
 const maxDepth = 12;
 
 /** `undefined` is left out: a member that becomes required on a result is not a removal. */
@@ -37,7 +39,8 @@ const primitives =
 
 /**
  * Walks two versions of a module in step, by structure and not by name. Renaming a type that is not exported, or moving
- * a member to a base type, is therefore not a removal. The walk is breadth first, so a removal has its shortest path.
+ * a member to a base type, is therefore not a removal. The walk is breadth first, so each removal is reported by its
+ * shortest path.
  */
 class Comparison {
   readonly #checker: ts.TypeChecker;
@@ -68,7 +71,8 @@ class Comparison {
       const path = prefix + name;
       const newSymbol = after.get(name);
       const meanings = [ts.SymbolFlags.Type, ts.SymbolFlags.Value].filter((meaning) => oldSymbol.flags & meaning);
-      // The target of a re-export is guarded by its own report, and may no longer resolve.
+      // The target of a re-export is checked in its own package's report, and the old report's import of it may no
+      // longer resolve.
       const isResolved = !checker.isUnknownSymbol(oldSymbol);
       if (newSymbol === undefined || (isResolved && meanings.some((meaning) => !(newSymbol.flags & meaning)))) {
         this.#removed.add(path);
@@ -205,7 +209,10 @@ class Comparison {
     }
   }
 
-  /** An overload may be added in any position. The old signature lives on in the one whose parameters share the most members with it. */
+  /**
+   * Finds the overload that replaces an old signature: the one whose parameters share the most members with it.
+   * Positions cannot be compared, because an overload may be added anywhere.
+   */
   #closestOverload(signature: ts.Signature, overloads: readonly ts.Signature[]): ts.Signature | undefined {
     const membersOf = ({ parameters }: ts.Signature): string[] =>
       parameters.flatMap((parameter, position) =>

@@ -46,7 +46,7 @@ export function generate(protoFolder: string, described: boolean): Map<string, s
     const files = new Map<string, string>();
     for (const name of readdirSync(out).toSorted())
       files.set(name, rewrite(name, readFileSync(join(out, name), 'utf8')));
-    // Drop files that define only a service and no messages. Its paths are in the method tables.
+    // Drop files that define only a service and no messages. The service's paths are in the method tables.
     for (const [name, text] of files) if (!text.includes('export ')) files.delete(name);
     if (described) {
       const built = join(scratch, 'files.json');

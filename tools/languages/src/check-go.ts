@@ -7,7 +7,8 @@ import { runTool } from './run-tool.js';
  */
 export function checkGo(root: string, files: readonly string[], exempt: ReadonlySet<string>): string[] {
   return [...new Set(files.map((file) => posix.dirname(file)))].flatMap((folder) => {
-    // With the settings that build the peers, both share Go's build cache.
+    // Use the settings with which `tools/peers` builds its Go programs, so that vetting and building share Go's build
+    // cache.
     const { ok, stderr } = runTool('go', ['vet', '-trimpath', '.'], join(root, folder), { CGO_ENABLED: '0' });
     if (ok) return [];
     const lines = stderr.split(/\r?\n/).filter((line) => !/^($|#|\s|go: downloading)/.test(line));

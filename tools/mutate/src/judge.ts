@@ -10,13 +10,14 @@ import type { Judged, Plan, TestEvent, Verdict } from './plan.js';
 /** A mutant counts as hanging if the tests report no event for this long. */
 const silenceMs = 60_000;
 /**
- * The CPU budget of one test. It is low in the first pass, and higher once the quick tests have detected most mutants.
+ * The CPU budget for running one test under all its mutants. It is low in the first pass. The second pass runs the
+ * tests that exceeded it, with a higher budget, once the quick tests have detected most mutants.
  */
 const longestCpuMs = { first: 5000, second: 20_000 };
 
 export interface Judgement {
   readonly judged: readonly Judged[];
-  /** Tests that fail without an active mutant, possibly only after running under some. */
+  /** Tests that fail without an active mutant, possibly because an earlier run under a mutant left bad state behind. */
   readonly spoilt: readonly string[];
 }
 

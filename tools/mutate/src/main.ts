@@ -1,4 +1,4 @@
-// Mutates the pure cores, one mutant at a time, and reports those that no test detects:
+// Mutates the packages' decision logic, one mutant at a time, and reports the mutants that no test detects:
 // `npm run mutate [PACKAGE [FILE…]]`.
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';

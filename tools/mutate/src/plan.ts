@@ -23,7 +23,8 @@ export type TestEvent =
   | { readonly kind: 'noticed'; readonly mutant: string; readonly test: string }
   /**
    * The test has completed. `covered` lists the mutants whose code it executed. `spoilt` means that it now fails
-   * without a mutant. `leftOut` means that it ran under no mutant, because the undetected ones would take too long.
+   * without a mutant. `leftOut` means that it ran under no mutant, because running it under all undetected mutants
+   * would take too long.
    */
   | {
       readonly kind: 'ended';

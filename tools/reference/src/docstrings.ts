@@ -38,14 +38,17 @@ export class Docstrings {
     return findDeprecations(this.#checker, this.#exports);
   }
 
-  /** The exports of `specifiers` without a docstring, each as `file:line name`. A `@deprecated` tag counts as one. */
+  /**
+   * The exports of `specifiers` without a docstring, each as `file:line name`. A `@deprecated` tag counts as a
+   * docstring.
+   */
   undocumented(specifiers: readonly string[]): string[] {
     const symbols = new Set(specifiers.flatMap((specifier) => [...(this.#exports.get(specifier)?.values() ?? [])]));
     return [...symbols].flatMap((symbol) => {
       const declaration = symbol.declarations?.[0];
       if (declaration === undefined || this.#description(symbol) !== '' || this.#tag(symbol, 'deprecated')) return [];
       const file = declaration.getSourceFile();
-      // Generated code and namespaces have nowhere to put one.
+      // Generated code and namespaces have no place for a docstring.
       if (ts.isSourceFile(declaration) || /\/(gen|node_modules)\//.test(file.fileName)) return [];
       return [`${file.fileName}:${file.getLineAndCharacterOfPosition(declaration.getStart()).line + 1} ${symbol.name}`];
     });

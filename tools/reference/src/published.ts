@@ -16,7 +16,7 @@ interface Manifest {
   readonly exports?: Readonly<Record<string, string | { readonly source?: string }>>;
 }
 
-/** These export code that is generated from `.proto` files, which are their documentation. */
+/** These packages export code that is generated from `.proto` files. Those files are their documentation. */
 const protobufPackages = new Set(['@tikv-client/kvproto', '@tikv-client/etcd-proto']);
 
 /** The entry points that the API reference covers. */

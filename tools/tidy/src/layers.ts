@@ -2,13 +2,13 @@
 export interface Layer {
   readonly layer: 'base' | 'client' | 'server' | 'service' | 'testing';
   readonly mayImport: readonly string[];
-  /** In tests only: through devDependencies, from test files. */
+  /** Packages that only test files may import, through devDependencies. */
   readonly testsMayImport?: readonly string[];
-  /** Optional peers, loaded by name (`await import(…)`) when somebody asks for them. */
+  /** Optional peer dependencies, which may be loaded only on demand, with `await import(…)`. */
   readonly mayLoad?: readonly string[];
 }
 
-/** "base" in the table of layers. */
+/** The base packages that all client packages and several server packages may import. */
 const base = ['runtime', 'errors', 'codec', 'interceptor', 'latch', 'backoff'] as const;
 const testing = ['checkers', 'simulator'] as const;
 
@@ -16,7 +16,7 @@ function client(...mayImport: string[]): Layer {
   return { layer: 'client', mayImport: [...base, ...mayImport], testsMayImport: testing };
 }
 
-/** The layering table. A package that is not here may not exist. */
+/** The layering table. Every package must have a row here. */
 export const layers: Readonly<Record<string, Layer>> = {
   runtime: { layer: 'base', mayImport: [] },
   wire: { layer: 'base', mayImport: [] },

@@ -1,4 +1,5 @@
-// All rules over the repository; with `--folders PACKAGE…`, the folders.json that the imports of those packages allow.
+// Checks the repository against all rules. With `--folders PACKAGE…`, prints a folders.json that matches each package's
+// current imports instead.
 import { resolve } from 'node:path';
 import { readRepository } from './repository.js';
 import { suggestFloors } from './suggest-floors.js';

@@ -24,12 +24,12 @@ export interface Manifest {
 export interface Member {
   /** Its folder, as `packages/codec`. */
   readonly folder: string;
-  /** Its folder under `packages/`; undefined for the free folders. */
+  /** Its folder name under `packages/`. Undefined for the other members: the tools, `e2e` and `examples`. */
   readonly packageName: string | undefined;
   readonly manifest: Manifest;
 }
 
-/** The repository as data, so that tests can make one up. */
+/** The repository as data, so that tests can construct a fake repository. */
 export interface Repository {
   readonly members: readonly Member[];
   /** Text files by path from the root, with `/`. */
@@ -53,7 +53,7 @@ export function readRepository(root: string): Repository {
   return repositoryOf(files);
 }
 
-/** Finds the members among the files. */
+/** Builds a `Repository` from its files, finding the workspace members by their `package.json`. */
 export function repositoryOf(files: ReadonlyMap<string, string>): Repository {
   const members: Member[] = [];
   for (const [path, text] of files) {
@@ -74,12 +74,12 @@ export function isSource(path: string): boolean {
   return /\.[cm]?tsx?$/.test(path) && !path.endsWith('.d.ts');
 }
 
-/** Written by the code generator. */
+/** Whether the code generator wrote the file. */
 export function isGenerated(path: string): boolean {
   return /^packages\/[^/]+\/src\/gen\//.test(path);
 }
 
-/** Tests, and what only tests use. */
+/** Whether the file is a test or a test helper. */
 export function isTest(path: string): boolean {
   return /\.test\.tsx?$/.test(path) || /^packages\/[^/]+\/test\//.test(path) || path.startsWith('e2e/');
 }

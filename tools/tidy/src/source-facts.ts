@@ -3,7 +3,7 @@ import ts from 'typescript';
 export interface ImportFact {
   readonly specifier: string;
   readonly line: number;
-  /** `await import(…)`: nothing is loaded before it is asked for. */
+  /** Whether it is a dynamic `import(…)`, which loads the module only when it runs. */
   readonly lazy: boolean;
 }
 
@@ -67,14 +67,17 @@ export function commentsOf(source: Source): { readonly text: string; readonly li
   return [...seen].map(([position, comment]) => ({ text: comment, line: lineAt(source, position) }));
 }
 
-/** Resolves a relative import of TypeScript sources, which name their output (`./x.js`), to a path of the repository. */
+/**
+ * Resolves a relative import to a path in the repository. TypeScript sources import each other by their output names
+ * (`./x.js`).
+ */
 export function resolveRelative(from: string, specifier: string, has: (path: string) => boolean): string | undefined {
   const joined = normalise(`${from.slice(0, from.lastIndexOf('/') + 1)}${specifier.replace(/\?.*$/, '')}`);
   const bare = joined.replace(/\.[cm]?js$/, '');
   return [joined, `${bare}.ts`, `${bare}.tsx`, `${joined}/index.ts`].find(has);
 }
 
-/** Resolves `.` and `..`; what climbs above the root keeps its `..`. */
+/** Resolves `.` and `..`. A path that leads above the root keeps its leading `..`. */
 export function normalise(path: string): string {
   const names: string[] = [];
   for (const name of path.split('/')) {

@@ -4,7 +4,10 @@ import { cyclesOf } from './rules/cycles.js';
 import { rootOf } from './rules/floors.js';
 import { importsOf, parse, resolveRelative } from './source-facts.js';
 
-/** The `folders.json` that a package's imports allow today, or the loops that keep it from having one. */
+/**
+ * Returns a `folders.json` that matches a package's current imports, or the import cycles between its folders that make
+ * one impossible.
+ */
 export function suggestFloors(repository: Repository, member: Member): string {
   const root = rootOf(repository, member);
   const paths = [...repository.files.keys()].filter(
@@ -28,7 +31,7 @@ export function suggestFloors(repository: Repository, member: Member): string {
   for (const left = new Map(graph); left.size > 0;) {
     const free = [...left.keys()].filter((entry) => ![...left.values()].some((targets) => targets.has(entry))).sort();
     for (const entry of free) left.delete(entry);
-    // Files of `src` itself are on top by themselves.
+    // Files directly in `src` are on the top level by default, so they need no entry there.
     const listed = free.filter((entry) => rows.length > 0 || !entry.endsWith('.ts'));
     if (listed.length > 0) rows.push(listed.length === 1 ? (listed[0] ?? '') : listed);
   }

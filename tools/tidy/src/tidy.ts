@@ -10,7 +10,7 @@ import { checkStructure } from './rules/structure.js';
 import { checkText } from './rules/text.js';
 import { parse } from './source-facts.js';
 
-/** All rules over a repository, findings in the order of their places. */
+/** Checks a repository against all rules. Returns the findings sorted by file and line. */
 export function tidy(repository: Repository): Problem[] {
   const inMembers = /^(packages|tools|e2e|examples)\//;
   const sources = [...repository.files]
@@ -29,7 +29,7 @@ export function tidy(repository: Repository): Problem[] {
   return problems.sort((a, b) => (a.file < b.file ? -1 : a.file > b.file ? 1 : (a.line ?? 0) - (b.line ?? 0)));
 }
 
-/** One line per finding, as editors understand it. */
+/** Formats a finding as `file:line: message [rule]`, which editors can follow. */
 export function formatProblem({ rule, file, line, message }: Problem): string {
   return `${file}${line === undefined ? '' : `:${line}`}: ${message} [${rule}]`;
 }

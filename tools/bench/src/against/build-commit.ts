@@ -19,8 +19,8 @@ export function resolveCommit(name: string): string {
 }
 
 /**
- * Builds a commit in the user's cache directory, once, and returns its root. Its benchmarks are replaced with the current
- * ones, so that both commits are measured in the same way.
+ * Builds a commit in the user's cache directory, once, and returns its root. The commit's benchmarks are replaced with
+ * this checkout's, so that both commits are measured in the same way.
  */
 export function buildCommit(commit: string): string {
   const tree = join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'tikv-toolkit', 'bench', commit);

@@ -12,7 +12,10 @@ const tenfold: FeedSize = {
   changes: usual.changes * 10,
   commitsPerSecond: usual.commitsPerSecond * 10,
 };
-/** The store resolves once a second, so a shorter measurement has too few batches. */
+/**
+ * The store sends a resolved timestamp once a second, and the feed delivers a batch for each. A shorter measurement
+ * would have too few batches.
+ */
 const minDelaySeconds = 5;
 const mebibyte = 1024 * 1024;
 
@@ -53,7 +56,10 @@ export async function changeFeed({ seconds }: Settings): Promise<void> {
   say(`ten times the changes need ${ratio(large.stalledBytes, small.stalledBytes)} the memory in a stalled feed`);
 }
 
-/** One store, because the age of a batch's timestamp would otherwise include the offset between the stores' timers. */
+/**
+ * Measures on a cluster of one store. With several, the age of a batch's timestamp would include the offset between the
+ * stores' timers.
+ */
 async function measure({ keys, changes, commitsPerSecond }: FeedSize, seconds: number): Promise<FeedFigures> {
   const cluster = await startCluster(1, 1);
   try {

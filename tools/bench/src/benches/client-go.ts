@@ -22,7 +22,10 @@ interface Comparison {
   readonly otherProtocols?: { readonly ours: string; readonly theirs: string };
   /** Whether each call reads 100 keys, so that the warm-up needs fewer calls. */
   readonly readsMany?: boolean;
-  /** Callers compete for locks. Measured at 64 in flight if that is among the settings; the goals are throughput and p99. */
+  /**
+   * Whether callers compete for locks. Such an operation is measured only at 64 in flight if the settings include 64,
+   * and its goals are for throughput and p99.
+   */
   readonly contended?: boolean;
 }
 

@@ -23,12 +23,12 @@ export function pdOf(cluster: ServerProcess): string[] {
   return (JSON.parse(cluster.firstLine) as { pd: string[] }).pd;
 }
 
-/** Keys next to each other, in one region. */
+/** Writes `recordCount` adjacent raw keys, which lie in one region. */
 export async function fillRaw(pd: readonly string[], length = valueBytes): Promise<void> {
   await fillRawKeys(pd, rawKey, length);
 }
 
-/** Keys in all regions. */
+/** Writes `recordCount` raw keys that are spread over all regions. */
 export async function fillRawAnywhere(pd: readonly string[], length = valueBytes): Promise<void> {
   await fillRawKeys(pd, txnKey, length);
 }

@@ -9,8 +9,8 @@ const requestBytes = 66;
 const responseBytes = 100;
 
 /**
- * Measures unary calls with four clients (our HTTP/2, grpc-js, `node:http2` and grpc-go) against three servers (all but
- * `node:http2`).
+ * Measures unary calls with four clients (our HTTP/2, grpc-js, `node:http2` and grpc-go) and three servers (all but
+ * `node:http2`), in the combinations that `pairs` lists.
  */
 export async function grpc({ seconds, rounds, inFlights }: Settings): Promise<void> {
   const go = buildGo('go-grpc');

@@ -1,4 +1,4 @@
-// Measures a change feed at one size, and prints `FeedFigures`. It starts the writers on the server's core.
+// Measures a change feed at one size, and prints `FeedFigures`. It starts the writers on the server's CPU core.
 // Arguments: `KEYS CHANGES COMMITS_PER_SECOND SECONDS PD`. Needs `--expose-gc`.
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
@@ -12,7 +12,10 @@ import { feedKey } from './keys.js';
 const range = { prefix: 'watch/' };
 const regions = 4;
 const warmUpChanges = 20_000;
-/** Large transactions write quickly. All that are open at once must fit in the buffer of the stalled feed. */
+/**
+ * Large transactions make the bulk writes fast. The transactions that are open at once must together fit in the buffer
+ * of the feed that `measureStall` leaves unread.
+ */
 const bulkKeysPerTransaction = 100;
 const logicalBits = 18n;
 
@@ -64,7 +67,7 @@ async function measureStall(): Promise<number> {
   const before = retainedBytes();
   await write('bulk', changes, bulkKeysPerTransaction);
   const grown = retainedBytes() - before;
-  // A feed that has failed holds no memory, and throws its error here.
+  // A feed that has failed holds no memory, which would falsify the result. Reading from it throws its error.
   await feed[Symbol.asyncIterator]().next();
   return grown;
 }

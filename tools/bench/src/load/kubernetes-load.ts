@@ -1,4 +1,4 @@
-// Runs the rows of a `KubernetesPlan`, which is its argument, and prints their figures as one line of JSON.
+// Runs the operations of the `KubernetesPlan` in its argument, and prints their figures as one line of JSON.
 import type { KubernetesFigures, KubernetesPlan } from '../measure/kubernetes-plan.js';
 import { EtcdCalls } from './kubernetes/etcd-calls.js';
 import { burst, events } from './kubernetes/fan-out.js';
@@ -11,7 +11,7 @@ for (const operation of plan.operations) {
   try {
     figures[operation] = await { mix, events, burst }[operation](calls, plan);
   } catch (error) {
-    // An overloaded server can fail one row, and still run the next.
+    // An overloaded server can fail one operation, and still run the next.
     process.stderr.write(`${operation} could not be measured: ${String(error)}\n`);
   }
   calls.close();

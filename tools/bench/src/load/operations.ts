@@ -82,7 +82,7 @@ export const operations: Readonly<Record<string, (client: TikvClient, load: Load
     'contention-2pc': (client, load) => contention(client, load, twoPhases),
   };
 
-/** Each worker cycles through its own keys, so that workers never meet each other's locks. */
+/** Each worker cycles through its own keys, so that workers never conflict on locks. */
 function transactions(
   client: TikvClient,
   { inFlight, keys, value }: Load,

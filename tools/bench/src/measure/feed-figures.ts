@@ -9,7 +9,10 @@ export interface FeedSize {
 
 /** What the consumer measures at one size. */
 export interface FeedFigures {
-  /** Changes per second of the consumer's CPU time, while they are written and from the store's history. */
+  /**
+   * Changes per second of the consumer's CPU time: while the changes are being written, and when catching up on them
+   * afterwards.
+   */
   readonly livePerCore: number;
   readonly catchUpPerCore: number;
   /** From the start of a commit to the delivery of its change, in ms. */
@@ -20,6 +23,9 @@ export interface FeedFigures {
   readonly stalledBytes: number;
 }
 
-/** The buffer of the stalled feed. Both sizes write more than it holds. */
+/**
+ * The buffer size of the stalled feed, whose consumer reads nothing. At both benchmark sizes, more is written than the
+ * buffer holds.
+ */
 export const stalledBufferBytes = 4 * 1024 * 1024;
 export const keysPerTransaction = 10;

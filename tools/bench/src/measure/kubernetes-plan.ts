@@ -1,4 +1,4 @@
-/** The rows of the Kubernetes-shaped benchmark, in the order in which they run. */
+/** The operations of the Kubernetes benchmark, in the order in which they run. */
 export const kubernetesOperations = ['mix', 'events', 'burst'] as const;
 export type KubernetesOperation = (typeof kubernetesOperations)[number];
 
@@ -7,7 +7,7 @@ export interface KubernetesPlan {
   readonly endpoints: readonly string[];
   readonly pids: readonly number[];
   readonly tikvPid: number | undefined;
-  /** The file to which the servers' stall probes write. Undefined for etcd, which has no event loop. */
+  /** The file in which the Node servers record their event-loop stalls. Undefined for etcd, which has no event loop. */
   readonly stallFile: string | undefined;
   /** In percent of the full size. */
   readonly size: number;
@@ -15,7 +15,7 @@ export interface KubernetesPlan {
   readonly operations: readonly KubernetesOperation[];
 }
 
-/** What the load generator measured for one row. */
+/** What the load generator measured for one operation. */
 export interface KubernetesFigures {
   readonly cpuMs: number;
   readonly tikvCpuMs: number | undefined;

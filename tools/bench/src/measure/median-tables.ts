@@ -1,8 +1,8 @@
 import type { TextTable } from './tables.js';
 
 /**
- * Combines the tables of several rounds. Each cell is the one whose first number is the median, or the higher of two
- * medians. Tables and rows are matched by position.
+ * Combines the tables of several rounds. For each position, it takes the cell whose first number is the median over the
+ * rounds, or the higher of the two middle values. Tables and rows are matched by position.
  */
 export function medianTables(rounds: readonly (readonly TextTable[])[]): TextTable[] {
   return (rounds[0] ?? []).map(({ head, rows }, table) => ({

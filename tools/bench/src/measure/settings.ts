@@ -1,6 +1,6 @@
 /** The command-line settings that all benchmarks share. */
 export interface Settings {
-  /** Measured time of one contender in one round. */
+  /** How long each implementation is measured in one round. */
   readonly seconds: number;
   readonly rounds: number;
   /** The numbers of calls in flight. Each gets a table. */

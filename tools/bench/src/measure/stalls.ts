@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Shorter stalls are not recorded. The probe's own interval is 10 ms. */
+/** Event-loop stalls up to this length are not recorded. The timer that detects them fires every 10 ms. */
 export const minStallMs = 15;
 
 /**

@@ -13,7 +13,7 @@ export interface Measurement {
   /** Latency in microseconds; 0: not measured. */
   readonly p50: number;
   readonly p99: number;
-  /** Requests per frame, or puts per WAL write, if the contender batches. */
+  /** Requests per frame, or puts per WAL write, if the measured implementation batches. */
   readonly packed?: number | undefined;
   /** The total resident memory of the servers at the end. Undefined if it was not read. */
   readonly serverBytes?: number | undefined;
@@ -25,8 +25,8 @@ const longestWarmUpMs = 15_000;
 const warmOperations = Number(process.env['BENCH_WARM_OPERATIONS'] ?? 20_000);
 
 /**
- * Waits until code and connections are warm. It requires both a duration and a number of operations, because a busy
- * machine may complete too few operations for the JIT compiler in that time.
+ * Waits until code and connections are warm, for at most `longestWarmUpMs`. It requires both a duration and a number of
+ * operations, because a busy machine may complete too few operations for the JIT compiler in that time.
  */
 export async function warmUp(done: () => number): Promise<void> {
   const begin = performance.now();

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Row } from '../coverage-map.js';
 
-/** The key by which a removal refers to a case. */
+/** The key by which `removals.ts` refers to a case of the coverage map. */
 export const caseOf = ({ file, test }: Row): string => `${file} ${test}`;
 
 /**

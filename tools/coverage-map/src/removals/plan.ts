@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 export interface Plan {
   /** The root of the repository. */
   readonly root: string;
-  /** Sources in which every behaviour has a switch, by absolute path. */
+  /** Sources in which each behaviour of `removals.ts` can be switched off at run time, by absolute path. */
   readonly sources: Readonly<Record<string, string>>;
   /**
    * The tests to run, by their ids in the coverage map. Each maps to the number of the behaviour to remove, or -1 for

@@ -5,7 +5,9 @@ import { readPlan, switchName } from './plan.js';
 
 const { root, tests } = readPlan();
 
-/** Runs only the tests in the plan, each with its behaviour removed. */
+/**
+ * Runs only the tests in the plan. For each test, it switches off the behaviour that the plan assigns to it, if any.
+ */
 export default class SwitchingRunner extends TestRunner {
   override async onBeforeRunTask(test: Test): Promise<void> {
     await super.onBeforeRunTask(test);

@@ -5,11 +5,11 @@ import { commentsOf, lineOf, walk } from '../source-facts.js';
 import type { Source } from '../source-facts.js';
 
 /*
- * What only the edges may touch: time, randomness, the environment and the console. The edges are `runtime`'s system adapters,
- * command line entries (`src/cli/`, and a `main.ts` under `e2e/`), tools and examples.
+ * Only edge code may use real time, randomness, the environment and the console. Edge code is `runtime`'s system
+ * adapters, command line entries (`src/cli/`, and a `main.ts` under `e2e/`), tools and examples.
  *
- * Tests stand between: they may use the console and the environment, a `setTimeout` only as a guard against hanging (its callback
- * rejects, aborts, kills, destroys or throws), and a sleep of `systemClock` only inside a loop that waits for a condition.
+ * Tests may use the console and the environment. They may use `setTimeout` only as a guard against hanging (its
+ * callback rejects, aborts, kills, destroys or throws), and `systemClock.sleep` only in a loop that polls a condition.
  */
 
 const rule = 'bans';
@@ -38,7 +38,7 @@ const bannedMembers: Readonly<Record<string, RegExp>> = {
   process: /^(hrtime|env)$/,
   AbortSignal: /^timeout$/,
 };
-/** Objects behind modules, for named and namespace imports. */
+/** The key of `bannedMembers` that applies to each module, for checking named and namespace imports. */
 const moduleObjects: Readonly<Record<string, string>> = {
   crypto: 'crypto',
   'node:crypto': 'crypto',
@@ -47,7 +47,7 @@ const moduleObjects: Readonly<Record<string, string>> = {
 };
 const allowedInTests = /^(console|process\.env)$/;
 
-/** The ban list, for one file. */
+/** Checks one file for all banned constructs. */
 export function checkBans(source: Source): Problem[] {
   if (isGenerated(source.path)) return [];
   return [
@@ -105,7 +105,10 @@ function checkImport(node: ts.ImportDeclaration, report: Report): void {
   }
 }
 
-/** Local names that stand for a watched object: its own name, and what it was imported as. */
+/**
+ * Maps local names to the keys of `bannedMembers`: each global's own name, and the names under which the file imports
+ * its module.
+ */
 function namespaces(source: Source): Map<string, string> {
   const names = new Map(Object.keys(bannedMembers).map((name) => [name, name]));
   for (const statement of source.tree.statements) {
@@ -161,7 +164,7 @@ function checkDestructuring(node: ts.VariableDeclaration, objects: ReadonlyMap<s
   }
 }
 
-/** Whether an identifier means the global of that name, by its place in the tree. */
+/** Whether an identifier refers to the global of that name, judging by its position in the syntax tree. */
 function isGlobalUse(node: ts.Identifier): boolean {
   const { parent } = node;
   if (ts.isPropertyAccessExpression(parent) && parent.name === node) {
@@ -176,18 +179,18 @@ function isGlobalUse(node: ts.Identifier): boolean {
   ) {
     return false;
   }
-  // Declarations, members and labels introduce a name of their own.
+  // The name of a declaration or member is not a reference to the global, except in a shorthand property.
   if ('name' in parent && parent.name === node) return ts.isShorthandPropertyAssignment(parent);
   if (ts.isBindingElement(parent) && parent.propertyName === node) return false;
   return !isShadowed(node);
 }
 
-/** An import binding used as a value. */
+/** Whether the identifier is the object of a property access, as when an imported module is used. */
 function isImportedName(node: ts.Identifier): boolean {
   return ts.isPropertyAccessExpression(node.parent) && node.parent.expression === node;
 }
 
-/** A parameter or variable of the same name in a scope around hides the global. */
+/** Whether a parameter or variable of the same name in an enclosing scope shadows the global. */
 function isShadowed(node: ts.Identifier): boolean {
   for (let scope: ts.Node | undefined = node.parent; scope !== undefined; scope = scope.parent) {
     if (ts.isFunctionLike(scope) && scope.parameters.some((parameter) => binds(parameter.name, node.text))) return true;
@@ -210,7 +213,10 @@ function isGlobalObject(text: string): boolean {
   return text === 'globalThis' || text === 'global' || text === 'window';
 }
 
-/** `setTimeout(() => reject(...), ms)`: it ends a test that hangs, and changes nothing when the test does not. */
+/**
+ * Whether a `setTimeout` call is like `setTimeout(() => reject(...), ms)`, which fails a hanging test and has no effect
+ * otherwise.
+ */
 function isHangGuard(node: ts.Identifier): boolean {
   const call = node.parent;
   if (!ts.isCallExpression(call) || call.expression !== node) return false;
@@ -230,7 +236,7 @@ function isHangGuard(node: ts.Identifier): boolean {
   return guards;
 }
 
-/** A sleep of the system clock outside of a loop waits for time and not for a condition. */
+/** Reports `systemClock.sleep` outside a loop, because such a test waits for a fixed time and not for a condition. */
 function sleepProblem(node: ts.Node): string | undefined {
   if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return undefined;
   const { expression, name } = node.expression;
@@ -240,7 +246,7 @@ function sleepProblem(node: ts.Node): string | undefined {
   for (; !ts.isFunctionLike(around) && !ts.isSourceFile(around); around = around.parent) {
     if (ts.isIterationStatement(around, false)) return undefined;
   }
-  // A clock of the test's own may hand its sleep on.
+  // A test's custom clock may delegate its `sleep` to the system clock.
   const member: ts.Node | undefined = ts.isMethodDeclaration(around) ? around : around.parent;
   if (member !== undefined && (ts.isMethodDeclaration(member) || ts.isPropertyAssignment(member))) {
     if (member.name.getText() === 'sleep') return undefined;
@@ -271,7 +277,10 @@ function checkTypes(source: Source): Problem[] {
   return problems;
 }
 
-/** `export *` hides what a package offers; the namespaces of generated modules in the index of kvproto and etcd-proto may use it. */
+/**
+ * Bans `export *`, which hides what a package exports. The index files of kvproto and etcd-proto may use it for their
+ * generated modules.
+ */
 function checkExports(source: Source): Problem[] {
   const problems: Problem[] = [];
   const isProtoIndex = /^packages\/(kvproto|etcd-proto)\/src\/index\.ts$/.test(source.path);
@@ -291,12 +300,14 @@ function checkExports(source: Source): Problem[] {
   return problems;
 }
 
-/** Names that bytes go by in our sources. */
+/** The names that our sources typically give to byte arrays. */
 const bytesName = /^(\w*(key|value|bytes|prefix|primary|frame|payload)|(start|end)key)$/i;
 
 /**
- * Memory has one owner (CONTRIBUTING.md). A Buffer's `slice` is a view although a Uint8Array's is a copy, and most bytes are typed
- * as the one and may be the other; an array over another's buffer is a view by design, which only the reader of `wire` hands out.
+ * Bans code that may share a byte array's memory by accident (see CONTRIBUTING.md).
+ *
+ * - `slice` returns a copy of a Uint8Array but a view of a Buffer, and a value typed as Uint8Array may be a Buffer.
+ * - `new Uint8Array(other.buffer, …)` always creates a view. Only the `wire` package may do that.
  */
 function checkBytes(source: Source): Problem[] {
   if (!/^packages\/(?!wire\/)[^/]+\/src\//.test(source.path) || isTest(source.path)) return [];

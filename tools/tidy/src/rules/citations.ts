@@ -2,11 +2,14 @@ import type { Problem, Repository } from '../repository.js';
 
 const rule = 'citations';
 
-/** What TiKV does, numbered: what tests of servers mean by `§4.6`. */
+/**
+ * The numbered list of TiKV's behaviours. A citation such as `§4.6` in the files that `citing` matches refers to this
+ * list.
+ */
 const list = 'packages/percolator/docs/tikv-rules.md';
 const citing = /^packages\/(percolator|embedded-tikv)\/.*\.(ts|txt)$/;
 
-/** Every section that a server's sources and tests cite is there. */
+/** Checks that every section cited in the sources and tests of `percolator` and `embedded-tikv` exists. */
 export function checkCitations({ files }: Repository): Problem[] {
   const text = files.get(list);
   if (text === undefined) return [];

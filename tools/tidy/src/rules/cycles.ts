@@ -6,7 +6,7 @@ import type { Source } from '../source-facts.js';
 
 const rule = 'cycles';
 
-/** No file imports itself through others, types included, and no package either. */
+/** Reports import cycles between files (type imports included), between packages, and in the layering table. */
 export function checkCycles(repository: Repository, sources: readonly Source[]): Problem[] {
   const files = new Map<string, string[]>();
   for (const source of sources) {
@@ -48,7 +48,7 @@ function loop(cycle: readonly string[]): string {
   return [...cycle, cycle[0]].join(' → ');
 }
 
-/** One shortest way around for every group of nodes that reach each other. */
+/** Finds cycles in a graph: a shortest cycle through each node, skipping nodes that are in an already found cycle. */
 export function cyclesOf(graph: ReadonlyMap<string, readonly string[]>): string[][] {
   const cycles: string[][] = [];
   const done = new Set<string>();
@@ -62,7 +62,7 @@ export function cyclesOf(graph: ReadonlyMap<string, readonly string[]>): string[
   return cycles;
 }
 
-/** Breadth first from `start` back to `start`. */
+/** Finds a shortest path from `start` back to `start`, breadth first. */
 function shortestLoop(graph: ReadonlyMap<string, readonly string[]>, start: string): string[] | undefined {
   const from = new Map<string, string>();
   const queue = [start];

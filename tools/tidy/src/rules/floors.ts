@@ -5,10 +5,13 @@ import type { Source } from '../source-facts.js';
 
 const rule = 'floors';
 
-/** Folders and files of one package, from the top down; those of one row do not know each other. */
+/**
+ * The folders and files of one package in levels ("floors"), from the top down. Entries on one level may not import
+ * each other.
+ */
 type Floors = readonly (readonly string[])[];
 
-/** Where a file stands: the longest entry that holds it. */
+/** A file's level, given by the longest entry of `folders.json` that contains the file. */
 interface Place {
   readonly entry: string;
   /** 0 is the top. */
@@ -16,9 +19,11 @@ interface Place {
 }
 
 /**
- * Folders inside a package are floors, and imports point down. A package says which in `folders.json` beside its manifest: a list of the
- * folders of `src` from the top down, with neighbours that do not import each other in a list of their own. Files that stand in `src`
- * itself are on top, unless they are listed too. Tests may import anything.
+ * Checks that imports inside a package point only to lower levels.
+ *
+ * A package declares its levels in `folders.json`, next to its manifest: a list of the folders of `src`, from the top
+ * down. A nested list holds folders on the same level, which may not import each other. Files directly in `src` are on
+ * top, unless they are listed too. Tests may import anything.
  */
 export function checkFloors(repository: Repository, sources: readonly Source[]): Problem[] {
   return repository.members.flatMap((member) => {
@@ -39,13 +44,16 @@ function parseFloors(text: string): Floors | undefined {
   return rows.every((row) => row.every((name) => typeof name === 'string')) ? (rows as string[][]) : undefined;
 }
 
-/** The folder whose folders are floors: `src`, or the member's own where it has none. */
+/**
+ * The folder that the entries of `folders.json` are relative to: `src`, or the workspace member's folder if it has no
+ * `src`.
+ */
 export function rootOf(repository: Pick<Repository, 'files'>, { folder }: Member): string {
   for (const path of repository.files.keys()) if (path.startsWith(`${folder}/src/`)) return `${folder}/src/`;
   return `${folder}/`;
 }
 
-/** Tests, configuration and the barrel look at everything. */
+/** Whether the rule applies to a file. Tests, configuration files and `src/index.ts` may import from any level. */
 function isOrdered({ folder }: Member, path: string): boolean {
   return !/(\.test|\.config)\.tsx?$/.test(path) && path !== `${folder}/src/index.ts`;
 }

@@ -8,19 +8,23 @@ import type { Source } from '../source-facts.js';
 const rule = 'layering';
 const builtins = new Set(builtinModules);
 
-/** Packages that every test may import: they come from the root's manifest. */
+/** Packages that every test may import, because the root manifest declares them. */
 const testTools = new Set(['vitest']);
 
 /**
- * The layering table against manifests and real imports: only allowed packages, every import declared where its file may use it,
- * every declared workspace package used, no reaching into another package's files.
+ * Checks manifests and imports against the layering table:
+ *
+ * - A package uses only the packages that the table allows.
+ * - Every import is declared in a section of the manifest that the importing file may use.
+ * - Every declared workspace package is used.
+ * - No relative import reaches into another package.
  */
 export function checkLayering(repository: Repository, sources: readonly Source[]): Problem[] {
   const problems: Problem[] = [];
   const names = new Map(repository.members.map((member) => [member.manifest.name, member]));
   for (const member of repository.members) {
     problems.push(...checkManifest(member, names));
-    // Build and test configuration beside `src` belongs to the root's tools.
+    // Skip build and test configuration files, whose imports come from the root manifest.
     const own = sources.filter(({ path }) => memberOf(repository, path) === member && !path.endsWith('.config.ts'));
     problems.push(...checkImports(member, own, names));
   }
@@ -45,7 +49,7 @@ function checkManifest(member: Member, names: ReadonlyMap<string, Member>): Prob
   return problems;
 }
 
-/** How a package uses another: in its sources, in tests only, or loaded by name when somebody asks for it. */
+/** How a package uses another: in its sources, in tests only, or on demand with `await import(…)`. */
 type Use = 'source' | 'test' | 'load';
 
 /** Why one package may not use another; undefined when it may. */
@@ -101,7 +105,7 @@ function checkImports(member: Member, sources: readonly Source[], names: Readonl
   }
   for (const [name, where] of declarations(member.manifest)) {
     if (!names.has(name) || used.has(name) || member.packageName === undefined) continue;
-    // Its name may stand in a setting.
+    // An optional peer dependency may be loaded by a name from a setting, and so have no import.
     if (isOptionalPeer(member.manifest, name, where)) continue;
     problems.push({ rule, file: `${member.folder}/package.json`, message: `${where}: ${name} is not used` });
   }

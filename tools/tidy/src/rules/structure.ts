@@ -4,7 +4,7 @@ import type { Member, Problem, Repository } from '../repository.js';
 const rule = 'structure';
 const vagueNames = /^(utils?|commons?|helpers?|types|interfaces|misc|shared)$/;
 
-/** READMEs, names of files and folders. */
+/** Checks the packages' READMEs, and the names of files and folders. */
 export function checkStructure(repository: Repository): Problem[] {
   const problems: Problem[] = [];
   for (const member of repository.members) {

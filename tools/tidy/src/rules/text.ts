@@ -7,7 +7,7 @@ interface TextBan {
   readonly message: string;
 }
 
-/** Parts are joined here so that this file does not report itself. */
+/** The patterns are assembled from parts, so that this file does not match them itself. */
 const any = (...alternatives: string[]) => alternatives.join('|');
 const slash = '/';
 
@@ -39,7 +39,7 @@ const bans: readonly TextBan[] = [
   },
 ];
 
-/** Nothing in the repository speaks of a machine or a mirror. */
+/** Checks that no file contains a machine-specific path or a registry host. */
 export function checkText(repository: Repository): Problem[] {
   const problems: Problem[] = [];
   for (const [file, text] of repository.files) {

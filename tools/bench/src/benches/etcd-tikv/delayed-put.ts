@@ -12,7 +12,10 @@ import type { FrontEnds } from './front-ends.js';
 
 /** Every request to TiKV or PD that a write can make once its regions are cached. */
 const delayedMethods = ['Tso', 'KvGet', 'KvBatchGet', 'KvScan', 'KvPrewrite', 'KvCommit'];
-/** They separate the head, the keys and the log, as in every large store. */
+/**
+ * Split keys that put the etcd store's metadata row, its keys and its change log in separate regions, as in a large
+ * store.
+ */
 const splitKeys = ['etcd/default/k', 'etcd/default/l'];
 const warmUpSeconds = 8;
 const keyCount = 1000;

@@ -22,7 +22,7 @@ import { printResults, putTarget } from './report.js';
 const listOperation = 'paged-list';
 const delayedOperation = 'delayed-put';
 
-/** An `etcd-tikv` front end on an embedded TiKV cluster, beside one member each of etcd and `etcd-raft`. */
+/** Compares an `etcd-tikv` front end on an embedded TiKV cluster with one member each of etcd and `etcd-raft`. */
 export const etcdTikv = {
   operations: [...[...writeLoads, ...readLoads].map(({ operation }) => operation), listOperation, delayedOperation],
   async run(settings: Settings): Promise<void> {
@@ -46,7 +46,7 @@ export const etcdTikv = {
   },
 };
 
-/** Starts new servers for every contender, with etcd first, and stops them after `use`. */
+/** Starts new servers for each implementation under comparison, with etcd first, and stops them after `use`. */
 async function withClusters(roles: readonly Role[], use: (all: readonly Cluster[]) => Promise<void>): Promise<void> {
   const clusters: Cluster[] = [];
   try {
@@ -82,7 +82,7 @@ async function compareLoad(
     const contenders = compared.map((cluster) => contender(tool, cluster, width, seconds, load));
     const results = await inRotation(contenders, rounds);
     const target = (result: Result): string => putTarget(width.clients, result, results[0]!);
-    // The latency that the tool reports for an event is its own processing time.
+    // For watch events, the benchmark tool reports its own processing time as the latency, so hide those figures.
     const shown = load.watchersPerKey === undefined ? results : results.map((one) => ({ ...one, p50: 0, p99: 0 }));
     const title = `${load.title}\ncallers: ${width.clients}, connections: ${width.connections}`;
     printResults(title, shown, load === putLoad ? target : undefined);

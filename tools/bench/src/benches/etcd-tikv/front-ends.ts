@@ -10,7 +10,10 @@ import type { Cluster } from '../etcd/clusters.js';
 
 const main = fileURLToPath(new URL('../../../../../packages/etcd-tikv/dist/cli/main.js', import.meta.url));
 
-/** The front end that clients call. A follower forwards their writes to a second front end, which is the sequencer. */
+/**
+ * The role of the front end that clients call. The sequencer executes all writes. A follower forwards writes to a
+ * second front end, which is the sequencer.
+ */
 export type Role = 'sequencer' | 'follower';
 
 /** Running front ends. */
@@ -19,7 +22,10 @@ export interface FrontEnds extends Cluster {
   readonly pd: readonly string[];
 }
 
-/** Starts an embedded TiKV cluster and its front ends, each in a process on the servers' core. */
+/**
+ * Starts an embedded TiKV cluster and its front ends, each in a process pinned to the CPU core that is reserved for
+ * servers.
+ */
 export async function startFrontEnds(role: Role, nodeFlags: readonly string[] = []): Promise<FrontEnds> {
   const tikv = await startCluster(1, 3, '--admin');
   const children: ChildProcess[] = [];

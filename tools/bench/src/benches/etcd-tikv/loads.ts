@@ -9,15 +9,20 @@ export interface FrontEndLoad extends ToolLoad {
   readonly title: string;
 }
 
-/** A command line cannot name the keys that the tool writes, because they contain zero bytes. */
+/**
+ * A separately stored key for `hot-get`. The keys that the tool writes contain zero bytes, so a command line cannot
+ * name them.
+ */
 export const hotKey = 'hot';
 
 const [streams, watchersPerStream] = [10, 10];
 
-/** The load that has the target. Only this one also runs with few callers, and through a follower. */
+/**
+ * The only load with a performance target. It is also the only load that runs with few callers, and through a follower.
+ */
 export const putLoad: FrontEndLoad = { operation: 'put', title: 'puts', request: puts, writes: true };
 
-/** They run in this order on the same servers, which the first warms up. */
+/** The write loads. They run in this order on the same servers, and the first load also warms the servers up. */
 export const writeLoads: readonly FrontEndLoad[] = [
   putLoad,
   {
@@ -35,7 +40,7 @@ export const writeLoads: readonly FrontEndLoad[] = [
   },
 ];
 
-/** They run in this order on the same servers, which the first warms up. */
+/** The read loads. They run in this order on the same servers, and the first load also warms the servers up. */
 export const readLoads: readonly FrontEndLoad[] = [
   { operation: 'range', title: 'linearizable ranges', request: [...oneKey, '--consistency=l'], writes: false },
   {

@@ -7,10 +7,13 @@ import type { Cluster } from '../etcd/clusters.js';
 export const pageKeys = 500;
 export const listSizes = [10_000, 100_000] as const;
 
-/** All keys of `nameOf`. */
+/** The range that contains all keys that `nameOf` generates. */
 const [start, end] = ['bench/', 'bench0'];
 
-/** Repeats a list of `size` keys for `seconds`, and at least once. Operations are keys, and latencies are of pages. */
+/**
+ * Lists `size` keys repeatedly for `seconds`, and at least once. Each key counts as one operation, and latencies are
+ * per page.
+ */
 export function listContender(cluster: Cluster, client: EtcdClient, size: number, seconds: number): Contender {
   return {
     name: cluster.name,
@@ -31,7 +34,10 @@ export function listContender(cluster: Cluster, client: EtcdClient, size: number
   };
 }
 
-/** Lists all keys at the revision of the first page, checks every count, and returns each page's microseconds. */
+/**
+ * Lists all keys at the revision of the first page, checks every count, and returns each page's latency in
+ * microseconds.
+ */
 async function list(client: EtcdClient, size: number): Promise<number[]> {
   const latencies: number[] = [];
   let from: string | Uint8Array = start;
@@ -43,7 +49,8 @@ async function list(client: EtcdClient, size: number): Promise<number[]> {
     if (page.count !== BigInt(left) || page.kvs.length !== Math.min(left, pageKeys)) {
       throw new Error(`a page has ${page.kvs.length} keys and a count of ${page.count}, with ${left} keys left`);
     }
-    // As in a store that is in use, later pages read a past revision, and no two lists read the same one.
+    // Advance the revision, as other writers would. Later pages then read a past revision, and no two lists read the
+    // same revision.
     if (revision === undefined) await client.put('other', '');
     revision ??= page.revision;
     left -= page.kvs.length;

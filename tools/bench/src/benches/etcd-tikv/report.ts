@@ -1,7 +1,7 @@
 import type { Result } from '../../measure/rounds.js';
 import { figure, printRows, range } from '../../measure/tables.js';
 
-/** The target applies to puts with this many callers. */
+/** The performance target (at least etcd's operations per core) applies to puts with this many callers. */
 const targetCallers = 256;
 
 type Cpu = Pick<Result, 'serverMicros' | 'sequencerMicros' | 'tikvMicros'>;
@@ -11,7 +11,9 @@ function apiMicros({ serverMicros, sequencerMicros = 0 }: Cpu): number {
   return serverMicros + sequencerMicros;
 }
 
-/** Returns the target's cell for a row of puts. Only a sequencer that clients call directly has a target. */
+/**
+ * Returns the text of the "target" column for a row of puts. Only a sequencer that clients call directly has a target.
+ */
 export function putTarget(callers: number, ours: Cpu, etcd: Cpu): string {
   if (callers !== targetCallers || ours.tikvMicros === undefined || ours.sequencerMicros !== undefined) return '';
   return `≥ 1.00: ${apiMicros(ours) <= apiMicros(etcd) ? 'met' : 'missed'}`;

@@ -6,12 +6,12 @@ import { cpuMicrosOf } from '../../measure/proc.js';
 import { pinned } from '../../measure/processes.js';
 import type { Measurement } from '../../measure/window.js';
 
-/** The running servers of one contender. */
+/** The running servers of one implementation under comparison. */
 export interface Cluster {
   readonly name: string;
   /** The `host:port` addresses that clients call. */
   readonly endpoints: readonly string[];
-  /** The processes behind `endpoints`. Their CPU time is the server's. */
+  /** The processes behind `endpoints`. Their CPU time is reported as the server's. */
   readonly pids: readonly number[];
   /** Processes that clients do not call. Their CPU time is reported separately. */
   readonly sequencerPid?: number | undefined;
@@ -29,7 +29,7 @@ export function programs(engines: readonly (typeof engineNames)[number][] = engi
   ];
 }
 
-/** Starts a cluster of etcd or `etcd-raft`, with all members on the servers' core. */
+/** Starts a cluster of etcd or `etcd-raft`, with all members pinned to the CPU core that is reserved for servers. */
 export async function startMembers({ name, command }: EtcdProgram, members: number): Promise<Cluster> {
   const [program = name, ...args] = pinned(command, 1);
   const servers = await EtcdServers.start({ name, command: [program, ...args] }, members);

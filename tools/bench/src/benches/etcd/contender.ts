@@ -11,14 +11,17 @@ import { runTool } from './tool.js';
 const warmOperations = Number(process.env['BENCH_WARM_OPERATIONS'] ?? 30_000);
 /** The first operations of the warm-up are measured separately, as the cost on a newly started server. */
 const coldOperations = 4_000;
-/** The warm-up always uses many clients, because one would take minutes. */
+/** The warm-up always uses many clients, because it would take minutes with a single client. */
 const warmingWidth: Width = { clients: 64, connections: 8 };
 /**
  * With fewer operations, p99 and CPU time (which has 10 ms resolution) are unreliable. Reaching this number can extend
  * a run with one call in flight on a slow disk.
  */
 const minOperations = 1_000;
-/** V8 optimizes the code again when the load changes between one caller and many. */
+/**
+ * The warm-up for each new number of clients. V8 optimizes the code again when the load changes between one caller and
+ * many.
+ */
 const warmOperationsOfWidth = 4_000;
 /** The number of keys that are stored for range requests to read. */
 const keysToRead = 1_000;
@@ -35,8 +38,8 @@ export async function warmUp(tool: string, cluster: Cluster, load: ToolLoad): Pr
 }
 
 /**
- * The tool takes a request count, not a duration. Each run's count is estimated from the previous run, starting with a
- * warm-up.
+ * Measures a cluster with etcd's benchmark tool. The tool takes a request count, not a duration, so each run's count is
+ * estimated from the previous run, starting with a warm-up.
  */
 export function contender(tool: string, cluster: Cluster, width: Width, seconds: number, load: ToolLoad): Contender {
   let last: Measurement | undefined;

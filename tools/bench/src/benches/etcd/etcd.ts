@@ -15,8 +15,8 @@ import type { Compared } from './report.js';
 import { buildTool } from './tool.js';
 
 /**
- * Compares each engine of `etcd-raft` with etcd on one core: throughput under etcd's benchmark tool, then footprint and
- * growth.
+ * Compares each engine of `etcd-raft` with etcd on one core: throughput under etcd's benchmark tool, then the memory
+ * and CPU needed to hold data, and how costs grow with the data.
  */
 export const etcd = {
   operations: [...loads, ...probes].map(({ operation }) => operation),

@@ -4,7 +4,10 @@ import { perCoreGoals } from './goals.js';
 import type { Verdict } from './goals.js';
 import type { Load, Width } from './loads.js';
 
-/** The results of one load at one width: etcd first, then each of our engines, with their comparisons to etcd. */
+/**
+ * The results of one load with one number of clients and connections: etcd first, then each of our engines, with their
+ * comparisons to etcd.
+ */
 export interface Compared {
   readonly load: Load;
   readonly width: Width;

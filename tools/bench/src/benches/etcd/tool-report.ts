@@ -9,8 +9,8 @@ export interface ToolReport {
 }
 
 /**
- * Reads a report made with `--precise`, without which latencies are rounded to 100 µs. Of several reports it reads the
- * last: `watch` first reports on the creation of its watchers.
+ * Parses a report made with `--precise`, without which latencies are rounded to 100 µs. If the output has several
+ * reports, it reads the last, because `watch` first reports on the creation of its watchers.
  */
 export function readToolReport(output: string): ToolReport {
   const text = output.split(/^Summary:$/m).at(-1)!;

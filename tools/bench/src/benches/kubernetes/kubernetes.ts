@@ -19,7 +19,7 @@ import { tableOf } from './report.js';
 
 type Load = Pick<KubernetesPlan, 'size' | 'seconds' | 'operations'>;
 
-/** Both backends beside etcd, under the load of a large Kubernetes cluster. */
+/** Compares `etcd-raft` and `etcd-tikv` with etcd, under the load of a large Kubernetes cluster. */
 export const kubernetes = {
   operations: kubernetesOperations,
   async run({ sizes = [10, 100], servers = serverNames, seconds, rounds, ...settings }: Settings): Promise<void> {
@@ -44,7 +44,10 @@ async function runRound(servers: readonly ServerName[], load: Load): Promise<Tex
   });
 }
 
-/** Runs the rows on a new cluster. One cluster runs at a time, because a full one takes gigabytes. */
+/**
+ * Runs the load's operations on a new cluster. Only one cluster runs at a time, because a filled cluster takes
+ * gigabytes.
+ */
 async function measure(server: ServerName, load: Load) {
   const begin = performance.now();
   const folder = mkdtempSync(join(tmpdir(), 'bench-kubernetes-'));

@@ -5,13 +5,16 @@ import { figure, ratio } from '../../measure/tables.js';
 import type { TextTable } from '../../measure/tables.js';
 import { megabytes } from '../etcd/report.js';
 
-/** What one server did in one row. `figures` is undefined if the row could not be measured. */
+/** One server's figures for one operation. `figures` is undefined if the operation could not be measured. */
 export interface ServerFigures {
   readonly name: string;
   readonly figures: KubernetesFigures | undefined;
 }
 
-/** The table of one row at one size. CPU is compared with that of the server named `etcd`. */
+/**
+ * The table of one operation at one size, with a row for each server. CPU is compared with that of the server named
+ * `etcd`.
+ */
 export function tableOf(
   operation: KubernetesOperation,
   { size, seconds }: { readonly size: number; readonly seconds: number },

@@ -6,7 +6,7 @@ import { systemClock } from '@tikv-client/runtime';
 
 const timeoutMs = 60_000;
 
-/** How watches are spread: each stream has the same number of them, and each connection the same number of streams. */
+/** How watches are spread: evenly over `streams` streams, which are spread evenly over `connections` connections. */
 interface WatchLayout {
   readonly streams: number;
   readonly connections: number;
@@ -22,7 +22,7 @@ export class EtcdCalls {
   readonly #channels: Channel[];
   #next = 0;
   #isClosed = false;
-  /** The calls that failed and the streams that ended. */
+  /** The number of calls that failed and of streams that ended early. */
   failures = 0;
 
   constructor(endpoints: readonly string[]) {
@@ -30,7 +30,7 @@ export class EtcdCalls {
     this.#channels = endpoints.map((endpoint) => this.#open(endpoint));
   }
 
-  /** Calls the members in turn, unless `member` names one by its position. */
+  /** Makes a unary call. Calls go to the members round-robin, unless `member` gives a member's index. */
   call<Request, Response>(
     method: Method<Request, Response>,
     request: DeepPartial<Request>,
@@ -55,7 +55,7 @@ export class EtcdCalls {
     return Math.max(...(await this.#statuses()).map(({ raftTerm }) => Number(raftTerm)));
   }
 
-  /** The leader's endpoint, once there is one. */
+  /** The leader's endpoint. Waits until a leader is elected. */
   async leader(): Promise<string> {
     await this.call(kvMethods.Range, { key: Buffer.from('/') });
     const at = (await this.#statuses()).findIndex(({ header, leader }) => header?.memberId === leader);
@@ -116,7 +116,10 @@ export class EtcdCalls {
     return Promise.all(this.#endpoints.map((_, member) => this.call(maintenanceMethods.Status, {}, member)));
   }
 
-  /** Without pings, which would close the connection to a stalled server. */
+  /**
+   * Opens a channel with keepalive pings in effect disabled, because a ping timeout would close the connection to a
+   * stalled server.
+   */
   #open(endpoint: string): Channel {
     return this.#transport.open(endpoint, { keepaliveTimeMs: 86_400_000, connectTimeoutMs: timeoutMs });
   }

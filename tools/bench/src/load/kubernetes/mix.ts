@@ -14,7 +14,7 @@ const maxWarmUpdates = 20_000;
 const warmSeconds = 2;
 const hotPrefix = '/registry/hot/';
 
-/** Fills the store, then measures the open-loop mix of a Kubernetes cluster. */
+/** Fills the store, then measures a Kubernetes cluster's typical mix of requests, sent at fixed rates (open loop). */
 export async function mix(calls: EtcdCalls, plan: KubernetesPlan): Promise<KubernetesFigures> {
   const { objects, resources, watchers, leases } = shapeAt(plan.size);
   const prefixOf = (resource: number): string => `/registry/r${String(resource).padStart(4, '0')}/`;
@@ -41,7 +41,7 @@ export async function mix(calls: EtcdCalls, plan: KubernetesPlan): Promise<Kuber
   const update = (key: string, watching: number, dueAt?: number): Promise<void> =>
     recorder.write({ bytes: objectBytes, watchers: watching, dueAt }, (value) => store.update(key, value));
   let updates = 0;
-  // The step is a prime, so updates are scattered and every object has its turn.
+  // The step is a prime, so updates are scattered and eventually reach every object.
   const nextKey = (): string => keys[(updates++ * 7_919) % objects]!;
   let compactTo = 0n;
   const compact = (): Promise<unknown> => {
@@ -61,7 +61,7 @@ export async function mix(calls: EtcdCalls, plan: KubernetesPlan): Promise<Kuber
     ]);
   };
   await forEachIndex(Math.min(2 * objects, maxWarmUpdates), 64, () => update(nextKey(), 1));
-  // The warm-up compacts these updates, so the measured compactions see only the mix's own.
+  // The warm-up compacts these updates, so that the measured compactions cover only the writes of the mix.
   compactTo = store.revision - 1n;
   await run(warmSeconds);
   return recorder.measure(plan, () => run(plan.seconds));
@@ -69,7 +69,7 @@ export async function mix(calls: EtcdCalls, plan: KubernetesPlan): Promise<Kuber
 
 type Task = (index: number, dueAt: number) => Promise<unknown>;
 
-/** Starts tasks on a schedule, whether or not earlier ones have completed. Resolves when all have. */
+/** Starts `rate` tasks per second, whether or not earlier tasks have completed. Resolves when all have completed. */
 async function atRate(rate: number, seconds: number, task: Task, onError: (error: unknown) => void): Promise<void> {
   const start = performance.now();
   const tasks: Promise<unknown>[] = [];

@@ -18,7 +18,7 @@ export class ObjectStore {
     this.#calls = calls;
   }
 
-  /** Creates objects in large transactions, which is faster than Kubernetes would. */
+  /** Creates the objects in large transactions, which is faster than creating them one by one as Kubernetes does. */
   async fill(keys: readonly string[]): Promise<void> {
     await forEachIndex(Math.ceil(keys.length / objectsPerTxn), 4, async (index) => {
       const part = keys.slice(index * objectsPerTxn, (index + 1) * objectsPerTxn);
@@ -28,7 +28,7 @@ export class ObjectStore {
     });
   }
 
-  /** Compares the object's revision and puts it, or else reads it and tries again. */
+  /** Puts the object if its revision is unchanged. Otherwise reads the current revision and retries. */
   async update(name: string, value: Buffer): Promise<void> {
     const key = Buffer.from(name);
     for (let modRevision = this.#modRevisions.get(name)!; ;) {

@@ -27,8 +27,8 @@ export class Recorder {
   }
 
   /**
-   * Has `send` write a random value, and resolves when `watchers` events with it have arrived. Never rejects. Latency
-   * counts from `dueAt`, so a write that starts late is not reported as fast.
+   * Writes a random value with `send`, and resolves when `watchers` events with that value have arrived. A failure is
+   * counted and does not reject. Latency counts from `dueAt`, so a write that starts late is not reported as fast.
    */
   async write(
     { bytes, watchers, dueAt = performance.now() }: { bytes: number; watchers: number; dueAt?: number | undefined },
@@ -70,7 +70,8 @@ export class Recorder {
     await work();
     const used = { cpuMs: cpuMs(pids) - cpuBefore, tikvCpuMs: tikvPid && cpuMs(tikv) - tikvBefore };
     const residentBytes = pids.reduce((sum, pid) => sum + residentBytesOf(pid), 0);
-    // The probes report a stall after it, and so do the members an election that it caused.
+    // Wait for late reports. An event-loop stall is recorded only after it ends, and an election that it caused also
+    // shows up later.
     await sleep(200);
     return {
       ...used,

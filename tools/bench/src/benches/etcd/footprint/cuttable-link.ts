@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
 
-/** A TCP proxy to a loopback port. While it is cut, new connections wait. */
+/** A TCP proxy to a loopback port. `cut` closes its connections, and new connections then wait until `heal`. */
 export class CuttableLink {
   readonly #targetPort: number;
   readonly #server = createServer({ noDelay: true }, (socket) => this.#accept(socket));

@@ -10,7 +10,10 @@ import type { Probe } from './probe.js';
 
 export const probes: readonly Probe[] = [...footprintProbes, ...growthProbes];
 
-/** Runs a probe `rounds` times on each program and prints the medians. Members idle for `seconds` before RSS is read. */
+/**
+ * Runs a probe (a set of measurements on a new member) `rounds` times on each program and prints the medians. Members
+ * idle for `seconds` before RSS is read.
+ */
 export async function runProbe(
   probe: Probe,
   programs: readonly EtcdProgram[],
