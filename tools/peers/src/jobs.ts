@@ -51,22 +51,23 @@ import type { PeerResult } from './runner/peer-result.js';
 export interface Job {
   readonly name: string;
   readonly about: string;
-  /** Runs only when it is asked for by name. */
+  /** Whether the job runs only when it is selected by its name or its group. */
   readonly long?: boolean;
-  /** Name of several such jobs together. */
+  /** A name that selects several related jobs together. */
   readonly group?: string;
   /**
-   * Jobs of different lanes run at the same time. A lane suits a job that mostly waits, and jobs that build the same program must share
-   * one. A job without a lane has the machine to itself.
+   * The worker process in which the job runs. Jobs in one lane run one after another, and different lanes run
+   * concurrently. Give a lane to a job that mostly waits. Jobs that build the same program must share a lane. A job
+   * without a lane has the machine to itself.
    */
   readonly lane?: 'tikv' | 'etcd' | 'other';
-  /** `long`: the full size, for what is shortened otherwise. */
+  /** Runs the job. With `long`, a job that is normally shortened runs at its full size. */
   run(length: 'short' | 'long'): Promise<PeerResult>;
 }
 
-/** Other people's programs that keep their state in etcd. */
+/** Settings for the jobs that run third-party programs that keep their state in etcd. */
 const onEtcd = { long: true, group: 'etcd-programs' };
-/** Real TiKV and PD processes, from the folder that `TIKV_BIN` names. */
+/** Settings for the jobs that run real TiKV and PD processes, from the folder that `TIKV_BIN` names. */
 const onRealTikv = { group: 'real-tikv' };
 
 function caseList(peer: Peer): Job {

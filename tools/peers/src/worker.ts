@@ -1,4 +1,4 @@
-// One lane of `npm run peers`: runs the named jobs in order and sends each result to the parent process.
+// A worker process of `npm run peers`: runs the named jobs in order and sends each result to the parent process.
 import { jobs } from './jobs.js';
 import type { Job } from './jobs.js';
 import { notRun } from './runner/peer-result.js';

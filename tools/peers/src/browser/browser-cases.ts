@@ -39,7 +39,7 @@ interface Canvas {
   };
 }
 
-/** Counts the colours in a canvas. An empty canvas has one. */
+/** Counts the colours in a canvas. An empty canvas has one colour. */
 function coloursOf(page: Page, canvas: string): Promise<number> {
   return page
     .locator(canvas)
@@ -63,7 +63,10 @@ function leaderCrash({ events }: Section): { readonly crash: number; readonly ne
   return undefined;
 }
 
-/** Searches for a seed with a leader crash, because code changes affect which seeds have one. */
+/**
+ * Writes the page of the first seed with a leader crash. It searches, because code changes affect which seeds have such
+ * a crash.
+ */
 function writeLeaderCrash(folder: string): string {
   for (let seed = 2; seed <= 8; seed++) {
     const page = writeSimulation(folder, seed);

@@ -9,8 +9,11 @@ import { peersFolder } from '../runner/toolchains.js';
 
 /**
  * Calls `use` with a copy of `cases/etcd` whose address placeholders are filled in. Clients and servers dial those
- * addresses, so this process owns them. `{unused}` refuses connections. `{peer0}` to `{peer9}` close them at once, and
- * have ephemeral ports, which transcripts do not mask.
+ * addresses, so this process owns them.
+ *
+ * - `{unused}` refuses connections.
+ * - `{peer0}` to `{peer9}` close each connection at once. Their ports are ephemeral, so they are not masked when the
+ *   servers' outputs are compared.
  */
 export async function withCaseFiles<T>(use: (folder: string) => Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'peers-cases-'));

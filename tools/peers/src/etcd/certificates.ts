@@ -25,8 +25,12 @@ interface Authority {
 }
 
 /**
- * Writes certificates for scenarios, each as NAME.crt and NAME.key: `ca`, which has signed `server`, `root`, `ann`, `nameless`,
- * `elsewhere` (for another address) and `revoked`; `revoked.crl`, which tells of the last; `stranger`, of another authority, `other-ca`.
+ * Writes certificates for scenarios, each as NAME.crt and NAME.key:
+ *
+ * - `ca`, which has signed `server`, `root`, `ann`, `nameless`, `elsewhere` (for another address) and `revoked`
+ * - `other-ca`, which has signed `stranger`
+ *
+ * It also writes `revoked.crl`, a revocation list that contains `revoked`.
  */
 export async function writeCertificates(folder: string, serverName = 'a server'): Promise<void> {
   cryptoProvider.set(webcrypto);
@@ -49,12 +53,15 @@ export async function writeCertificates(folder: string, serverName = 'a server')
   writeFileSync(join(folder, 'revoked.crl'), Buffer.from(list.rawData));
 }
 
-/** A high first bit would be a sign. A zero where none is needed makes the list unreadable for Go. */
+/**
+ * Prefixes a zero byte if the high bit is set, which DER would read as a sign. Go cannot parse a revocation list that
+ * has an unnecessary leading zero.
+ */
 function unsigned(serialNumber: string): string {
   return /^[89a-f]/i.test(serialNumber) ? `00${serialNumber}` : serialNumber;
 }
 
-/** Pairs of keys for signing tokens: `ec`, `other` (of the same kind), `rsa` and `ed`, as NAME.key and NAME.pub. */
+/** Writes key pairs for signing tokens: `ec`, `other` (also EC), `rsa` and `ed`, as NAME.key and NAME.pub. */
 export function writeTokenKeys(folder: string): void {
   const pairs = {
     ec: generateKeyPairSync('ec', { namedCurve: 'P-256' }),

@@ -17,7 +17,7 @@ export interface ClientUser {
   close(): Promise<void>;
 }
 
-/** This step continues the operations that the previous step started. */
+/** The step before which the leader is killed. It continues the operations that the previous step started. */
 const afterKill = 'go on';
 
 /** Runs the steps on one and on three members of etcd and `etcd-raft`, and optionally on three front ends of `etcd-tikv`. Results must match. */

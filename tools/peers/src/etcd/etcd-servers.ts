@@ -17,7 +17,7 @@ export interface EtcdProgram {
 
 /** The storage that all members share. */
 interface Storage {
-  /** They replace `data-dir` and `initial-cluster`. */
+  /** The flags that point a member at the storage. They replace `data-dir` and `initial-cluster`. */
   readonly flags: EtcdFlags;
   stop(): Promise<void>;
 }
@@ -98,8 +98,8 @@ export class EtcdServers {
   }
 
   /**
-   * Stops all members, with the one at `last` after the others, and starts another program with the same flags.
-   * `takeOver` converts each data directory for it.
+   * Stops all members, the member at the endpoint `last` after the others, and starts `program` in their place.
+   * `takeOver` converts the members' data in between, and returns their new flags.
    */
   async replace(
     program: EtcdProgram,

@@ -43,8 +43,8 @@ interface SuiteTest {
 }
 
 /**
- * Runs etcd's end-to-end tests with our server installed as `etcd`. They start it with their flags, wait for its log,
- * and check etcdctl's output. Each test runs in a separate process that is killed on timeout.
+ * Runs etcd's end-to-end tests with our server installed as `etcd`. The tests start the server with their own flags,
+ * wait for its log, and check etcdctl's output. Each test runs in a separate process that is killed on timeout.
  * `PEERS_CASES=TestAuth,TestKV` selects tests by prefix.
  */
 export async function runEtcdSuite(part: SuitePackage): Promise<PeerResult> {
@@ -113,7 +113,7 @@ async function runTest({ suite, part, binaries, name, without }: SuiteTest): Pro
   if (without.length > 0) args.push('-test.skip', without.map((one) => `^${one}$`).join('|'));
   const child = spawn(join(suite, `${part}.test`), args, {
     cwd: join(suite, part),
-    // One member in plain text, and three with TLS.
+    // Limits the tests to two cluster configurations: one member in plain text, and three members with TLS.
     env: { ...process.env, E2E_TEST_MINIMAL: 'true' },
     stdio: ['ignore', 'pipe', 'ignore'],
     detached: true,

@@ -93,7 +93,7 @@ function run(
     child.stderr.on('data', (chunk: Buffer) => errors.push(chunk));
     child.stdin.on('error', () => undefined);
     child.stdin.write(input);
-    // A command that reads its input exits at the end of it.
+    // Close the input, because a command that reads it exits only at its end.
     if (until === undefined) child.stdin.end();
     child.once('error', reject);
     child.once('close', (code, signal) => {
@@ -111,7 +111,10 @@ function wordsOf(command: string): string[] {
   );
 }
 
-/** Matches a member's address, whose port varies between clusters. Ports that requests name are above this range. */
+/**
+ * Matches a member's address, whose port varies between clusters. The ports that the requests themselves name are above
+ * this range, and stay unmasked.
+ */
 export const ownAddress = /127\.0\.0\.1:(?:[12]\d|3[0-2])\d{3}\b/g;
 
 export function withoutOwn(output: string): string {

@@ -49,8 +49,8 @@ const differences: readonly Difference[] = [
 ];
 
 /**
- * Compares the transcript of `etcd-tikv` with etcd's, request by request. A scenario passes if each response is equal or
- * is explained by a listed difference. The notes count those.
+ * Compares the output of `etcd-tikv` with etcd's, request by request. A scenario passes if each response is equal or is
+ * explained by an entry of `differences`. The notes count the responses that each entry explains.
  */
 export function compareFrontEnds(theirs: Transcript, ours: Transcript): { verdicts: Verdict[]; notes: string[] } {
   const counts = new Map<Difference, number>();

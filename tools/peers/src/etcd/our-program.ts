@@ -2,13 +2,16 @@ import { fileURLToPath } from 'node:url';
 import { Cluster } from '../tikv/cluster.js';
 import type { EtcdProgram } from './etcd-servers.js';
 
-/** Where our server can keep its keys. */
+/** The storage engines of `etcd-raft`. */
 export const engineNames = ['memory', 'rocksdb'] as const;
 type EngineName = (typeof engineNames)[number];
 
 /**
- * PEERS_FROM_SOURCE=1 runs our server from its sources, which saves a build while working on it. PEERS_SERVER names another one, a script
- * for Node or any program: etcd itself, say, to see which cases it does not answer alike twice.
+ * The server under test, by default `etcd-raft` from its build.
+ *
+ * - `PEERS_FROM_SOURCE=1` runs it from its sources, which saves a build during development.
+ * - `PEERS_SERVER` names a Node script or any program to run instead. Naming etcd itself shows the cases whose output
+ *   varies between runs.
  */
 export function ourProgram(engine: EngineName = 'memory'): EtcdProgram {
   const named = process.env['PEERS_SERVER'];
@@ -21,7 +24,7 @@ export function ourProgram(engine: EngineName = 'memory'): EtcdProgram {
 /** `PEERS_SERVER` replaces both `etcd-raft` and the embedded TiKV cluster, so comparisons then leave out `etcd-tikv`. */
 export const comparesFrontEnds = process.env['PEERS_SERVER'] === undefined;
 
-/** Front ends of `etcd-tikv` on an embedded TiKV cluster of their own. */
+/** Front ends of `etcd-tikv` on a dedicated embedded TiKV cluster. */
 export function frontEndProgram(): EtcdProgram {
   return {
     name: 'etcd-tikv',

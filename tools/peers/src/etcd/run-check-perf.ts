@@ -9,12 +9,14 @@ import { EtcdServers } from './etcd-servers.js';
 import type { EtcdProgram } from './etcd-servers.js';
 import { engineNames, ourProgram } from './our-program.js';
 
-/** 150, 1,000, 8,000 and 15,000 puts a second, from 50, 200, 500 and 1,000 clients. */
+/**
+ * The loads of `etcdctl check perf`: 150, 1,000, 8,000 and 15,000 puts a second, from 50, 200, 500 and 1,000 clients.
+ */
 const loads = ['s', 'm', 'l', 'xl'];
 
 /**
- * `etcdctl check perf` on one member of etcd and of ours, one after the other, a minute each. `PEERS_CASES=m` runs one load,
- * `PEERS_CASES=m/memory` on one engine.
+ * Runs `etcdctl check perf` on one member of etcd and then of `etcd-raft`, for a minute each. `PEERS_CASES=m` selects
+ * one load, and `PEERS_CASES=m/memory` one load on one engine.
  */
 export async function runCheckPerf(length: 'short' | 'long'): Promise<PeerResult> {
   const only = process.env['PEERS_CASES'];

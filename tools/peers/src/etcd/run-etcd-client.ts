@@ -9,8 +9,8 @@ import type { EtcdProgram } from './etcd-servers.js';
 import { comparesFrontEnds, frontEndProgram, ourProgram } from './our-program.js';
 
 /**
- * Its subfolder `embedded` is omitted, because those tests control single packets or need other features of the
- * embedded cluster.
+ * The folder of the client's tests. Its subfolder `embedded` is omitted, because those tests control single packets or
+ * need other features of the embedded cluster.
  */
 const tests = 'e2e/etcd/client';
 /** The tests spend most of their time waiting for leases and elections. */

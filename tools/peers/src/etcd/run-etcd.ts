@@ -88,7 +88,8 @@ async function answersOf(
     if (size > 1) {
       await servers.kill(await leaderOf(binaries.etcdctl, servers.endpoints));
       [endpoint = ''] = servers.endpoints;
-      // A member of etcd now lacks a quorum. A front end must become the sequencer and keep serving.
+      // The last member of etcd or `etcd-raft` now lacks a quorum. The last `etcd-tikv` front end must instead become
+      // the sequencer and keep serving.
       if (program.startStorage === undefined) answers.push(await driver([interrupted('alone')]));
       else await followerOf(binaries.etcdctl, servers.endpoints);
     }

@@ -6,7 +6,10 @@ import { compareClient } from './client-steps.js';
 
 interface User {
   readonly client: Etcd3;
-  /** The live members. A failed login reports the error of the last host in the list, even if that host is down. */
+  /**
+   * Only the live members. When a login fails, etcd3 reports the error of the last host in its list, so a killed member
+   * there would hide the real error.
+   */
   hosts: string[];
   /** The resources that are held while a member is killed. */
   held?: { readonly lease: Lease; readonly lock: Lock; readonly puts: AsyncIterator<[IKeyValue]> };
@@ -102,8 +105,8 @@ const steps: Readonly<Record<string, (user: User) => Promise<unknown>>> = {
       await client.user(user).addRole(role);
     }
     await client.auth.authEnable();
-    // Try one host at a time. A client that all hosts reject reports the last host's error, and that may be the killed
-    // one.
+    // Try one host at a time. If all hosts fail, etcd3 reports the last host's error, which may be a connection error
+    // that hides the rejection.
     const get = async (key: string, username: string, password: string): Promise<unknown> => {
       let answer: unknown;
       for (const host of hosts) {

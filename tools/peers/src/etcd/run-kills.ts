@@ -18,8 +18,8 @@ interface KillRun {
 
 /**
  * On each engine, kills and restarts members of a three-member cluster under 32 writers, watches and leases. No
- * acknowledged write may be lost, and no response may be older than an earlier one. No watch may miss or repeat a
- * change, and no lease may expire early.
+ * acknowledged write may be lost, and no response may reflect an older state than an earlier response. No watch may
+ * miss or repeat a change, and no lease may expire early.
  */
 export async function runKills(length: 'short' | 'long'): Promise<PeerResult> {
   const kills = killCounts[length];

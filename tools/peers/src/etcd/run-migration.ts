@@ -16,7 +16,10 @@ import { restoreWithEtcdutl, SnapshotMoves } from './snapshot-moves.js';
 
 const run = promisify(execFile);
 const list = join(peersFolder, 'cases/etcd/migrate.txt');
-/** What both places have to print alike. Revisions are not among it where each place has its own. */
+/**
+ * The etcdctl commands whose output must be equal before and after a migration, except for the lines that `answersOf`
+ * drops.
+ */
 const questions = [
   ['get', '', '--prefix', '-w', 'fields'],
   ['get', 'lock/', '--prefix', '--sort-by=CREATE', '--keys-only'],
@@ -29,9 +32,11 @@ const questions = [
 ];
 
 /**
- * What an etcd holds goes to `etcd-raft`, whose `migrate` is killed once on the way and run again, and from there to another etcd. All three
- * have to tell the same then. In the end the first etcd is stopped, and ours takes its place with its files: there revisions stay too. Then etcd
- * comes back, with a backup of ours.
+ * Migrates data from etcd to `etcd-raft`, and from there to a second etcd. The first `migrate` is killed once and run
+ * again. All three servers must then return the same data.
+ *
+ * Next, the first etcd is stopped and `etcd-raft` takes over its data files, which also preserves revisions. Finally,
+ * etcd replaces `etcd-raft` again, restored from a backup of `etcd-raft`.
  */
 export function runMigration(): Promise<PeerResult> {
   const { etcd, etcdctl, etcdutl } = buildEtcd();
@@ -49,7 +54,10 @@ export function runMigration(): Promise<PeerResult> {
   });
 }
 
-/** The same round trip through a front end of `etcd-tikv` that is not the sequencer, and another through snapshots. */
+/**
+ * The same migrations through an `etcd-tikv` front end that is not the sequencer, followed by a round trip through
+ * snapshots.
+ */
 export function runMigrationThroughTikv(): Promise<PeerResult> {
   const { etcdctl } = buildEtcd();
   return migrateThrough(frontEndProgram(), 2, async (migrated) => {
@@ -65,7 +73,10 @@ export function runMigrationThroughTikv(): Promise<PeerResult> {
   });
 }
 
-/** A front end takes the first etcd's place with its snapshot, and then etcd comes back with the front end's. */
+/**
+ * Replaces the first etcd with a front end restored from etcd's snapshot, and then brings etcd back from the front
+ * end's snapshot.
+ */
 async function moveThroughSnapshots({ source, old, folder }: Migrated): Promise<Verdict[]> {
   const { etcdctl } = buildEtcd();
   const moves = new SnapshotMoves(source, folder);
@@ -140,7 +151,7 @@ async function migrateThrough(
   }
 }
 
-/** Without a code when it was killed. */
+/** Runs `etcd-raft migrate`, and returns its exit code and output. The code is undefined if the process was killed. */
 async function runMigrate(
   args: readonly string[],
   killedAfterMs?: number,
@@ -151,7 +162,7 @@ async function runMigrate(
   for (const stream of [child.stdout, child.stderr]) {
     stream.on('data', (chunk: Buffer) => {
       told += chunk.toString();
-      // Once it has begun to copy.
+      // Its first output shows that it has begun to copy, so time the kill from here.
       if (killedAfterMs !== undefined) setTimeout(() => child.kill('SIGKILL'), killedAfterMs);
     });
   }
@@ -159,11 +170,11 @@ async function runMigrate(
   return { code: code ?? undefined, told };
 }
 
-/** Lines that differ though two places hold the same. */
+/** Output lines that differ between two servers even if they hold the same data. */
 const ofEachPlace = /^"(?:ClusterID|MemberID|Revision|RaftTerm|CreateRevision|ModRevision|Version|TTL)"/;
-/** The same where ids and revisions have been taken over. A lease begins its time anew. */
+/** The lines that still differ if ids and revisions are preserved. A lease's TTL restarts. */
 const withRevisions = /^"(?:RaftTerm|TTL)"/;
-/** The same where the member is a new one. */
+/** The lines that still differ if revisions and the cluster id are preserved, but the member is new. */
 const ofEachMember = /^"(?:MemberID|RaftTerm|TTL)"/;
 
 function answersOf(etcdctl: string, endpoint: string, own = ofEachPlace): string {

@@ -12,7 +12,10 @@ import { withoutOwn } from './etcdctl.js';
 const startMs = 60_000;
 const stepSeconds = 60;
 
-/** A folder with certificates and keys, a shell in it, and one server at a time, which clients reach at `$URL`. */
+/**
+ * The environment of one scenario: a folder with certificates and keys, in which shell commands run, and one server at
+ * a time, which clients reach at `$URL`.
+ */
 export class ServerScene {
   readonly #program: EtcdProgram;
   readonly #folder: string;

@@ -112,7 +112,8 @@ export function interopCases(): readonly InteropCase[] {
         const calls = atOnce(1000, async () =>
           expectCode(await call(channel, 'Never', Buffer.alloc(0), { deadline }), StatusCode.DEADLINE_EXCEEDED),
         );
-        // A server that sent nothing at all before the deadline would be considered dead.
+        // Make one call that gets a response. If the server sent nothing before the deadline, the client would consider
+        // the connection dead.
         await echo(channel, 1);
         await calls;
       },

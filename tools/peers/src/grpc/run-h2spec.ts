@@ -10,7 +10,7 @@ import { serveInterop } from './interop-server.js';
 
 const toolModule = 'github.com/summerwind/h2spec';
 
-/** h2spec's conformance cases on a server of our HTTP/2. */
+/** Runs h2spec's conformance cases against a server built on our HTTP/2 implementation. */
 export async function runH2spec(): Promise<PeerResult> {
   const h2spec = buildGoTool('grpc/h2spec', `${toolModule}/cmd/h2spec`);
   const folder = mkdtempSync(join(tmpdir(), 'h2spec-'));

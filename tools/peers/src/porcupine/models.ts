@@ -58,7 +58,7 @@ const queue: Model<readonly string[], JudgedInput, JudgedOutput> = {
   },
 };
 
-/** The `checkers` models that are equivalent to those in `tools/peers/programs/checkers/porcupine`. */
+/** The `checkers` models that are equivalent to the Go models in `tools/peers/programs/checkers/porcupine`. */
 export const models: Readonly<Record<ModelName, Model<unknown, JudgedInput, JudgedOutput>>> = {
   kv: kv as Model<unknown, JudgedInput, JudgedOutput>,
   queue: queue as Model<unknown, JudgedInput, JudgedOutput>,

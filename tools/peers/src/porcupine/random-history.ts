@@ -58,7 +58,7 @@ export function randomHistory(random: Random, kind: HistoryKind, isSpoilt: boole
       states.set(input.key, after);
       return output;
     }
-    // A value that was appended to is not among the short candidate values.
+    // None of `possibleOutputs` fits, so this is a read of a value that appends have made longer.
     const output = { value: before as string };
     states.set(input.key, system.step(before, input, output));
     return output;

@@ -4,7 +4,10 @@ import { difference } from './difference.js';
 import type { EtcdRaft, Outcome, ScriptLine } from './etcd-raft.js';
 import { randomScript } from './random-script.js';
 
-/** etcd's raft panics when a leader transfer request is forwarded more than once. Ours forwards it. */
+/**
+ * A panic of etcd's raft that does not count as a difference: it panics when a leader transfer request is forwarded
+ * more than once, while ours forwards it.
+ */
 const robustWhere = /^term should not be set when sending MsgTransferLeader/;
 
 export interface RandomRun {

@@ -1,4 +1,4 @@
-// `npm run raft-script -- FILE…`: executes scripts of etcd's Raft tests on ours and prints the first differing block of each.
+// `npm run raft-script -- FILE…`: runs etcd's Raft test scripts on our Raft, and prints each script's first difference.
 import { resolve } from 'node:path';
 import { closingLine } from '../../../closing-line.js';
 import { judgeScript } from './judge.js';

@@ -9,7 +9,7 @@ export interface RandomScript {
   readonly outcomes: readonly Outcome[];
 }
 
-/** Generates a random script while running it, so that most commands make sense in the state that they meet. */
+/** Generates a random script while running it, so that most commands make sense in the cluster's current state. */
 export function randomScript(seed: number, length: number): RandomScript {
   const author = new Author(new SeededRandom(seed));
   const lines: ScriptLine[] = [];

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The code that a README's program takes for granted. */
+/** The setup and teardown code that a README's program needs but does not show. */
 export interface Surroundings {
   /** Code between the imports and the program. */
   readonly before?: string;
@@ -12,7 +12,7 @@ export interface Surroundings {
 }
 
 export interface ReadmeSetup {
-  /** By the name of the program. */
+  /** The setup and teardown code of each program, by the program's name. */
   readonly surroundings: Readonly<Record<string, Surroundings>>;
   /** Pages on which every block starts a program. */
   readonly pagesOfSeparateBlocks?: readonly string[];
@@ -29,8 +29,9 @@ export interface ReadmeProgram {
 }
 
 /**
- * Writes the programs of a release's pages to `folder/programs`. A `ts` block with an import starts a program, and any other block
- * continues the previous one. The default addresses of PD and a store become variables that the surroundings must define.
+ * Writes the programs of a release's pages to `folder/programs`. A `ts` block with an import starts a program, and any
+ * other block continues the previous program. The default addresses of PD and a store become the variables `pdAddress`
+ * and `storeAddress`, which the program's setup code must define.
  */
 export function writePrograms(
   folder: string,
@@ -55,7 +56,10 @@ export function writePrograms(
   );
 }
 
-/** The comments after `console.log` without the remarks, which are several words that start in lower case or with `(`. */
+/**
+ * Picks the expected output from the comments after `console.log`. A comment of several words that starts in lower case
+ * or with `(` is a remark, and is dropped.
+ */
 export function expectedOutput(comments: readonly string[]): string[] {
   return comments.filter((comment) => !/^[a-z(].* /.test(comment));
 }

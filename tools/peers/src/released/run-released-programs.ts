@@ -48,7 +48,7 @@ const releases: readonly Release[] = [
   { name: '0.3', commit: '444ff038', programs: (folder) => manualPrograms('444ff038', folder), otherRunners },
 ];
 
-/** The examples, the release's own test of their output, and what its README programs take for granted. */
+/** Matches the examples, the release's own test of their output, and the setup code of its README programs. */
 const examplePattern = /^(examples\/.*|e2e\/(test|readme)\/examples\.test\.ts|e2e\/readme\/surroundings\.ts)$/;
 
 // With SQL_URL, the examples would drop and create schemas on that server instead of replaying their recordings.
@@ -90,7 +90,7 @@ async function check(present: readonly Release[], folder: string): Promise<Verdi
   linkDependencies('.', folder);
   const sources: string[] = [];
   for (const release of present) sources.push(...(await prepare(release, join(folder, release.name))));
-  // The runs come first: Vitest would apply the `paths` of the tsconfig.json that compiling leaves behind.
+  // Run before compiling. Compiling leaves a tsconfig.json behind, whose `paths` Vitest would apply.
   const verdicts = await runVitest(['--root', folder], {});
   for (const { name, otherRunners: runners } of present) {
     for (const [runner, args] of Object.entries(runners))

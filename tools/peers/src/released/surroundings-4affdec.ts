@@ -40,7 +40,10 @@ export const pagesOfSeparateBlocks = [
   'packages/tikv-client/README.md',
 ];
 
-/** What the README programs of 0.1 take for granted. That release did not run them, so it has no such table. */
+/**
+ * The setup and teardown code for the README programs of release 0.1. That release did not run its README programs, so
+ * it has no such table.
+ */
 export const surroundings: Readonly<Record<string, Surroundings>> = {
   'packages/checkers/README.md 1': {
     before: "import { systemClock as clock } from '@tikv-client/runtime';",

@@ -3,8 +3,8 @@ import { createInterface } from 'node:readline';
 import type { Verdict } from './peer-result.js';
 
 /**
- * Finds broken client connections in the log of one of our servers, whichever side closed them. Most clients redial
- * silently and pass every case, so this check is a separate case.
+ * Finds broken client connections in the log of one of our servers, whichever side closed them. Most clients reconnect
+ * silently and still pass every case, so disconnections are reported as a separate case.
  */
 export class Disconnections {
   readonly #lines: string[] = [];

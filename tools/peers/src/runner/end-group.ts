@@ -6,6 +6,6 @@ export function endGroup(child: ChildProcess): void {
   try {
     process.kill(-child.pid, 'SIGKILL');
   } catch {
-    // They have all exited.
+    // All processes of the group have already exited.
   }
 }

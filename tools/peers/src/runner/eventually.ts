@@ -1,4 +1,6 @@
-/** The machine may be heavily loaded, and a killed program's lease may have to expire first. */
+/**
+ * The timeout is long because the machine may be heavily loaded, and a killed program's lease may have to expire first.
+ */
 const timeoutMs = 90_000;
 const pauseMs = 200;
 

@@ -16,8 +16,9 @@ interface Worker {
 }
 
 /**
- * Runs all lanes at the same time, then the jobs that have no lane, and returns the results in the order of `jobs`. Each lane is a
- * process, because builds and some jobs block their event loop.
+ * Runs jobs, and returns the results in the order of `jobs`. A lane is a sequence of jobs. All lanes run concurrently,
+ * and the jobs that have no lane run afterwards. Each lane is a separate process, because builds and some jobs block
+ * their event loop.
  */
 export async function runInLanes(
   jobs: readonly Scheduled[],

@@ -30,7 +30,7 @@ export interface CasesResult extends PeerResult {
   readonly verdicts: readonly Verdict[];
 }
 
-/** Returns a failure with `detail`, or a pass if there is none. */
+/** Returns a failure with `detail`, or a pass if `detail` is undefined. */
 export function verdictOf(id: string, detail: string | undefined): Verdict {
   return detail === undefined ? { id, outcome: 'passed' } : { id, outcome: 'failed', detail };
 }
@@ -57,7 +57,7 @@ export function notRun(job: Pick<PeerResult, 'name' | 'about'>, detail: string):
   return { ...summary(job, '-', [{ id: 'start', outcome: 'failed', detail }]), cases: 0 };
 }
 
-/** The cases that a peer fails because of a bug in its own source, each with the reason. */
+/** The cases that a third-party program fails because of its own bugs, each with the reason. */
 export function knownDefects(peer: string): Readonly<Record<string, string>> {
   const all = JSON.parse(readFileSync(join(peersFolder, 'known-defects.json'), 'utf8')) as Record<
     string,

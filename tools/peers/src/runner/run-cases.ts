@@ -14,7 +14,7 @@ export async function runCases(group: string, cases: Cases): Promise<Verdict[]> 
   return verdicts;
 }
 
-/** Resolves with both outputs of a program, or rejects with them if it fails. */
+/** Resolves with a program's standard output and standard error, or rejects with them if it fails. */
 export function outputOf(program: string, args: readonly string[], options: ExecFileOptions = {}): Promise<string> {
   return new Promise((resolve, reject) => {
     execFile(program, args, { ...options, encoding: 'utf8' }, (error, stdout, stderr) => {

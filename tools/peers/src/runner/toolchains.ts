@@ -20,14 +20,17 @@ export const peersFolder = fileURLToPath(new URL('../..', import.meta.url));
 export const programsFolder = join(peersFolder, 'programs');
 export const cacheFolder = join(peersFolder, 'cache');
 
-/** A peer cannot be built here; the reason stands in the table. */
+/**
+ * A third-party program cannot be built or installed on this machine. The results table shows the message as the reason
+ * for the skip.
+ */
 export class PeerUnavailable extends Error {
   override readonly name = 'PeerUnavailable';
 }
 
 /**
- * Builds a Go program and returns the path of its binary. A `variant` has its own versions of the modules, in `VARIANT.mod`, and a build
- * tag of its name where they differ.
+ * Builds a Go program and returns the path of its binary. A `variant` takes its module versions from `VARIANT.mod`, and
+ * is built with its name as a build tag.
  */
 export function buildGo(folder: string, variant?: string): string {
   const name = variant === undefined ? folder : `${folder}-${variant}`;
@@ -49,7 +52,7 @@ export function buildGoTool(folder: string, tool: string): string {
   return binary;
 }
 
-/** Where the Go module cache has a module that a program of ours requires. */
+/** The folder in the Go module cache, and the version, of a module that the Go program in `folder` requires. */
 export function goModule(folder: string, module: string): { readonly folder: string; readonly version: string } {
   requireTool('go', ['version']);
   const answer = run('go', ['mod', 'download', '-json', module], folder);
@@ -57,7 +60,7 @@ export function goModule(folder: string, module: string): { readonly folder: str
   return { folder: Dir, version: Version };
 }
 
-/** etcd, its command and our driver of it. */
+/** The paths of etcd, its command-line tools and our clientv3 driver. */
 export interface EtcdBinaries {
   readonly etcd: string;
   readonly etcdctl: string;
@@ -87,7 +90,10 @@ export function buildEtcd(): EtcdBinaries {
   return binaries;
 }
 
-/** Builds a Rust program and returns the path of its binary. Only that stays: what it was made of is a hundred times as large. */
+/**
+ * Builds a Rust program and returns the path of its binary. Cargo's target folder is then deleted, because it is a
+ * hundred times as large.
+ */
 export function buildRust(folder: string): string {
   const out = join(cacheFolder, folder);
   const binary = join(out, 'peer');
@@ -123,7 +129,10 @@ export function buildJava(folder: string): string {
   return `${out}/*:${join(out, 'lib')}/*`;
 }
 
-/** Makes a virtual environment with the locked requirements and returns its interpreter, by default the one on the path. */
+/**
+ * Creates a virtual environment with the locked requirements, and returns the environment's interpreter. `interpreter`
+ * is the Python that creates it.
+ */
 export function buildPython(folder: string, interpreter = 'python3'): string {
   const out = join(cacheFolder, folder);
   const python = join(out, 'bin/python');
@@ -151,7 +160,7 @@ export function installNpm(folder: string): NodeJS.Require {
   return createRequire(join(out, 'package.json'));
 }
 
-/** Another version of Node. */
+/** Installs a major version of Node and returns the path of its binary. */
 export function installNode(version: number): string {
   return installFromConda(`node-${version}`, `nodejs=${version}`, 'node');
 }
@@ -167,7 +176,7 @@ export function installFromConda(folder: string, wanted: string, program: string
   return path;
 }
 
-/** Builds again only when a source or the tool's version has changed. */
+/** Calls `build` unless the cache has a build from the same sources and the same tool version. */
 function onceFor(folder: string, toolVersion: string, build: () => void, name = folder): void {
   const out = join(cacheFolder, name);
   const stamp = join(out, '.built');

@@ -62,8 +62,8 @@ GRANT ALL ON *.* TO root@127.0.0.1 WITH GRANT OPTION;
 `;
 
 /**
- * Debian installs servers outside the PATH of ordinary users. A server that is installed only for the peers is in their
- * cache.
+ * Extends the PATH. Debian installs servers outside the PATH of ordinary users, and a MySQL that is installed only for
+ * these tests is in `cacheFolder`.
  */
 const environment = {
   ...process.env,

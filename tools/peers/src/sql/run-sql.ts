@@ -12,7 +12,7 @@ import { workloadCases } from './workload-cases.js';
 import { sessionCases } from './session-cases.js';
 import type { SqlCase, SqlPlace } from './sql-case.js';
 
-/** The harness on a real server. */
+/** Runs the checks of the SQL test harness on a real server. */
 export async function runSql(product: DatabaseProduct): Promise<PeerResult> {
   const cases = [
     ...driverCases,

@@ -11,7 +11,7 @@ import { peersFolder } from '../runner/toolchains.js';
 import { DatabaseServer } from './database-server.js';
 import type { DatabaseProduct } from './database-server.js';
 
-/** The version of each server that its table was measured with. */
+/** The version of each server on which its table of expected results was recorded. */
 const measured = { mariadb: 'mariadb-10.11', mysql: 'mysql-9.6' } as const satisfies Record<DatabaseProduct, string>;
 
 /** The path of the reviewed table of expected results: each test's number of assertions, or that it was skipped. */
@@ -73,7 +73,10 @@ export async function runSuitesOnTidb(): Promise<PeerResult> {
   };
 }
 
-/** A replay may end a wait as soon as it is observed, so whether a statement waited is ignored here. */
+/**
+ * Describes how the responses differ from the recording. Whether a statement waited for a lock is ignored, because a
+ * replay may end a wait as soon as it is observed.
+ */
 function describeComparison({ changes, answers }: RunComparison): string {
   const bare = (answer: string): string => answer.replaceAll('waits, then ', '');
   const others = changes.filter((change) => change.answers.some(({ before, now }) => bare(before) !== bare(now)));

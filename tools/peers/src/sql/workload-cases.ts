@@ -16,7 +16,10 @@ function findingsOf({ invariants }: SqlWorkloadResult): string {
   return invariants.flatMap(({ findings }) => findings).join('\n');
 }
 
-/** Creates a case that expects no violation, or one that matches `finding`. Both kinds run on the same server. */
+/**
+ * Creates a case that runs a workload on the shared server. It expects a violation that matches `finding`, or no
+ * violation if `finding` is undefined.
+ */
 function judged(id: string, make: () => SqlWorkload, options: RunSqlWorkloadOptions, finding?: RegExp): SqlCase {
   return {
     id,

@@ -18,13 +18,16 @@ export interface Peer {
   readonly list: 'raw' | 'txn';
   /** The clusters to run on, one after the other. */
   readonly apis: readonly ApiVersion[];
-  /** Whether it also runs the single-command cases. Those test the server, and few clients can send them. */
+  /**
+   * Whether it also runs the cases that send single RPCs directly. Those cases test the server, and few clients can
+   * send such RPCs.
+   */
   readonly commands?: boolean;
   /** Whether it runs only when selected by name. */
   readonly long?: boolean;
   /**
-   * Builds the driver and returns a function that creates its command. Throws `PeerUnavailable` if its toolchain is
-   * missing.
+   * Builds the driver, a program that performs the cases' steps with this client, and returns a function that creates
+   * its command line. Throws `PeerUnavailable` if its toolchain is missing.
    */
   prepare(): (pd: readonly string[], api: ApiVersion) => DriverCommand;
 }

@@ -4,8 +4,8 @@ const list = new URL('../../../../packages/percolator/docs/tikv-rules.md', impor
 const line = /^- `([\d.]+\/[^`]+)`: (.*)$/gm;
 
 /**
- * Returns, by name, the TiKV rules that a case list must cite: those that `isTheirs` selects, and any others that it
- * already cites.
+ * Returns, by name, the rules of `tikv-rules.md` that a case list must cite: the rules that `isTheirs` selects, and any
+ * other rules that the list already cites.
  */
 export function rulesOf(
   cases: readonly { readonly rules: readonly string[] }[],
@@ -19,7 +19,10 @@ export function rulesOf(
   return Object.fromEntries(all.filter(([name]) => isTheirs(name) || cited.has(name)));
 }
 
-/** Whether a rule is about raw keys. Region checks apply to all keys, except for the check of oversized entries. */
+/**
+ * Whether the raw case list must cite a rule. Of the region checks, which apply to all keys, only the check of
+ * oversized Raft entries (7.1/20) belongs to that list.
+ */
 export function isRawRule(name: string): boolean {
   return /^6\.[45]\//.test(name) || name === '7.1/20';
 }

@@ -21,7 +21,7 @@ export class Informer {
   readonly #path: string;
   #version = 0n;
 
-  /** It runs until the API server stops. */
+  /** Starts the informer, which runs until the API server stops. */
   constructor(api: KubeApi, path: string) {
     this.#api = api;
     this.#path = path;

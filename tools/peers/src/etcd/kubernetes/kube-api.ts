@@ -9,11 +9,11 @@ import { installFromConda } from '../../runner/toolchains.js';
 import { writeCertificates, writeTokenKeys } from '../certificates.js';
 import { end } from '../etcd-servers.js';
 
-/** How long it may take until it has made its first objects and filled its caches. */
+/** How long the API server may take to create its first objects and fill its caches. */
 const startMs = 120_000;
 const token = 'peers';
 
-/** The release of Kubernetes that the jobs use. */
+/** The Kubernetes release that the peer tests use. */
 export const kubernetesVersion = '1.34.3';
 
 /** Installs `kube-apiserver` and returns its path. */
@@ -27,7 +27,7 @@ export interface Answer {
   readonly body: unknown;
 }
 
-/** Kubernetes' API server, over TLS, with its objects in an etcd. */
+/** A Kubernetes API server that serves over TLS and stores its objects in etcd. */
 export class KubeApi {
   readonly #process: ChildProcess;
   readonly #port: number;
@@ -39,7 +39,7 @@ export class KubeApi {
     this.#agent = new Agent({ ca: authority, keepAlive: true });
   }
 
-  /** Resolves when it serves. `folder` gets its keys and its log. */
+  /** Resolves when the API server is ready. Its certificates and keys are written to `folder`. */
   static async start(program: string, endpoints: readonly string[], folder: string): Promise<KubeApi> {
     await writeCertificates(folder);
     writeTokenKeys(folder);
@@ -48,7 +48,7 @@ export class KubeApi {
     const [port = 0] = await freePorts(1);
     const flags = {
       'etcd-servers': endpoints.map((endpoint) => `http://${endpoint}`).join(),
-      // It compacts by itself, which takes five minutes unless told otherwise.
+      // The API server compacts etcd itself, by default only every five minutes.
       'etcd-compaction-interval': '3s',
       'bind-address': '127.0.0.1',
       'secure-port': port,
@@ -91,7 +91,7 @@ export class KubeApi {
     return { status: response.statusCode!, body: text.startsWith('{') ? JSON.parse(text) : text };
   }
 
-  /** The lines of an answer that goes on, until it ends, however that is. */
+  /** Yields the lines of a streaming response until it ends or its connection fails. */
   async *lines(path: string): AsyncGenerator<string> {
     let rest = '';
     try {
@@ -101,7 +101,7 @@ export class KubeApi {
         yield* lines;
       }
     } catch {
-      // The connection has gone.
+      // The connection has failed.
     }
   }
 

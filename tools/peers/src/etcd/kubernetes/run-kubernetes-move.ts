@@ -21,8 +21,8 @@ const collections = [`${namespace}/configmaps`, `${namespace}/secrets`];
 const objectsPerPhase = 30;
 
 /**
- * Moves a running Kubernetes API server from three members of etcd to three front ends of `etcd-tikv`, and back. Writers
- * and informers run throughout, and only a firewall stops the writes.
+ * Moves a running Kubernetes API server from three members of etcd to three front ends of `etcd-tikv`, and back.
+ * Writers and informers run throughout. During each move, a firewall blocks the API server's connections to the store.
  */
 export async function runKubernetesMove(): Promise<PeerResult> {
   const program = installKubeApi();
@@ -123,7 +123,7 @@ class Controller {
   readonly informer: Informer;
   readonly #api: KubeApi;
   readonly #path: string;
-  /** The resource version of each object whose last write was acknowledged. `undefined` marks a deleted one. */
+  /** The resource version of each object whose last write was acknowledged. `undefined` marks a deleted object. */
   readonly #expected = new Map<string, string | undefined>();
 
   constructor(api: KubeApi, path: string) {
@@ -158,7 +158,7 @@ class Controller {
     }
   }
 
-  /** Creates an object. Then it updates it if `steps` is at least 1, and deletes it if that is 2. */
+  /** Creates an object, then updates it if `steps` is at least 1, and then deletes it if `steps` is 2. */
   async #write(name: string, steps: number): Promise<void> {
     const send = async (method: string, path: string, body?: object): Promise<KubeObject> => {
       const response = await this.#api.call(method, path, body);

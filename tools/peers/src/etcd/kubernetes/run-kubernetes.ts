@@ -27,8 +27,11 @@ interface WatchEvent {
 }
 
 /**
- * Kubernetes' API server on three members of etcd, in whose place ours are put while it runs: it reads pages of one revision, compacts by a transaction of its own, keeps copies of
- * all objects by watches whose progress it asks for, and answers from them. Each member is killed once.
+ * Runs Kubernetes' API server on three etcd members, and replaces them with `etcd-raft` while it runs. Each member is
+ * then killed once.
+ *
+ * The API server reads paged lists at one revision and coordinates compaction with a transaction. It also serves reads
+ * from a cache, which it keeps current with watches and progress requests.
  */
 export function runKubernetes(): Promise<PeerResult> {
   const { etcd, etcdctl } = buildEtcd();
@@ -72,7 +75,10 @@ async function runCases(store: EtcdProgram, size: number, all: Readonly<Record<s
   }
 }
 
-/** A watch, and an object that was read before, have to count afterwards. Answers what is wrong. */
+/**
+ * Replaces etcd with `etcd-raft`. A watch and a resource version from before must still work afterwards. Resolves with
+ * the problem, if there is one.
+ */
 async function putInPlace(api: KubeApi, servers: EtcdServers, etcdctl: string): Promise<string | undefined> {
   await create(api, 'before');
   const { body } = await api.call('GET', `${path}/before`);
@@ -101,7 +107,7 @@ const cases: Readonly<Record<string, Case>> = {
       const { items, metadata } = body as ObjectList;
       found.push(...items.map(({ metadata: { name } }) => name).filter((name) => name.startsWith('page-')));
       versions.add(metadata.resourceVersion);
-      // What later pages still have to show.
+      // Delete an object after the first page. The later pages read the same revision, so they must still list it.
       if (next === '') await api.call('DELETE', `${path}/page-${objects - 1}`);
       next = encodeURIComponent(metadata.continue ?? '');
     } while (next !== '');
@@ -170,7 +176,10 @@ export async function compacts(api: KubeApi): Promise<string | undefined> {
   return `${resourceVersion} can still be read`;
 }
 
-/** Counts how often each new object is told of, until the last one is. A watch that ends goes on from where it was. */
+/**
+ * Counts the ADDED events of each object, until an event for the object `until` arrives. A watch that ends is resumed
+ * from its last resource version.
+ */
 async function follow(api: KubeApi, from: string, seen: Map<string, number>, until: string): Promise<void> {
   let version = from;
   while (api.isRunning) {

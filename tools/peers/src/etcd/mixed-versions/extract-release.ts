@@ -5,7 +5,10 @@ import { cacheFolder, peersFolder, PeerUnavailable } from '../../runner/toolchai
 
 const root = join(peersFolder, '../..');
 
-/** The packages that have taken over third-party dependencies from a released one. */
+/**
+ * For a package of an earlier release, the current packages that were split off from it and now declare its third-party
+ * dependencies.
+ */
 const splitOff: Readonly<Record<string, readonly string[]>> = { 'etcd-raft': ['etcd-server'] };
 
 /**
@@ -32,7 +35,10 @@ function extract(commit: string, folder: string): void {
   renameSync(unfinished, folder);
 }
 
-/** Runs every time, because the cache may have been filled by another checkout. */
+/**
+ * Links the extracted packages to each other and to this checkout's dependencies. It runs every time, because another
+ * checkout may have filled the cache.
+ */
 function link(packages: string): void {
   for (const name of readdirSync(packages)) {
     const modules = join(packages, name, 'node_modules');

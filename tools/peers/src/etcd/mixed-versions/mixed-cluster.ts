@@ -3,7 +3,10 @@ import { eventually } from '../../runner/eventually.js';
 import type { EtcdProgram } from '../etcd-servers.js';
 import type { Member } from './member.js';
 
-/** Members snapshot after this many entries and keep fewer, so one round of writes outruns a stopped member's log. */
+/**
+ * Members snapshot after this many entries and keep fewer in their log, so a member that misses one round of writes
+ * needs a snapshot.
+ */
 export const snapshotCount = 10;
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
@@ -57,7 +60,10 @@ export class MixedCluster {
     }
   }
 
-  /** Kills `follower`, writes until the log no longer reaches back to it, and restarts it with `program`. */
+  /**
+   * Kills `follower`, writes until the leader has compacted the entries that the follower needs, and restarts it with
+   * `program`.
+   */
   async sendSnapshot(leader: Member, follower: Member, program: EtcdProgram): Promise<void> {
     await this.moveLeaderTo(leader);
     await follower.stop('SIGKILL');
@@ -68,7 +74,7 @@ export class MixedCluster {
     await eventually('a snapshot arrives from the leader', async () => (await follower.snapshotsFrom(id)) > 0);
   }
 
-  /** Every member has exactly the acknowledged keys, leases and roles, and the same history. */
+  /** Checks that every member has exactly the acknowledged keys, leases and roles, and the same history. */
   async verify(): Promise<void> {
     const histories = [];
     for (const member of this.#members) {

@@ -4,7 +4,7 @@ import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
 import { end } from '../etcd-servers.js';
 
-/** A program that goes on until it is ended. Its output is in `NAME.log` of its folder. */
+/** A program that runs until it is stopped. Its output goes to `NAME.log` in its folder. */
 export class Daemon {
   readonly #process: ChildProcess;
 

@@ -38,7 +38,7 @@ export class FrontEndProcess {
     this.#child.stderr?.on('data', (chunk: Buffer) => (this.#log = (this.#log + chunk.toString()).slice(-2000)));
   }
 
-  /** Resolves when it serves clients. */
+  /** Resolves when the front end serves clients. */
   static async start(flags: readonly string[]): Promise<FrontEndProcess> {
     const frontEnd = new FrontEndProcess(flags, await freePorts(2));
     await untilReady(frontEnd.#child, 'etcd-tikv');
@@ -56,7 +56,7 @@ export class FrontEndProcess {
     return memory;
   }
 
-  /** Shuts it down, so that the next front end takes over at once. */
+  /** Shuts the front end down gracefully, so that the next front end takes over at once. */
   stop(): Promise<void> {
     return end(this.#child, 'SIGTERM');
   }

@@ -17,7 +17,10 @@ const singleWrites = 100;
 const prefix = 'large/';
 /** The first page of a list counts all keys, which takes an unoptimised TiKV minutes. */
 export const timeoutMs = 1_800_000;
-/** The job measures memory, so a slow TiKV must cause no takeover, timeout or compaction. */
+/**
+ * Front end flags under which a slow TiKV causes no sequencer takeover and no compaction, which would disturb the
+ * memory measurement.
+ */
 export const patientFlags = ['--election-timeout=30000', '--auto-compaction-retention=0'];
 
 const keyOf = (index: number): string => prefix + String(index).padStart(7, '0');

@@ -21,8 +21,9 @@ interface Fault {
 }
 
 /**
- * Runs two front ends on three stores. Kills and pauses the store that leads every region, and then kills the sequencer.
- * Under API v1 the store lies in one region, and under API v2 its head, keys and log have one each.
+ * Runs two front ends on three TiKV stores. Kills and pauses the TiKV store that leads every region, and then kills the
+ * sequencer. Under API v1 all etcd data is in one region. Under API v2, the etcd store's metadata row, its keys and its
+ * change log each have a region.
  */
 export async function surviveOutages(binaries: string, apiVersion: 'v1' | 'v2'): Promise<Outcome> {
   const cluster = await RealCluster.start(binaries, apiVersion, 3);
@@ -68,12 +69,16 @@ export async function surviveOutages(binaries: string, apiVersion: 'v1' | 'v2'):
   return { verdicts: [...verdicts, cluster.finalVerdict()], notes };
 }
 
-/** It is retried, because a new PD reports the default keyspace as missing for some time. */
+/**
+ * Splits the etcd store into three regions. It retries, because a new PD reports the default keyspace as missing for
+ * some time.
+ */
 function splitStore(url: string): Promise<void> {
   return eventually('the regions split', async () => {
     await using tikv = await createTikvClient(url);
     await tikv.admin.splitRegions(['etcd/default/k', 'etcd/default/l'], { data: 'txn', scatter: false });
-    // A new region can lack a leader for a whole election timeout, which is longer than a starting front end waits.
+    // Wait until the new regions have leaders. That can take a whole election timeout, which is longer than a starting
+    // front end waits.
     await (await tikv.snapshot()).scan({ prefix: 'etcd/default/' });
     return true;
   });
@@ -154,14 +159,17 @@ async function checkEvents(
   for (const [revision, value] of acknowledged) assert.equal(values.get(revision), value, `revision ${revision}`);
 }
 
-/** Uses the JSON gateway, because the client's own renewals give a lease up after its TTL without a response. */
+/**
+ * Renews the lease through the JSON gateway, because the client's automatic renewal gives up once a TTL has passed
+ * without a response.
+ */
 async function renew(endpoint: string, lease: bigint): Promise<void> {
   const body = JSON.stringify({ ID: String(lease) });
   const signal = AbortSignal.timeout(2000);
   await (await fetch(`http://${endpoint}/v3/lease/keepalive`, { method: 'POST', body, signal })).text();
 }
 
-/** Calls may fail during a fault. */
+/** Repeats a call until `signal` aborts. Failures are ignored, because calls may fail during a fault. */
 async function repeat(signal: AbortSignal, call: () => Promise<unknown>): Promise<void> {
   while (!signal.aborted) {
     await call().catch(() => undefined);

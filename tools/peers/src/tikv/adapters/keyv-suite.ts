@@ -1,4 +1,4 @@
-// The Vitest file of the job `keyv`. `npm test` does not run it, because the suite is installed only for the peers.
+// The Vitest file of the job `keyv`. `npm test` does not run it, because only `npm run peers` installs the suite.
 import { createTikvClient } from 'tikv-client';
 import * as vitest from 'vitest';
 import { KeyvTikv } from '../../../../../examples/keyv-adapter.js';

@@ -5,7 +5,8 @@ import type { PeerResult } from '../../runner/peer-result.js';
 const millionKeys = 1_000_000;
 const hundredMegabytes = 100 * 1024 * 1024;
 /**
- * The memory that the client may use beyond its input: a packed copy of it, the batches in flight, and young garbage.
+ * The memory that the client may use beyond its input: a packed copy of the input, the batches in flight, and garbage
+ * that has not been collected yet.
  */
 const memoryLimitBytes = 200 * 1024 * 1024;
 

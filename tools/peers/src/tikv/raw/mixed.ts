@@ -75,7 +75,7 @@ export async function runMixed(): Promise<PeerResult> {
 
 function targetOf(side: Side | undefined): RawTarget {
   if (side === undefined) throw new Error('there is no client');
-  // The mix uses no other call.
+  // The cast is safe, because `mix` has only gets, puts and deletes.
   return driverRawTarget(sendTo(() => side.driver)) as RawTarget;
 }
 

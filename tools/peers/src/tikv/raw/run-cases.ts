@@ -79,7 +79,8 @@ function missingOperation(steps: readonly Step[], offered: readonly string[]): s
     if (Array.isArray(step['ttls']) && step['ttls'].length === 1 && !offered.includes('ttlForAll'))
       return 'one time to live for all pairs';
     if ('cf' in step && !offered.includes('cf')) return 'column families';
-    // Such a client rejects these puts, because some values crash a real store.
+    // A client that reports `guardedCf` rejects raw puts in these column families, because some values crash a real
+    // store.
     if (op === 'put' && (step['cf'] === 'lock' || step['cf'] === 'write') && offered.includes('guardedCf'))
       return 'raw puts in the column families of transactions';
   }

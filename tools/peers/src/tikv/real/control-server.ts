@@ -6,7 +6,7 @@ import { json } from 'node:stream/consumers';
 import type { ApiVersion } from '../peers.js';
 import { RealCluster } from './real-cluster.js';
 
-/** Idle clusters that are kept for later tests. Each one costs memory and some CPU. */
+/** Maximum number of idle clusters that are kept for later tests. Each costs memory and some CPU. */
 const maxIdleClusters = 3;
 
 interface ClusterKind {
@@ -22,7 +22,7 @@ interface LeaseRequest {
 }
 
 interface PooledCluster {
-  /** Tests that request the same key can use the same cluster. */
+  /** Identifies the kind of cluster. Tests that request the same kind can reuse the cluster. */
   readonly key: string;
   readonly cluster: RealCluster;
 }
@@ -51,7 +51,8 @@ export class ControlServer {
         .finally(() => this.#inFlight.delete(handled));
       this.#inFlight.add(handled);
     });
-    // A test can run for minutes between two requests. An idle timeout would race with the second one.
+    // A test can run for minutes between two requests. An idle timeout could close the connection just as the second
+    // request is sent.
     this.#server.keepAliveTimeout = 0;
   }
 

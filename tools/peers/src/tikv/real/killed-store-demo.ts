@@ -11,7 +11,10 @@ import type { RealCluster } from './real-cluster.js';
 
 const harness = join(peersFolder, '../../packages/test-harness/dist/cli/main.js');
 
-/** TiKV elects a new leader in 10 to 20 s. The workload and each of its calls have to outlast that. */
+/**
+ * TiKV elects a new leader in 10 to 20 s. The workload's duration and the timeout of its calls must be longer than
+ * that.
+ */
 const limits = ['--duration=40s', '--timeout=60s', '--concurrency=8'];
 
 /** A progress line of a workload that has completed at least one operation. */

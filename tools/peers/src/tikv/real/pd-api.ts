@@ -47,7 +47,9 @@ export class PdApi {
     return region;
   }
 
-  /** Requests a split unless PD already reports a region that starts at the key. Returns whether it does. */
+  /**
+   * Returns true if PD already reports a region that starts at the key. Otherwise requests a split and returns false.
+   */
   async trySplit(key: Uint8Array): Promise<boolean> {
     const { id, start_key: start } = await this.regionOf(key);
     if (start === hex(key)) return true;
@@ -55,7 +57,9 @@ export class PdApi {
     return false;
   }
 
-  /** Requests a leader transfer unless PD already reports the store as the leader. Returns whether it does. */
+  /**
+   * Returns true if PD already reports the store as the leader. Otherwise requests a leader transfer and returns false.
+   */
   async tryTransferLeader(regionId: number, storeId: number): Promise<boolean> {
     const { leader } = (await this.#call(`region/id/${regionId}`)) as PdRegion;
     if (leader?.store_id === storeId) return true;

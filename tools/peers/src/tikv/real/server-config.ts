@@ -19,8 +19,8 @@ enable-telemetry = false
 }
 
 /**
- * A store's configuration. It reduces memory, disk, thread and file usage. Timing is the default, except for store
- * heartbeats: until the first one, PD considers a store down and gives it no replicas.
+ * A store's configuration. It reduces memory, disk, thread and file usage. Timing is the default, except that store
+ * heartbeats are more frequent: until a store's first heartbeat, PD considers it down and gives it no replicas.
  */
 export function storeConfig(api: ApiVersion): string {
   return `

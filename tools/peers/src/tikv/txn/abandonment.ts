@@ -6,7 +6,7 @@ import type { RpcCall, RpcInterceptor, Transaction } from 'tikv-client';
  */
 export type Stage = 'prewrite' | 'primary' | 'async';
 
-/** Simulates a client crash during a commit. After that point, no request of the transaction reaches a store. */
+/** Simulates a client crash during a commit. After the crash, no request of the transaction reaches a store. */
 export class Abandonment implements RpcInterceptor {
   readonly name = 'abandonment';
   /** The number of commit requests that may still be sent. Undefined if the transaction is not abandoned. */
@@ -29,7 +29,7 @@ export class Abandonment implements RpcInterceptor {
     return next(call);
   }
 
-  /** Resolves when the transaction has reached that stage, leaving its locks in place. */
+  /** Commits until the stage `after` is reached, and then resolves, leaving the remaining locks in place. */
   async commit(txn: Transaction, after: Stage): Promise<void> {
     this.#commits = after === 'primary' ? 1 : 0;
     const committing = txn.commit();

@@ -4,7 +4,7 @@ import type { Timestamps } from './timestamps.js';
 
 /**
  * A command's request or reply as JSON, with kvproto's field names. In the case files, keys and values are text, and
- * timestamps are named.
+ * timestamps are variables such as `$t`.
  */
 export type Json = string | number | boolean | null | readonly Json[] | { readonly [field: string]: Json };
 

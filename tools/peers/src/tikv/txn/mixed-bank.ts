@@ -96,7 +96,7 @@ export async function runMixedBank(): Promise<PeerResult> {
   }
 }
 
-/** Runs transfers and appends, and reads a snapshot of all keys after every fourth. */
+/** Runs transfers and appends, and reads a snapshot of all keys after every fourth transaction. */
 async function runSession(
   side: Side,
   index: number,
@@ -159,7 +159,7 @@ async function killWithLocks(side: Side, observe: Send): Promise<number> {
   const doomed = new Set(keys);
   const left = (await locked()).filter((key) => doomed.has(key)).length;
   const limit = Date.now() + locksLimitMs;
-  // Other sessions keep locking these accounts, so each only has to be seen unlocked once.
+  // Other sessions keep locking these accounts, so an account counts as resolved once it has been seen unlocked.
   while (doomed.size > 0 && Date.now() < limit) {
     const now = new Set(await locked());
     for (const key of doomed) if (!now.has(key)) doomed.delete(key);

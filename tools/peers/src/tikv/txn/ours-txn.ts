@@ -154,7 +154,7 @@ async function execute(step: SentStep): Promise<Record<string, unknown>> {
   return read(from, step) ?? write(from as Transaction, step);
 }
 
-/** A case that enables one commit protocol disables the other. */
+/** The commit protocol options of a step. A step that enables only async commit or only 1PC disables the other. */
 function protocolOf({ asyncCommit, onePc }: SentStep): { asyncCommit?: boolean; onePhaseCommit?: boolean } {
   if (asyncCommit === undefined && onePc === undefined) return {};
   return { asyncCommit: asyncCommit === true, onePhaseCommit: onePc === true };

@@ -12,7 +12,9 @@ import { importedKey, importedValue } from './imported-rows.js';
 const rows = Number(process.env['PEERS_ROWS'] ?? 1_000_000);
 /** The memory limit of the importing process, including Node itself. */
 const maxMegabytes = 320;
-/** The limit of its JavaScript heap in MB. It forces the client to release the rows that it has flushed. */
+/**
+ * The importing process's JavaScript heap limit in MB. It forces the client to release the rows that it has flushed.
+ */
 const heapLimitMb = 128;
 const page = 10_000;
 const program = fileURLToPath(new URL('import-program.ts', import.meta.url));
@@ -63,7 +65,8 @@ async function readBack(reader: Driver): Promise<string | undefined> {
   const hex = (text: string): string => Buffer.from(text).toString('hex');
   const end = hex('import0');
   for (let from = 0; from <= rows; from += page) {
-    // On a slow machine, reading all rows takes longer than a snapshot is retained.
+    // Take a new snapshot for each page. On a slow machine, garbage collection would invalidate a single snapshot
+    // before all rows are read.
     const opened = await reader.send({ op: 'snapshot', txn: 'all' });
     if (!opened.ok) return `no snapshot: ${opened.error}`;
     const reply = await reader.send({ op: 'scan', txn: 'all', start: hex(importedKey(from)), end, limit: page });

@@ -39,7 +39,7 @@ export interface Arena {
   /** Encodes transactional keys as they appear in this cluster's region boundaries. */
   readonly codec: KeyspaceCodec;
   readonly client: Client;
-  /** Undefined if no second client is available. Cases that need one are then skipped. */
+  /** A second client (client-go). Undefined if it is unavailable, in which case the cases that need it are skipped. */
   readonly other: Client | undefined;
 }
 
@@ -184,7 +184,10 @@ class CaseRun {
   }
 }
 
-/** The other client inspects locks and fetches timestamps, so that such cases work with every client under test. */
+/**
+ * Whether the second client performs a step. It lists locks and fetches timestamps, so that such cases work with every
+ * client under test.
+ */
 function needsOther({ by, op, names }: TxnStep): boolean {
   return by === 'other' || op === 'locks' || (op === 'tso' && names !== undefined);
 }

@@ -34,7 +34,10 @@ export interface TxnCase {
 
 export interface TxnCaseList {
   readonly rules: Readonly<Record<string, string>>;
-  /** The situations of every command. A cell has a reason if there is nothing to test in it. */
+  /**
+   * The situations to test for each command. A cell is `null` if a case must cover it, and otherwise gives the reason
+   * why there is nothing to test.
+   */
   readonly matrix: Readonly<Record<string, Readonly<Record<string, string | null>>>>;
   readonly cases: readonly TxnCase[];
 }

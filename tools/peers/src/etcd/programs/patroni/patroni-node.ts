@@ -6,7 +6,7 @@ import { Daemon } from '../daemon.js';
 
 const run = promisify(execFile);
 const password = 'secret';
-/** PostgreSQL refuses to run as root and needs a named user, so it runs as `nobody`. */
+/** PostgreSQL refuses to run as root and needs a named user, so it runs as `nobody` if this process is root. */
 const nobody = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
 const stopMs = 10_000;
 
@@ -23,7 +23,7 @@ export interface PatroniPlace {
   readonly postgresPort: number;
 }
 
-/** One Patroni with the PostgreSQL that it starts, copies, promotes and stops. */
+/** One Patroni process and the PostgreSQL server that it starts, replicates, promotes and stops. */
 export class PatroniNode {
   readonly place: PatroniPlace;
   readonly #programs: PatroniPrograms;

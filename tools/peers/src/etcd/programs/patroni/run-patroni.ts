@@ -16,7 +16,7 @@ const postgresVersion = '18.6';
  */
 export function runPatroni(): Promise<PeerResult> {
   const postgres = installFromConda(`postgresql-${postgresVersion}`, `postgresql=${postgresVersion}`, 'postgres');
-  // Use conda's Python. The only other one may be in root's home directory, which the unprivileged user cannot read.
+  // Use conda's Python. The only other Python may be in root's home directory, which the unprivileged user cannot read.
   const python = buildPython('etcd/patroni', installFromConda('python-3.12', 'python=3.12', 'python3'));
   const programs = { python, postgres: dirname(postgres) };
   return runProgram('4.1.5', (surroundings) => startPatroni(programs, surroundings));
