@@ -124,6 +124,7 @@ export class ImportJobs {
         await new Promise<void>((resolve) => this.#clock.nextTurn(resolve));
         if (hasEnded(job)) return;
       }
+      if (hasEnded(job)) return;
       job.readBytes = job.sourceBytes;
       job.table.take(batch);
       job.phase = 'validating';
@@ -135,6 +136,7 @@ export class ImportJobs {
       job.status = 'finished';
       job.phase = '';
     } catch (error) {
+      if (hasEnded(job)) return;
       job.status = 'failed';
       job.message = error instanceof Error ? error.message : String(error);
     } finally {
