@@ -135,6 +135,7 @@ describe('explanation', () => {
       '    put "b" (process A, 3.0–4.0 ms)',
       '    put "c" (process A, 5.0–6.0 ms)',
     ]);
+    expect(describeVerdict(wrong, 0)).not.toContain('put');
   });
 });
 

@@ -55,6 +55,19 @@ describe('seeds', () => {
     expect(replayed).toMatchObject({ ok: false, hash: failure.hash });
   });
 
+  test('a limit of 0 lines shows nothing of a trace', async () => {
+    const failure = await runSeed(1, {
+      name: 'failing',
+      async run({ trace }) {
+        trace.add(0, 'an event');
+        throw new Error(`${trace.tail(0).length} of ${trace.tail(1).length} lines`);
+      },
+    });
+    expect(describeSeed(failure, 2)).toContain('an event');
+    expect(describeSeed(failure, 0)).not.toContain('an event');
+    expect(describeSeed(failure, 0)).toContain('0 of 1 lines');
+  });
+
   test('totals add up, and failures do not stop a swarm before its limit', async () => {
     const seen: number[] = [];
     const swarm = await runSeeds(

@@ -91,7 +91,7 @@ export function describeSeed(result: SeedResult, lines = 20): string {
   const what = error instanceof Error ? (error.stack ?? error.message) : String(error);
   return [
     `seed ${result.seed} failed: ${what}`,
-    ...result.tail.slice(-lines).map((line) => `  ${line}`),
+    ...(lines === 0 ? [] : result.tail.slice(-lines)).map((line) => `  ${line}`),
     `replay: ${result.replay}`,
   ].join('\n');
 }

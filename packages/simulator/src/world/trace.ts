@@ -51,6 +51,7 @@ export class Trace {
 
   /** Returns the last lines. */
   tail(lines = this.#keep): string[] {
-    return this.#lines.slice(-Math.min(lines, this.#keep));
+    const count = Math.min(lines, this.#keep);
+    return count === 0 ? [] : this.#lines.slice(-count);
   }
 }

@@ -21,7 +21,8 @@ export function describeVerdict(verdict: KeyVerdict, tail = 5): string {
     lines.push(
       `  longest valid order: ${violation.longest.length} attempts, after which the key holds ${show(violation.state)}; it ends with`,
     );
-    for (const attempt of violation.longest.slice(-tail)) lines.push(`    ${describeAttempt(attempt)}`);
+    const shown = tail === 0 ? [] : violation.longest.slice(-tail);
+    for (const attempt of shown) lines.push(`    ${describeAttempt(attempt)}`);
   }
   return lines.join('\n');
 }
