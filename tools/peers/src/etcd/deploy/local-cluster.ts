@@ -72,17 +72,26 @@ export class LocalCluster {
     return this.#addressOf(this.#host(member), port);
   }
 
+  /** The local path that replaces a path on a member's machine. */
+  path(member: number, path: string): string {
+    return this.#localize(member, path);
+  }
+
+  /** A member's variables, with local addresses and paths. */
+  environment(member: number): Environment {
+    const variables = Object.entries(this.deployment.members[member]!.env);
+    return Object.fromEntries(variables.map(([name, value]) => [name, this.#localize(member, value)]));
+  }
+
   /** Starts a member unless it is running. */
   start(member: number, overrides: Environment = {}): void {
     if (this.isRunning(member)) return;
     const { command, env: inherited, id } = this.#program;
-    const { args, members } = this.deployment;
-    const env = Object.entries(members[member]!.env).map(([name, value]) => [name, this.#localize(member, value)]);
     const daemon = new Daemon(
       this.#host(member),
       this.#folder,
-      [...command, ...args.map((argument) => this.#localize(member, argument))],
-      { env: { ...inherited, ...(Object.fromEntries(env) as Environment), ...overrides }, uid: id, gid: id },
+      [...command, ...this.deployment.args.map((argument) => this.#localize(member, argument))],
+      { env: { ...inherited, ...this.environment(member), ...overrides }, uid: id, gid: id },
     );
     this.#servers.set(member, daemon);
   }

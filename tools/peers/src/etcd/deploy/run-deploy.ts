@@ -9,12 +9,13 @@ import { assertNeedsPd, clusterCases } from './cluster-cases.js';
 import { manifestDeployment, readDeployFile, serverNames, unitDeployment } from './deploy-files.js';
 import type { Deployment, ServerName } from './deploy-files.js';
 import { checkRules, checkScrapes } from './monitoring-cases.js';
+import { restoreCases } from './restore-cases.js';
 import { Scratch } from './scratch.js';
 
 /** The highest exposure that `systemd-analyze security` may report, in tenths. */
 const maxExposure = 25;
 
-/** Checks the units and the alerts, runs clusters with the settings of the units and manifests, and scrapes them. */
+/** Checks the units and the alerts, runs clusters with the settings of the units and manifests, scrapes them and restores one. */
 export async function runDeploy(length: 'short' | 'long'): Promise<PeerResult> {
   const systemd = requireTool('systemd-analyze', ['--version']).split(' ', 2).join(' ');
   const prometheus = /version ([\d.]+)/.exec(requireTool('prometheus', ['--version']))?.[1];
@@ -45,6 +46,7 @@ export async function runDeploy(length: 'short' | 'long'): Promise<PeerResult> {
     for (const server of serverNames)
       verdicts.push(...(await runCases(`${server}.service`, clusterCases(units[server], length))));
     verdicts.push(...(await checkScrapes(units, join(scratch.folder, 'prometheus'))));
+    verdicts.push(...(await runCases('restore-etcd-raft.sh', restoreCases(units['etcd-raft']))));
     return summary({ name: 'deploy', about: '' }, `${systemd}, Prometheus ${prometheus}`, verdicts);
   } finally {
     await scratch.close();
