@@ -42,7 +42,7 @@ export async function usage(): Promise<string> {
   }
   return `npm run bench [name...] [-- --seconds 3 --rounds 3 --in-flight 1,64,256 --operations get,scan]
 
-Measures these packages and comparable programs side by side. Without a name, runs every benchmark but kubernetes.
+Measures these packages and comparable programs side by side. Without a name, runs all but etcd-client and kubernetes.
 
 ${lines.join('\n')}
 

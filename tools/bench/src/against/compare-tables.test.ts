@@ -9,6 +9,13 @@ test('the median of rounds is numeric, and skips cells that were not measured', 
   expect(medianTables(rounds)).toEqual(tables(['ours', '20', '< 15']));
 });
 
+test('a range covers all rounds, and gets no ratio', () => {
+  const current = medianTables(['9.5–9.5', '20.0–20.0', '11.0–11.0'].map((range) => tables(['ours', range])));
+  expect(compareTables(current, tables(['ours', '5.0–6.0']), 'abc')).toEqual(
+    tables(['ours at abc', '5.0–6.0'], ['ours', '9.5–20.0']),
+  );
+});
+
 test('a row is compared only with the row of the same name', () => {
   const current = tables(['ours', '5', '0'], ['new', '1', '1']);
   expect(compareTables(current, tables(['ours', '20', '0'], ['old', '2', '2']), 'abc')).toEqual(

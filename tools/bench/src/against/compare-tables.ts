@@ -1,4 +1,4 @@
-import { numberIn } from '../measure/median-tables.js';
+import { isRange, numberIn } from '../measure/median-tables.js';
 import type { TextTable } from '../measure/tables.js';
 
 /** Puts each row of `current` below the same row of another commit, and adds the ratio to every number that differs. */
@@ -10,7 +10,7 @@ export function compareTables(current: readonly TextTable[], other: readonly Tex
       if (otherName !== name) return [[name, ...cells]];
       const compared = cells.map((cell, column) => {
         const ratio = numberIn(cell) / numberIn(before[column] ?? '');
-        return Number.isFinite(ratio) && ratio !== 1 ? `${cell} (${ratio.toFixed(2)} ×)` : cell;
+        return Number.isFinite(ratio) && ratio !== 1 && !isRange(cell) ? `${cell} (${ratio.toFixed(2)} ×)` : cell;
       });
       return [
         [`${name} at ${label}`, ...before],

@@ -13,7 +13,7 @@ export const tablesVariable = 'BENCH_TABLES';
 
 export function printTable(title: string, results: readonly Result[]): void {
   printRows(
-    [title, 'ops/s', 'client µs/op', 'least–most', 'server µs/op', 'p50 µs', 'p99 µs', 'per frame'],
+    [title, 'ops/s', 'client µs/op', 'min–max', 'server µs/op', 'p50 µs', 'p99 µs', 'per frame'],
     results.map((result) => [
       result.name,
       figure(result.operationsPerSecond, 0),

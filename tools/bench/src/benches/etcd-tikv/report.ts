@@ -25,7 +25,7 @@ export function printResults(title: string, results: readonly Result[], target?:
     [title, ({ name }) => name],
     ['ops/s', ({ operationsPerSecond }) => figure(operationsPerSecond, 0)],
     ['server\nµs/op', ({ serverMicros }) => figure(serverMicros, 1)],
-    ['least–most', ({ serverMicrosRange }) => range(serverMicrosRange)],
+    ['min–max', ({ serverMicrosRange }) => range(serverMicrosRange)],
     ['sequencer\nµs/op', ({ sequencerMicros }) => figure(sequencerMicros, 1)],
     ['embedded\nTiKV µs/op', ({ tikvMicros }) => figure(tikvMicros, 1)],
     ['total\nµs/op', (result) => figure(apiMicros(result) + (result.tikvMicros ?? 0), 1)],

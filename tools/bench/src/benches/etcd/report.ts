@@ -22,7 +22,7 @@ export function printCompared({ load, width, results, verdicts }: Compared): voi
       `${load.title}, ${width.clients} in flight over ${over}`,
       'ops/s',
       'server µs/op',
-      'least–most',
+      'min–max',
       'p50 µs',
       'p99 µs',
       'puts per sync',
