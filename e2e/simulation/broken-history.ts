@@ -6,7 +6,7 @@ export class BrokenHistory extends Error {
 }
 
 /** Throws `BrokenHistory` with the findings unless every invariant held. */
-export function demandKept(invariants: readonly Invariant[]): void {
+export function assertInvariants(invariants: readonly Invariant[]): void {
   const broken = invariants.filter(({ result }) => result !== 'held');
   if (broken.length === 0) return;
   const lines = broken.flatMap(({ name, result, findings }) => [`${result}: ${name}`, ...findings]);

@@ -32,7 +32,7 @@ export async function largeValues([node, ...program]: readonly string[], mebibyt
       calls.close();
     };
     const maxMiB: number[] = [];
-    const tell = (what: string, begun: number): void => {
+    const report = (what: string, begun: number): void => {
       const { now, most } = members.memory(0);
       maxMiB.push(most / 2 ** 20);
       const seconds = (systemClock.monotonic() - begun) / 1_000;
@@ -42,14 +42,14 @@ export async function largeValues([node, ...program]: readonly string[], mebibyt
     const calls = new EtcdCalls(members.endpoints[0]!);
     await inParallel(count, 32, (at) => calls.put(`value/${at}`, valueOf(at)));
     calls.close();
-    tell(`${mebibytes} MiB of values written`, begun);
+    report(`${mebibytes} MiB of values written`, begun);
     begun = systemClock.monotonic();
     await check();
-    tell(`${reads} of them read`, begun);
+    report(`${reads} of them read`, begun);
     await members.kill(0);
     begun = systemClock.monotonic();
     await members.startAgain(0);
-    tell('ready after kill -9', begun);
+    report('ready after kill -9', begun);
     await check();
     const limit = heapMiB + besideMiB;
     const isBounded = Math.max(...maxMiB) < limit;

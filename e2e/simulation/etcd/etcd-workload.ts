@@ -3,7 +3,7 @@ import type { Clock, SeededRandom } from '@tikv-client/runtime';
 import type { Transport } from '@tikv-client/transport';
 import { checkWatches, randomRegisterCall, RevisionedRegisters } from '@tikv-client/workloads';
 import type { Change, Invariant, RevisionedCall } from '@tikv-client/workloads';
-import { BrokenHistory, demandKept } from '../broken-history.js';
+import { BrokenHistory, assertInvariants } from '../broken-history.js';
 import { EtcdClient } from './etcd-client.js';
 import { historyOf } from './etcd-history.js';
 import type { EtcdHistory } from './etcd-history.js';
@@ -161,7 +161,7 @@ export class EtcdWorkload {
     const { calls } = this.#registers;
     this.#seen = historyOf(calls, truth);
     const members = checkWatches(kept, others);
-    demandKept([
+    assertInvariants([
       { ...members, name: 'members have one history' },
       checkWatches(truth, await Promise.all(watches), { partly: true }),
       ...this.#registers.check(truth.filter(({ key }) => keys.includes(key))),

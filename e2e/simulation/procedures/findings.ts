@@ -1,5 +1,5 @@
 import type { World } from '@tikv-client/simulator';
-import { demandKept, invariantOf } from '../broken-history.js';
+import { assertInvariants, invariantOf } from '../broken-history.js';
 import { differenceOf } from './commit-log.js';
 import type { Pairs } from './commit-log.js';
 
@@ -45,6 +45,6 @@ export class Findings {
   /** Throws `BrokenHistory` if anything was found. */
   check(): void {
     const names = Object.keys(invariants) as InvariantName[];
-    demandKept(names.map((name) => invariantOf(invariants[name], this.#found.get(name) ?? [])));
+    assertInvariants(names.map((name) => invariantOf(invariants[name], this.#found.get(name) ?? [])));
   }
 }

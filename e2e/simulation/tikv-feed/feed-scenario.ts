@@ -7,7 +7,7 @@ import { bytesOf, textOf } from '@tikv-client/workloads';
 import type { FeedEvidence, KnownWrite } from '@tikv-client/workloads/internal';
 import { TxnAbortedByGcError } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
-import { BrokenHistory, demandKept } from '../broken-history.js';
+import { BrokenHistory, assertInvariants } from '../broken-history.js';
 import type { ScenarioOptions } from '../scenario-options.js';
 import { tikvScenario } from '../tikv-scenario.js';
 import type { ClientHost } from '../tikv-txn/client-host.js';
@@ -200,7 +200,7 @@ class FeedRun implements TxnCompanion {
     );
     const writes = all.filter(({ key }) => consumer.contains(key));
     const invariants = consumer.copy.check({ snapshots, writes, isComplete: true, hasPreviousValues: !isCollected });
-    demandKept(invariants.map((one) => ({ ...one, name: `${one.name} (consumer ${consumer.style.name})` })));
+    assertInvariants(invariants.map((one) => ({ ...one, name: `${one.name} (consumer ${consumer.style.name})` })));
   }
 }
 

@@ -8,7 +8,7 @@ import { FeedCopy, FeedFollower } from '@tikv-client/workloads/internal';
 import type { KnownWrite } from '@tikv-client/workloads/internal';
 import { createTikvClient } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
-import { demandKept } from '../broken-history.js';
+import { assertInvariants } from '../broken-history.js';
 import { DuplicatingListener } from '../faults/duplicating-listener.js';
 import { calmLatency } from '../faults/packet-delay.js';
 import { commonFaults, performFault, planFaults } from '../faults/plan-faults.js';
@@ -112,7 +112,7 @@ async function run(world: World, { totals }: ScenarioOptions, startCluster: Star
   const end = ({ copy }: typeof raw) => ({ timestamp: copy.timestamp, copy: copy.state() });
   const rawEnd = { ...end(raw), pairs: await reader.raw.scan({ prefix }, all) };
   const txnEnd = { ...end(txn), pairs: await (await reader.snapshot()).scan({ prefix }, all) };
-  demandKept([
+  assertInvariants([
     ...raw.copy.check({ snapshots: [rawEnd], writes: [], isComplete: false, hasPreviousValues: false }),
     ...txn.copy.check({ snapshots: [txnEnd], writes: storedWrites(cluster), isComplete: true }),
   ]);

@@ -16,7 +16,7 @@ import {
 import type { RawCall } from '@tikv-client/workloads';
 import { createTikvClient } from 'tikv-client';
 import type { RpcInterceptor, TikvClient } from 'tikv-client';
-import { demandKept } from '../broken-history.js';
+import { assertInvariants } from '../broken-history.js';
 import { DuplicatingListener } from '../faults/duplicating-listener.js';
 import { calmLatency } from '../faults/packet-delay.js';
 import { commonFaults, performFault, planFaults } from '../faults/plan-faults.js';
@@ -162,7 +162,7 @@ class RawRun {
     if (clock.pendingTimers > 0)
       throw new InvariantViolation(`${clock.pendingTimers} timers are left after closing everything`);
     const all = [...this.#recorder.byKey().values()].flat();
-    demandKept([...checkRawHistory(this.#recorder, (key) => final.get(key) ?? null), ...counted]);
+    assertInvariants([...checkRawHistory(this.#recorder, (key) => final.get(key) ?? null), ...counted]);
     totals?.count('attempts', all.length);
     totals?.count('openAttempts', all.filter(({ outcome }) => outcome === 'info').length);
   }

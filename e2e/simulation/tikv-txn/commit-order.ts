@@ -23,7 +23,7 @@ export class CommitOrder {
   }
 
   /** Throws `BrokenHistory` if a violation was recorded. */
-  demandKept(): void {
+  assertHeld(): void {
     if (this.#violation !== undefined) throw new BrokenHistory(this.#violation);
   }
 }

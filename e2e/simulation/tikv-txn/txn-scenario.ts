@@ -9,7 +9,7 @@ import { bytesOf, checkTransactions, InvariantViolation, textOf } from '@tikv-cl
 import type { KeyVersions } from '@tikv-client/workloads';
 import { createTikvClient } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
-import { demandKept } from '../broken-history.js';
+import { assertInvariants } from '../broken-history.js';
 import { DuplicatingListener } from '../faults/duplicating-listener.js';
 import { calmLatency } from '../faults/packet-delay.js';
 import { commonFaults, performFault, planFaults } from '../faults/plan-faults.js';
@@ -364,7 +364,7 @@ export class TxnRun {
 
   async #check(cluster: EmbeddedCluster, [client]: readonly TikvClient[]): Promise<void> {
     if (client === undefined) return;
-    this.#order.demandKept();
+    this.#order.assertHeld();
     const { totals } = this.#options;
     const { invariants, outcomes, checked } = await checkTransactions(
       workloads.map(([workload]) => workload),
@@ -375,7 +375,7 @@ export class TxnRun {
     this.#world.note(`judged ${JSON.stringify({ ...outcomes, ...checked })}`);
     for (const [counter, count] of Object.entries({ ...outcomes, ...checked }))
       totals?.count(counter as keyof typeof outcomes | keyof typeof checked, count);
-    demandKept(invariants);
+    assertInvariants(invariants);
   }
 
   /** Checks that one pass resolves all remaining locks, now that no transaction is running. */

@@ -160,7 +160,7 @@ async function follow<K, V>(
 
 /**
  * Checks a request's range, and returns it with the position codec and the change decoder. With `deliversErrors`,
- * `convert` can also return decode errors. The public wrappers add those to the type.
+ * `convert` can also return decode errors. Its type omits them here, and the types of the public calls include them.
  */
 function prepare<K, V>(
   { clusterId, codec }: FeedDeps,

@@ -134,7 +134,7 @@ describe('known histories', () => {
   test('a time dependency in a cycle is labelled as such', () => {
     const { anomalies } = checkListAppend(written('A @1-2 x+1\nB @3-4 x= y+1'));
     expect(anomalies[0]?.cycle?.map(({ text }) => text)).toEqual([
-      'B read x without the elements appended after its beginning',
+      'B read x without the elements appended after the start of the list',
       'A committed at 2 before B began',
     ]);
   });

@@ -225,7 +225,7 @@ describe('layering', () => {
       expect(one).toContain('client and server packages never import each other (pd-client → engine)');
   });
 
-  test('the table itself has no cycle and names only packages of its own', () => {
+  test('the table itself has no cycle and names only packages that it defines', () => {
     const names = Object.keys(layers);
     for (const row of Object.values(layers)) {
       for (const name of [...row.mayImport, ...(row.testsMayImport ?? [])]) expect(names).toContain(name);
@@ -632,7 +632,7 @@ describe('text', () => {
       'a lock file with addresses',
       'pnpm-lock.yaml',
       '  x:\n    tarball: http://127.0.0.1/x.tgz\n',
-      'names where packages were fetched',
+      'remove the download URLs',
     ],
   ]);
 

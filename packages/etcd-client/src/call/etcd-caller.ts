@@ -10,7 +10,7 @@ import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import { Attempts } from './attempts.js';
 import type { AttemptDeps, AttemptTimeouts, CallManner, Outcome, Success } from './attempts.js';
 import { EtcdError } from './etcd-error.js';
-import { connectPatienceMs } from './options.js';
+import { connectTimeoutMs } from './options.js';
 import type { EtcdClientSettings } from './options.js';
 import { serverStream } from './streams.js';
 import { Tokens } from './tokens.js';
@@ -159,7 +159,7 @@ export class EtcdCaller {
     const { operation } = manner;
     const { deadline } = attempts;
     let backoffer: Backoffer | undefined;
-    let timeouts: AttemptTimeouts = { connectMs: connectPatienceMs, responseMs: settings.attemptTimeoutMs };
+    let timeouts: AttemptTimeouts = { connectMs: connectTimeoutMs, responseMs: settings.attemptTimeoutMs };
     let renewals = 0;
     let round: string[] = [];
     const cutShort: string[] = [];

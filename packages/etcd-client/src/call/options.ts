@@ -78,7 +78,7 @@ export const depNames = { transport: true, clock: true, random: true, logger: tr
 const keepalive = { keepaliveTimeMs: 6_000, keepaliveTimeoutMs: 2_000 } as const;
 
 /** The milliseconds to wait for a connection to one member before trying the next. It doubles in each round. */
-export const connectPatienceMs = 300;
+export const connectTimeoutMs = 300;
 
 /** Applies the defaults and normalises the endpoints. Throws a `ConfigError` that names the invalid field. */
 export function resolveEtcdClientOptions(options: EtcdClientOptions): EtcdClientSettings {

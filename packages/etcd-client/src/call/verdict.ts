@@ -5,7 +5,7 @@ import { EtcdError, kindOfText } from './etcd-error.js';
 /**
  * The classification of a failed attempt.
  *
- * - `refuse`: it was not executed, and a retry would not help.
+ * - `refuse`: it was not executed, and is not retried automatically.
  * - `again`: it was not executed, and can be retried on any member.
  * - `unknown`: it may have been executed.
  * - `fault`: it may have been executed, and a retry would fail in the same way.
@@ -14,7 +14,7 @@ import { EtcdError, kindOfText } from './etcd-error.js';
 export interface Verdict {
   readonly kind: 'refuse' | 'again' | 'unknown' | 'fault' | 'authenticate';
   readonly reason: EtcdError;
-  /** With `authenticate`: a change of users or roles invalidated the token, which can happen to the next token too. */
+  /** With `authenticate` or `again`: users or roles changed while the request was in flight. That can recur on a retry. */
   readonly isOvertaken?: boolean;
   /** With `again`: the member is a learner, so only another member can serve the request. */
   readonly isLearner?: boolean;

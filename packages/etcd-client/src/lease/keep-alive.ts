@@ -27,7 +27,7 @@ interface OpenStream {
 interface Renewed {
   readonly onRenewed: OnRenewed;
   sentAt: number;
-  /** When the stream was last seen responding to other leases while this renewal was pending. */
+  /** While a renewal is pending, the stream counts as alive if it has responded for any lease since this time. */
   checkedAt: number;
   /** Whether the next renewal is due but the previous one is still pending. */
   isOverdue: boolean;
@@ -72,8 +72,8 @@ export class KeepAlive {
     const stream = (this.#stream ??= this.#open());
     lease.pendingOn = stream;
     lease.sentAt = this.#deps.clock.monotonic();
-    // An overdue renewal is sent between two scheduled renewals, so the next scheduled renewal comes too soon to treat
-    // it as timed out.
+    // An overdue renewal is sent late, so it has had less than a full interval when `renew` is next called. `-Infinity`
+    // stops that call from treating the stream as silent.
     lease.checkedAt = lease.isOverdue ? -Infinity : lease.sentAt;
     lease.isOverdue = false;
     stream.call.send(leaseMethods.LeaseKeepAlive.request.encode({ ID: id }));

@@ -6,7 +6,7 @@ import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import type { WireRange } from '../arguments/key-range.js';
 import type { EtcdCaller } from '../call/etcd-caller.js';
 import { EtcdError, kindOfText } from '../call/etcd-error.js';
-import { connectPatienceMs } from '../call/options.js';
+import { connectTimeoutMs } from '../call/options.js';
 import type { KeyPrefix } from '../kv/key-prefix.js';
 import { Fifo } from './fifo.js';
 import { HistoryCheck } from './history-check.js';
@@ -206,7 +206,7 @@ export class WatchHub {
       endpoints.noteUnable(stream.endpoint);
       this.#abandon(stream, `${stream.endpoint} ${why}`);
     };
-    stream.timeout = clock.setTimer(connectPatienceMs * factor, () => {
+    stream.timeout = clock.setTimer(connectTimeoutMs * factor, () => {
       if (endpoints.channel(stream.endpoint).state !== 'ready') return giveUp('cannot connect');
       stream.timeout = clock.setTimer(answerMs * factor, () => {
         if (stream.pending.length > 0) giveUp('no response');

@@ -297,7 +297,7 @@ export class Committer {
   #inBackground(name: string, task: (signal: AbortSignal) => Promise<void>): Promise<void> | undefined {
     const { background, logger } = this.#components;
     const { pre, post } = this.#core.hooks;
-    const tell = (hook: (() => void) | undefined): void => {
+    const runHook = (hook: (() => void) | undefined): void => {
       try {
         hook?.();
       } catch (error) {
@@ -305,11 +305,11 @@ export class Committer {
       }
     };
     const hooked = async (signal: AbortSignal): Promise<void> => {
-      tell(pre);
+      runHook(pre);
       try {
         await task(signal);
       } finally {
-        tell(post);
+        runHook(post);
       }
     };
     if (background.tryStart(name, hooked) || background.closed) return undefined;

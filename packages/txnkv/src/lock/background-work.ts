@@ -54,19 +54,19 @@ export class BackgroundWork {
 
   /**
    * Lets tasks run until `grace` resolves, and then cancels them. Resolves when all have stopped, or when the timeout
-   * that the second argument starts has expired. Tasks still running then are logged and abandoned.
+   * that `startTimeout` starts has expired. Tasks still running then are logged and abandoned.
    */
-  async close(grace?: Promise<void>, patience?: () => Promise<void>): Promise<void> {
+  async close(grace?: Promise<void>, startTimeout?: () => Promise<void>): Promise<void> {
     this.#stopHeartbeats();
     if (grace !== undefined) await Promise.race([grace, this.idle()]);
     this.#abort.abort(new ClosedError('client'));
     // Transactions may have taken locks, and so started heartbeats, during the grace period.
     this.#stopHeartbeats();
-    if (patience === undefined) {
+    if (startTimeout === undefined) {
       await this.idle();
       return;
     }
-    await Promise.race([patience(), this.idle()]);
+    await Promise.race([startTimeout(), this.idle()]);
     const abandoned = this.#running.size;
     if (abandoned === 0) return;
     const tasks = [...new Set(this.#running.values())].join(', ');

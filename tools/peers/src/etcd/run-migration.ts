@@ -64,11 +64,11 @@ export function runMigrationThroughTikv(): Promise<PeerResult> {
     const { old, ours } = migrated;
     const throughSnapshots = await moveThroughSnapshots(migrated);
     await run(etcdctl, ['put', 'long/'.padEnd(8_000, 'k'), 'value', '--endpoints', old]);
-    const { code, told } = await runMigrate(['--from', old, '--to', ours]);
-    const isNamed = /key "long\/k+"\.\.\. .*a key has 8000 bytes/.test(told);
+    const { code, output } = await runMigrate(['--from', old, '--to', ours]);
+    const isNamed = /key "long\/k+"\.\.\. .*a key has 8000 bytes/.test(output);
     return [
       ...throughSnapshots,
-      verdictOf('a key that is too long is named', code === 1 && isNamed ? undefined : told),
+      verdictOf('a key that is too long is named', code === 1 && isNamed ? undefined : output),
     ];
   });
 }
@@ -135,14 +135,14 @@ async function migrateThrough(
     const given = await runMigrate(['--from', ours, '--to', back]);
     const expected = answersOf(etcdctl, old);
     const verdicts = [
-      verdictOf('taken over', taken.code === 0 ? undefined : taken.told),
-      verdictOf('given back', given.code === 0 ? undefined : given.told),
+      verdictOf('the migration from etcd succeeds', taken.code === 0 ? undefined : taken.output),
+      verdictOf('the migration back to etcd succeeds', given.code === 0 ? undefined : given.output),
       verdictOf(`${program.name} has what etcd had`, firstDifference(expected, answersOf(etcdctl, ours))),
       verdictOf('another etcd has it from there', firstDifference(expected, answersOf(etcdctl, back))),
       ...(await more({ source: places[0]!, old, ours, folder })),
     ];
     const notes = [
-      `${broken.code === undefined ? 'killed once' : 'over before it was killed'}; then: ${taken.told.trim().split('\n').join('; ')}`,
+      `${broken.code === undefined ? 'killed once' : 'over before it was killed'}; then: ${taken.output.trim().split('\n').join('; ')}`,
     ];
     return { ...summary({ name: '', about: '' }, '3.7.1', verdicts), notes };
   } finally {
@@ -155,19 +155,19 @@ async function migrateThrough(
 async function runMigrate(
   args: readonly string[],
   killedAfterMs?: number,
-): Promise<{ readonly code: number | undefined; readonly told: string }> {
+): Promise<{ readonly code: number | undefined; readonly output: string }> {
   const [program, ...first] = ourProgram().command.filter((word) => !word.startsWith('--engine'));
   const child = spawn(program!, [...first, 'migrate', ...args], { stdio: ['ignore', 'pipe', 'pipe'] });
-  let told = '';
+  let output = '';
   for (const stream of [child.stdout, child.stderr]) {
     stream.on('data', (chunk: Buffer) => {
-      told += chunk.toString();
+      output += chunk.toString();
       // Its first output shows that it has begun to copy, so time the kill from here.
       if (killedAfterMs !== undefined) setTimeout(() => child.kill('SIGKILL'), killedAfterMs);
     });
   }
   const code = await new Promise<number | null>((resolve) => child.once('close', resolve));
-  return { code: code ?? undefined, told };
+  return { code: code ?? undefined, output };
 }
 
 /** Output lines that differ between two servers even if they hold the same data. */

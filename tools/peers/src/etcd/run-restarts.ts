@@ -22,12 +22,12 @@ export async function runRestarts(length: 'short' | 'long'): Promise<PeerResult>
     const { commands, failures, load } = await restartUnderLoad(program, binaries, rounds[length]);
     const seconds = Math.round((performance.now() - start) / 1000);
     const { errors, writes, longestMs, ...wrong } = load;
-    const told = Object.entries({ ...errors, ...failures }).map(([text, times]) => `${times} x ${text}`);
+    const errorLines = Object.entries({ ...errors, ...failures }).map(([text, times]) => `${times} x ${text}`);
     notes.push(
-      `${program.name}: ${writes} writes in ${seconds} s, the longest ${longestMs} ms, and ${commands} of etcdctl; ${told.join('; ') || 'no errors'}`,
+      `${program.name}: ${writes} writes in ${seconds} s, the longest ${longestMs} ms, and ${commands} of etcdctl; ${errorLines.join('; ') || 'no errors'}`,
     );
     if (program === etcd) continue;
-    if (told.length > 0) failed.push({ id: `restart/${program.name}/errors`, detail: told.join('\n') });
+    if (errorLines.length > 0) failed.push({ id: `restart/${program.name}/errors`, detail: errorLines.join('\n') });
     if (Object.values(wrong).some(Boolean)) {
       failed.push({ id: `restart/${program.name}/history`, detail: JSON.stringify(wrong) });
     }

@@ -119,7 +119,7 @@ export function interopCases(): readonly InteropCase[] {
       },
     },
     {
-      id: 'a thousand calls given up',
+      id: 'a thousand cancelled calls',
       run: async (channel) => {
         const controller = new AbortController();
         const calls = atOnce(1000, async () =>
@@ -134,7 +134,7 @@ export function interopCases(): readonly InteropCase[] {
       },
     },
     {
-      id: '5,000 lone calls',
+      id: '5,000 sequential calls',
       run: async (channel) => {
         for (let i = 0; i < 5000; i++) await echo(channel, i % 100);
       },
@@ -147,7 +147,7 @@ export function interopCases(): readonly InteropCase[] {
         })),
     },
     {
-      id: 'a stream both ways',
+      id: 'a bidirectional stream',
       run: async (channel) => {
         const sizes = Array.from({ length: 5000 }, (_, i) => (i * 37) % 3000);
         const back = await converse(
@@ -159,7 +159,7 @@ export function interopCases(): readonly InteropCase[] {
       },
     },
     {
-      id: 'a stream of 4 MiB up',
+      id: 'a client stream of 4 MiB',
       run: async (channel) => {
         const [whole] = await converse(
           channel,
@@ -170,7 +170,7 @@ export function interopCases(): readonly InteropCase[] {
       },
     },
     {
-      id: 'all of it on one connection',
+      id: 'all calls used one connection',
       run: async (channel) => {
         const atLast = await connections(channel);
         if (atLast !== atFirst) throw new Error(`${atFirst} connections at first, ${atLast} at last`);

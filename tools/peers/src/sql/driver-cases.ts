@@ -42,7 +42,7 @@ export const driverCases: readonly SqlCase[] = [
     },
   },
   {
-    id: 'a file is read from the caller',
+    id: 'LOAD DATA LOCAL reads from the caller',
     async run({ server }) {
       await using connection = await server.connect();
       await connection.query('CREATE TEMPORARY TABLE t (id INT PRIMARY KEY, v TEXT)');
@@ -72,7 +72,7 @@ export const driverCases: readonly SqlCase[] = [
     },
   },
   {
-    id: 'views tell who waits, a time limit ends the wait on the server',
+    id: 'lock views show the waiting session, and a timeout cancels its statement on the server',
     async run({ server }) {
       await using holder = await server.connect();
       await using waiter = await server.connect();

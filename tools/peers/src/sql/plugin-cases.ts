@@ -12,7 +12,7 @@ function runPlugins(file: string, { address }: SqlServer): readonly HarnessResul
 
 export const pluginCases: readonly SqlCase[] = [
   {
-    id: 'handlers in Python work on it',
+    id: 'Python handlers run against the server',
     async run({ server }) {
       const results = runPlugins('transfers.py', server);
       deepEqual(
@@ -22,7 +22,7 @@ export const pluginCases: readonly SqlCase[] = [
     },
   },
   {
-    id: 'a handler that asserts, one that crashes and one that hangs fail by three names, and leave nothing',
+    id: 'a handler that asserts, one that crashes and one that hangs fail with different errors, and leave nothing behind',
     async run({ server }) {
       await using connection = await server.connect();
       const schemas = async (): Promise<unknown> => (await connection.query("SHOW DATABASES LIKE 'th_%'")).rows;

@@ -40,7 +40,7 @@ export const scheduleCases: readonly SqlCase[] = [
     },
   },
   {
-    id: 'the order in which two buyers lose a sale is found, made small, and fails again',
+    id: 'an interleaving with a lost update is found, shrunk and reproduced',
     async run({ server }) {
       const page = readFileSync(join(harnessFolder, '../../docs/testing/sql-schedules.md'), 'utf8');
       const buyers = /```text\n(# Two buyers\n.*?)```/s.exec(page)?.[1] ?? '';

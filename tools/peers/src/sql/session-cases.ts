@@ -24,7 +24,7 @@ export const sessionCases: readonly SqlCase[] = [
     },
   },
   {
-    id: 'a lost answer: the server may have done it',
+    id: 'a lost response leaves the outcome undetermined',
     async run({ server }) {
       await using s = await openSessions(server, ['A', 'B']);
       await s.B.query('CREATE TABLE payment (id INT PRIMARY KEY)');
@@ -40,7 +40,7 @@ export const sessionCases: readonly SqlCase[] = [
     },
   },
   {
-    id: 'the examples for test runners hold on it',
+    id: 'the examples for test runners pass against the server',
     async run({ server }) {
       const env = { PATH: process.env['PATH'], HOME: process.env['HOME'], SQL_URL: server.address };
       const cwd = fileURLToPath(new URL('../../../../examples', import.meta.url));
@@ -51,7 +51,7 @@ export const sessionCases: readonly SqlCase[] = [
     },
   },
   {
-    id: 'a pool lends sessions as new',
+    id: 'a pool resets sessions before reuse',
     async run({ server }) {
       await using pool = new SessionPool(server, { size: 1 });
       const state = 'SELECT @@autocommit AS autocommit, @@time_zone AS zone, GET_LOCK("l", 0) AS free';

@@ -58,7 +58,7 @@ export const workloadCases = (product: DatabaseProduct): readonly SqlCase[] => [
     /internal|G-single|lost/,
   ),
   judged('a bank without locks loses money', () => sqlBank({ locks: false }), {}, /money not conserved/),
-  judged('a bank without locks keeps it where conflicts are refused', () => sqlBank({ locks: false }), {
+  judged('a bank without locks conserves money if conflicts are rejected', () => sqlBank({ locks: false }), {
     ...strict[product],
     operations: 2_000,
   }),
@@ -69,7 +69,7 @@ export const workloadCases = (product: DatabaseProduct): readonly SqlCase[] => [
     },
   },
   {
-    id: 'commits that are flushed outlive it',
+    id: 'flushed commits survive a crash',
     async run() {
       const result = await killed(product, 1);
       equal(findingsOf(result), '');

@@ -51,7 +51,7 @@ export function checkText(repository: Repository): Problem[] {
       }
     }
     if (file === 'pnpm-lock.yaml' && /^\s*tarball:|resolved:/m.test(text)) {
-      problems.push({ rule, file, message: 'the lock file names where packages were fetched' });
+      problems.push({ rule, file, message: 'remove the download URLs (tarball: or resolved:) from the lock file' });
     }
   }
   return problems;

@@ -6,8 +6,8 @@ import { Graph, edgeKinds } from './graph.js';
 import type { ListVersions } from './version-orders.js';
 
 /**
- * The transactions whose committed appends to one list no read saw. `end` is a helper node with an edge to each of
- * them. A helper node belongs to no transaction, and only reduces the number of edges.
+ * The transactions that appended an element to a list and committed, but whose element was never read. `end` is a helper
+ * node with an edge to each of them. A helper node belongs to no transaction, and only reduces the number of edges.
  */
 interface Unseen {
   readonly end: number;
@@ -141,7 +141,7 @@ export class DependencyGraph {
       return;
     }
     if (unseen === undefined) return;
-    const last = length === 0 ? 'its beginning' : text(length - 1);
+    const last = length === 0 ? 'the start of the list' : text(length - 1);
     const why = (): string => `${transaction.id} read ${name(key)} without the elements appended after ${last}`;
     if (main === undefined || !unseen.writers.has(main)) this.graph.edge(reader, unseen.end, edgeKinds.rw, why);
     else for (const writer of unseen.writers) if (writer !== main) this.graph.edge(reader, writer, edgeKinds.rw, why);

@@ -97,7 +97,7 @@ async function putInPlace(api: KubeApi, servers: EtcdServers, etcdctl: string): 
 }
 
 const cases: Readonly<Record<string, Case>> = {
-  'pages show one moment': async (api) => {
+  'the pages of a list come from one revision': async (api) => {
     for (let place = 0; place < objects; place += 1) await create(api, `page-${String(place).padStart(3, '0')}`);
     const found: string[] = [];
     const versions = new Set<string>();
@@ -115,21 +115,21 @@ const cases: Readonly<Record<string, Case>> = {
       ? undefined
       : `${found.length} of ${objects} objects at ${versions.size} versions`;
   },
-  'the later of two updates is refused': async (api) => {
+  'the later of two conflicting updates is rejected': async (api) => {
     const { body } = await api.call('GET', `${path}/page-000`);
     const changed = { ...(body as object), data: { a: '1' } };
     const statuses = [
       await api.call('PUT', `${path}/page-000`, changed),
       await api.call('PUT', `${path}/page-000`, changed),
     ];
-    const told = statuses.map(({ status }) => status).join();
-    return told === '200,409' ? undefined : told;
+    const codes = statuses.map(({ status }) => status).join();
+    return codes === '200,409' ? undefined : codes;
   },
-  'no change is missed while each member is killed and comes back': (api, servers) =>
+  'no change is missed while each member is killed and restarted': (api, servers) =>
     writeDuring(api, 'kill', async () => {
       for (const endpoint of servers.endpoints) await servers.restart(endpoint);
     }),
-  'it compacts, and says what is too old': compacts,
+  'it compacts, and rejects a compacted revision': compacts,
 };
 
 /** Creates objects while `fault` runs. Each acknowledged one must be listed afterwards, and reported once by a watch. */

@@ -52,7 +52,7 @@ async function startCoreDns(program: string, surroundings: ProgramSurroundings):
   };
   return {
     onEtcd: {
-      'a name comes with its key': async () => {
+      'a name resolves once its key is written': async () => {
         await set('first', '10.0.0.1');
         await is('first', '10.0.0.1');
       },

@@ -64,7 +64,7 @@ async function startTraefik(program: string, surroundings: ProgramSurroundings):
   };
   return {
     onEtcd: {
-      'a route comes with its keys': async () => {
+      'a route appears once its keys are written': async () => {
         await add('first');
         await leads('first');
       },

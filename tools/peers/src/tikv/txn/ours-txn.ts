@@ -70,7 +70,7 @@ const protocols = {
   async: { asyncCommit: true, onePhaseCommit: false },
   '1pc': { asyncCommit: false, onePhaseCommit: true },
 } as const;
-/** The commit protocols' names in the case lists. */
+/** The name of each commit protocol in the driver's response to `commit`. */
 const modeNames = { '2pc': '2pc', async: 'async_commit', '1pc': '1pc' } as const;
 
 const [apiVersion, ...rest] = process.argv.slice(2) as ['v1' | 'v2', ...string[]];

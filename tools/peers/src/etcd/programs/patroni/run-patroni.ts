@@ -37,7 +37,7 @@ async function startPatroni(
   /** Returns the primary, once both nodes are up and the other one replicates from it. */
   const settled = async (asked = nodes[0]!): Promise<PatroniNode> => {
     let leader: string | undefined;
-    await eventually('there are a primary and its copy', async () => {
+    await eventually('there are a primary and its replica start', async () => {
       const members = await asked.members();
       leader = members.find(({ role, state }) => role === 'leader' && state === 'running')?.name;
       return leader !== undefined && members.some(({ role, state }) => role === 'replica' && state === 'streaming');
@@ -55,14 +55,14 @@ async function startPatroni(
   };
   return {
     onEtcd: {
-      'a primary and its copy': async () => {
+      'a primary and its replica start': async () => {
         await (await settled()).query('CREATE TABLE staging (id int PRIMARY KEY)');
         await copyRow();
       },
     },
     onOurs: {
-      'rows are written and copied': copyRow,
-      'patronictl makes the copy the primary': async () => {
+      'rows are written and replicated': copyRow,
+      'patronictl promotes the replica': async () => {
         const [old, next] = await settled().then((primary) => [primary, other(primary)] as const);
         const names = ['--leader', old.place.name, '--candidate', next.place.name];
         await next.patronictl('switchover', 'staging', ...names, '--force');
@@ -71,12 +71,12 @@ async function startPatroni(
       },
     },
     afterKill: {
-      'rows are written and copied': copyRow,
-      'the copy takes over when the Patroni of the primary is killed, and the other one follows it': async () => {
+      'rows are written and replicated': copyRow,
+      'the replica takes over when the Patroni of the primary is killed, and the old primary follows it': async () => {
         const old = await settled();
         const next = other(old);
         await old.kill();
-        await eventually('the copy leads', async () =>
+        await eventually('the replica leads', async () =>
           (await next.members()).some(({ name, role }) => name === next.place.name && role === 'leader'),
         );
         old.startAgain();
