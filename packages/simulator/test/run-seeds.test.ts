@@ -63,7 +63,7 @@ describe('seeds', () => {
         throw new Error(`${trace.tail(0).length} of ${trace.tail(1).length} lines`);
       },
     });
-    expect(describeSeed(failure, 2)).toContain('an event');
+    expect(describeSeed(failure)).toContain('an event');
     expect(describeSeed(failure, 0)).not.toContain('an event');
     expect(describeSeed(failure, 0)).toContain('0 of 1 lines');
   });
