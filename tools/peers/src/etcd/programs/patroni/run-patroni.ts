@@ -37,7 +37,7 @@ async function startPatroni(
   /** Returns the primary, once both nodes are up and the other one replicates from it. */
   const settled = async (asked = nodes[0]!): Promise<PatroniNode> => {
     let leader: string | undefined;
-    await eventually('there are a primary and its replica start', async () => {
+    await eventually('there are a primary and a replica', async () => {
       const members = await asked.members();
       leader = members.find(({ role, state }) => role === 'leader' && state === 'running')?.name;
       return leader !== undefined && members.some(({ role, state }) => role === 'replica' && state === 'streaming');
