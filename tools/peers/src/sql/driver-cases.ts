@@ -1,6 +1,7 @@
 import { deepEqual, equal, ok, rejects } from 'node:assert/strict';
 import { freePorts } from '@tikv-client/simulator';
 import { openSqlServer, SqlError } from '@tikv-client/sql-session';
+import { eventually } from '../runner/eventually.js';
 import type { SqlCase } from './sql-case.js';
 
 /** Checks the guarantees of `SqlServer` on a real server. */
@@ -80,17 +81,23 @@ export const driverCases: readonly SqlCase[] = [
       await holder.query('INSERT INTO waited VALUES (1)');
       await holder.query('BEGIN');
       await holder.query('DELETE FROM waited');
-      const refused = waiter.query('DELETE FROM waited', { timeoutMs: 1_000 }).catch((error: unknown) => error);
-      const wait = await server.lockWaits();
-      const { waiter: who, blockers, kind, table, key } = wait?.find((one) => one.waiter === waiter.serverId) ?? {};
-      deepEqual(
-        { who, blockers, kind, table, key },
-        { who: waiter.serverId, blockers: [holder.serverId], kind: 'row', table: 'test.waited', key: '1' },
-      );
-      const error = await refused;
+      const error = await waiter.query('DELETE FROM waited', { timeoutMs: 200 }).catch((error: unknown) => error);
       ok(error instanceof SqlError && error.errno === 1317, String(error));
       deepEqual((await waiter.query('SELECT 1 AS still')).rows, [{ still: 1 }]);
+
+      const deleted = waiter.query('DELETE FROM waited').then(({ affectedRows }) => affectedRows, String);
+      // A poll can overtake the statement, and InnoDB caches its lock views.
+      await eventually('the wait is reported', async () => {
+        const wait = (await server.lockWaits())?.find((one) => one.waiter === waiter.serverId);
+        const { blockers, kind, table, key } = wait ?? {};
+        deepEqual(
+          { blockers, kind, table, key },
+          { blockers: [holder.serverId], kind: 'row', table: 'test.waited', key: '1' },
+        );
+        return true;
+      });
       await holder.query('ROLLBACK');
+      equal(await deleted, 1);
       await holder.query('DROP TABLE waited');
     },
   },
