@@ -58,8 +58,8 @@ export async function checkScrapes(clusters: Clusters, folder: string): Promise<
     const { data, error } = (await response.json()) as { data?: { result: [] }; error?: string };
     return data?.result ?? assert.fail(error);
   };
-  const untilData = (expr: string): Promise<void> =>
-    eventually(expr, async () => (await query(expr)).some(({ value }) => value[1] !== 'NaN'));
+  const hasData = async (expr: string): Promise<boolean> => (await query(expr)).some(({ value }) => value[1] !== 'NaN');
+  const untilData = (expr: string): Promise<void> => eventually(expr, () => hasData(expr));
   const queriesOf = (server: ServerName, all: readonly Query[]): string[] =>
     all
       .filter(({ section }) => section === server || !serverNames.some((name) => name === section))
@@ -69,11 +69,14 @@ export async function checkScrapes(clusters: Clusters, folder: string): Promise<
       'every query of the dashboard has data': async () => {
         await untilData('count(up == 1) == 6');
         for (const server of serverNames) {
-          // Rates and quantiles need calls between two scrapes.
-          for (const member of clusters[server].members)
-            await clusters[server].post(member, '/v3/kv/put', { key: btoa('scraped') });
+          for (const expr of queriesOf(server, readPanels())) {
+            await eventually(expr, async () => {
+              // A series may begin with its first call, and rates and quantiles need it to grow between two scrapes.
+              await clusters[server].post(0, '/v3/kv/put', { key: btoa('scraped') });
+              return hasData(expr);
+            });
+          }
         }
-        for (const server of serverNames) for (const expr of queriesOf(server, readPanels())) await untilData(expr);
       },
       'an alarm raises its alert': async () => {
         for (const server of serverNames) {

@@ -33,7 +33,7 @@ export function restoreCases(cluster: LocalCluster): Cases {
       await cluster.post(0, '/v3/kv/put', { key, value: btoa('after the backup') });
       before = await read(0);
       await cluster.stop('SIGKILL');
-      await assert.rejects(runScript(cluster, 0, backup.subarray(0, backup.length / 2)), /backup\.db/);
+      await assert.rejects(runScript(cluster, 0, backup.subarray(0, backup.length / 2)), /incomplete or corrupt/);
       assert.deepEqual(dataFolders(0), ['data']);
     },
     'all members serve the backup under a new cluster ID and a higher revision': async () => {

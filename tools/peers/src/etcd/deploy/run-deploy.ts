@@ -15,7 +15,7 @@ import { Scratch } from './scratch.js';
 /** The highest exposure that `systemd-analyze security` may report, in tenths. */
 const maxExposure = 25;
 
-/** Checks the units and the alerts, runs clusters with the settings of the units and manifests, scrapes them and restores one. */
+/** Checks the units and the alerts, runs clusters with the settings of the units and manifests, restores one and scrapes them. */
 export async function runDeploy(length: 'short' | 'long'): Promise<PeerResult> {
   const systemd = requireTool('systemd-analyze', ['--version']).split(' ', 2).join(' ');
   const prometheus = /version ([\d.]+)/.exec(requireTool('prometheus', ['--version']))?.[1];
@@ -45,8 +45,9 @@ export async function runDeploy(length: 'short' | 'long'): Promise<PeerResult> {
     };
     for (const server of serverNames)
       verdicts.push(...(await runCases(`${server}.service`, clusterCases(units[server], length))));
-    verdicts.push(...(await checkScrapes(units, join(scratch.folder, 'prometheus'))));
     verdicts.push(...(await runCases('restore-etcd-raft.sh', restoreCases(units['etcd-raft']))));
+    // These cases come last, because they leave an active alarm and a killed member.
+    verdicts.push(...(await checkScrapes(units, join(scratch.folder, 'prometheus'))));
     return summary({ name: 'deploy', about: '' }, `${systemd}, Prometheus ${prometheus}`, verdicts);
   } finally {
     await scratch.close();
