@@ -39,12 +39,13 @@ export async function runEtcdctl(
       const revision = lines.includes('$REV') ? await revisionAt(etcdctl, endpoint) : '';
       for (const line of lines.split('\n').flatMap((text) => inEachFormat(text, inFormats))) {
         const [commandText = '', until] = line
+          .replaceAll(String.raw`\n`, '\n')
           .replaceAll('$TMP', folder)
           .replaceAll('$REV', revision)
           .replaceAll('$HOST', endpoint)
           .split(' ... ');
         const [command = '', input = ''] = commandText.split(' | ');
-        const output = await run(etcdctl, wordsOf(command), input.replaceAll(String.raw`\n`, '\n'), endpoint, until);
+        const output = await run(etcdctl, wordsOf(command), input, endpoint, until);
         const answer = withoutOwn(output.replaceAll(folder, '$TMP'));
         const parts = unordered.test(line) ? answer.split(/[\n,"{}[\]]+/).toSorted() : [answer];
         printed.push(`> ${line}`, parts.join('\n'));

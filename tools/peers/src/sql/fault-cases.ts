@@ -50,9 +50,11 @@ export const faultCases = (product: DatabaseProduct): readonly SqlCase[] => [
   {
     id: 'the same tests fail where commits are not flushed',
     async run() {
-      const results = await runKillers(product, 0);
-      // The log is flushed about once a second, so one of the tests may pass by chance.
-      match(results.find(({ outcome }) => outcome === 'failed')?.reason ?? 'none failed', /orders/);
+      // The log is flushed about once a second, so the tests may pass by chance.
+      let failed: HarnessResult | undefined;
+      for (let run = 0; run < 3 && failed === undefined; run++)
+        failed = (await runKillers(product, 0)).find(({ outcome }) => outcome === 'failed');
+      match(failed?.reason ?? 'none failed', /orders/);
     },
   },
 ];

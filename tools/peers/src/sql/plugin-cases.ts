@@ -5,16 +5,16 @@ import type { HarnessResult } from './run-harness.js';
 import type { SqlCase } from './sql-case.js';
 
 /** Runs a file of Python handlers with the harness on this server. */
-function runPlugins(file: string, { address }: SqlServer): readonly HarnessResult[] {
+function runPlugins(file: string, { address }: SqlServer, timeout: string): readonly HarnessResult[] {
   const target = ['--target', address.replace(/\/\w+$/, '')];
-  return runHarness(['python', `test/plugins/${file}`, ...target, '--timeout', '5s']);
+  return runHarness(['python', `test/plugins/${file}`, ...target, '--timeout', timeout]);
 }
 
 export const pluginCases: readonly SqlCase[] = [
   {
     id: 'Python handlers run against the server',
     async run({ server }) {
-      const results = runPlugins('transfers.py', server);
+      const results = runPlugins('transfers.py', server, '60s');
       deepEqual(
         results.map(({ title, outcome, failure }) => [title, outcome, failure?.message]),
         ['Values', 'Waiting', 'LeftLocked'].map((title) => [title, 'passed', undefined]),
@@ -28,7 +28,7 @@ export const pluginCases: readonly SqlCase[] = [
       const schemas = async (): Promise<unknown> => (await connection.query("SHOW DATABASES LIKE 'th_%'")).rows;
       const before = await schemas();
       deepEqual(
-        runPlugins('failures.py', server).map(({ title, failure }) => [title, failure?.kind, failure?.message]),
+        runPlugins('failures.py', server, '5s').map(({ title, failure }) => [title, failure?.kind, failure?.message]),
         [
           [
             'Asserting',

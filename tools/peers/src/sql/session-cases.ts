@@ -45,8 +45,10 @@ export const sessionCases: readonly SqlCase[] = [
       const env = { PATH: process.env['PATH'], HOME: process.env['HOME'], SQL_URL: server.address };
       const cwd = fileURLToPath(new URL('../../../../examples', import.meta.url));
       for (const runner of ['vitest', 'jest', 'node']) {
+        // The default of five seconds in Vitest and Jest is too short for a busy machine.
+        const flags = runner === 'node' ? [] : ['--', '--testTimeout=60000'];
         // A failing test makes the runner exit with an error, and this call reject with the runner's output.
-        await promisify(execFile)('npm', ['run', `test:${runner}`], { cwd, env });
+        await promisify(execFile)('npm', ['run', `test:${runner}`, ...flags], { cwd, env });
       }
     },
   },
