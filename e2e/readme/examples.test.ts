@@ -59,7 +59,7 @@ describe('examples', () => {
       main(print: (line: string) => void): Promise<void>;
     };
     const seen: string[] = [];
-    // A second may pass between a write and the question how long it has to live.
+    // A second may pass between a write and the read of its TTL.
     await example.main((line) => seen.push(line.replace(/TTL 59$/, 'TTL 60').replace(/ 3599 s/, ' 3600 s')));
     expect(seen).toEqual(lines);
   });

@@ -16,7 +16,7 @@ test.each([
   ['vitest', /Tests\s+1 passed/],
   ['jest', /Tests:\s+1 passed/],
   ['node', /# pass 1\b/],
-])('an anomaly of two sessions is a test of %s', async (runner, passed) => {
+])('the example that tests an anomaly of two sessions passes under %s', async (runner, passed) => {
   // Do not inherit the settings of the runner that runs this test.
   const env = { PATH: process.env['PATH'], HOME: process.env['HOME'], NO_COLOR: '1' };
   const { stdout, stderr } = await promisify(execFile)('npm', ['run', `test:${runner}`], {

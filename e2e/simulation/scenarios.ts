@@ -21,15 +21,15 @@ import type { Counter } from './totals.js';
 /** What `npm run simulate` and the tests know of a scenario. */
 export interface ScenarioRow {
   readonly make: (options?: ScenarioOptions) => Scenario;
-  /** Bugs that can be put in on purpose, by name: it has to find each. */
+  /** The names of the bugs that can be injected. The scenario has to find each of them. */
   readonly bugs: readonly string[];
-  /** Faults that have to happen in many seeds: without them they prove nothing. */
+  /** The faults that must each occur at least once in a run of many seeds. Otherwise the run proves nothing. */
   readonly faults: readonly string[];
-  /** What has to be counted at least once in many seeds. */
+  /** The counters that must be above zero after a run of many seeds. */
   readonly felt: readonly Counter[];
 }
 
-/** The registry: a new scenario is a folder and its row here. */
+/** All scenarios. To add one, create its folder and add a row here. */
 export const scenarios = {
   raw: {
     make: rawScenario,

@@ -53,7 +53,7 @@ const counters = [
 
 export type Counter = (typeof counters)[number];
 
-/** What several seeds add up to. */
+/** The counters and fault counts, summed over several seeds. */
 export class Totals {
   readonly #counts = new Map<Counter, number>();
   readonly #faults = new Map<string, number>();
@@ -97,7 +97,7 @@ export class Totals {
     return this.#faults.get(kind) ?? 0;
   }
 
-  /** What the checkers had before them. */
+  /** Describes what the checkers have examined. */
   #judged(): string {
     const [attempts, committed] = [this.get('attempts'), this.get('committed')];
     if (this.get('dumps') > 0) return this.#procedures();
@@ -149,7 +149,7 @@ export class Totals {
     ];
   }
 
-  /** A few lines for people. */
+  /** Returns a summary of a few lines. */
   toString(): string {
     const faults = [...this.#faults].toSorted(([a], [b]) => a.localeCompare(b));
     const sum = faults.reduce((total, [, count]) => total + count, 0);

@@ -1,7 +1,7 @@
 import { passwords } from '../../packages/etcd-raft/test/stored/fixture-settings.js';
 import { allKeys, base64, JsonClient } from '../../packages/etcd-raft/test/stored/json-client.js';
 
-/** Reads what a restore keeps of an `etcd-tikv` store that holds the fixture's history. */
+/** Reads the state that a restore must preserve, from an `etcd-tikv` store that holds the fixture's history. */
 export async function storeContents(endpoint: string): Promise<object> {
   const root = await new JsonClient(endpoint).login('root', passwords.root);
   const alice = await new JsonClient(endpoint).login('alice', passwords.alice);

@@ -50,7 +50,7 @@ test('clients, front ends and TiKV all use mutual TLS', async () => {
   expect(await first.command.line('rejected connection on peer')).toContain("didn't provide a certificate");
 });
 
-test('automatic TLS needs no directory', async () => {
+test('--auto-tls and --peer-auto-tls work without a data directory', async () => {
   const flags = [`--pd=${(await startTikv()).pdEndpoints.join()}`, '--auto-tls', '--peer-auto-tls'];
   await startFrontEnd('https', ...flags);
   const etcd = connect((await startFrontEnd('https', ...flags)).url, { tls: { rejectUnauthorized: false } });
@@ -78,7 +78,7 @@ test('a JWT from one front end is valid at another', async () => {
   expect(await put({})).toMatchObject({ message: 'etcdserver: user name is empty' });
 });
 
-test('an untrusted PD certificate is reported with the parameter of --pd', async () => {
+test('the error for an untrusted PD certificate names the ca parameter of --pd', async () => {
   const tikv = await startTikv({ tls: server });
   const command = runCommand(
     ...(await freeUrls()).flags,

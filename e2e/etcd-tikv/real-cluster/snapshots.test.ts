@@ -33,7 +33,7 @@ function withoutSecondaryCommits({ layout }: StoreUnderTest): RpcInterceptor {
 }
 
 describe.each(storeKinds)('under API $apiVersion with $regions region(s)', (kind) => {
-  it("a snapshot at a batch's start or commit timestamp is exactly its revision", async () => {
+  it("a TiKV snapshot excludes a batch at the batch's start timestamp, and includes it at its commit timestamp", async () => {
     const store = await StoreUnderTest.create(kind);
     const { layout, tikv } = store;
     const commands = new Set<string>();
@@ -65,7 +65,7 @@ describe.each(storeKinds)('under API $apiVersion with $regions region(s)', (kind
     for (let at = 1; at <= history.revision; at += 1) expect(await pairsAt(cold, at)).toEqual(history.at(at));
   });
 
-  it('a read of the owner at the maximum timestamp sees every commit, and delays no later one', async () => {
+  it('a read of the owner row at the maximum timestamp sees every commit, and pushes no later commit ahead of PD', async () => {
     const store = await StoreUnderTest.create(kind);
     const { cluster, layout, tikv } = store;
     const writer = await cluster.connect({}, { interceptors: [withoutSecondaryCommits(store)] });

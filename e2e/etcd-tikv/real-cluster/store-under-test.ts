@@ -10,7 +10,10 @@ import type { ClusterUnderTest } from '../../tikv/real-cluster/cluster-under-tes
 
 export interface StoreKind {
   readonly apiVersion: 'v1' | 'v2';
-  /** In one region a batch commits in one phase. Otherwise every table has its own region, and it commits in two. */
+  /**
+   * With `one`, a batch commits in one phase. With `many`, each table has its own region, and a batch commits in two
+   * phases.
+   */
   readonly regions: 'one' | 'many';
   /** The configuration of a new keyspace. @default the default keyspace is used */
   readonly keyspace?: Readonly<Record<string, string>>;
@@ -24,7 +27,7 @@ const otherKinds: readonly StoreKind[] = [
   { apiVersion: 'v1', regions: 'many' },
   { apiVersion: 'v2', regions: 'one' },
 ];
-/** A real cluster gets every combination. */
+/** The kinds to test: every combination on a real cluster, and two of them on the embedded one. */
 export const storeKinds = isRealCluster ? [...mainKinds, ...otherKinds] : mainKinds;
 
 /** The front end's default for `txn.maxKeyBytes`. */
@@ -52,13 +55,13 @@ export class StoreUnderTest {
     const tikv = await cluster.connect({ keyspace: keyspace && (await cluster.createKeyspace(keyspace)) });
     const store = new StoreUnderTest(cluster, tikv, apiVersion);
     const { name, prefix } = store.layout;
-    // Its barrier would hold back garbage collection in later tests.
+    // The store's GC barrier would hold back garbage collection in later tests.
     onTestFinished(() => tikv.admin.unprotectHistory(`etcd-tikv-${name}`));
     if (regions === 'many') await cluster.split(tikv, ...['O', 'e', 'f', 'k', 'kb', 'l'].map((row) => prefix + row));
     return store;
   }
 
-  /** Starts a front end, which has nothing in memory, and a client of it. The first one becomes the sequencer. */
+  /** Starts a front end with empty caches, and a client of it. The first front end becomes the sequencer. */
   async start(...interceptors: RpcInterceptor[]): Promise<{ frontEnd: EtcdFrontEnd; etcd: EtcdClient }> {
     const { cluster, layout, tikv } = this;
     const frontEnd = await createEtcdFrontEnd(

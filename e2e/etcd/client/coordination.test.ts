@@ -46,7 +46,7 @@ describe('tryLock', () => {
   );
 
   test(
-    'names a key of other data that would block it forever',
+    'fails with keyWithoutLease if a key without a lease would block it forever',
     inTime(async () => {
       await client.put('data/1', '');
       await expect(client.tryLock('data')).rejects.toMatchObject({ kind: 'keyWithoutLease' });
@@ -59,7 +59,7 @@ describe('tryLock', () => {
 
 describe('an etcd3-compatible lock', () => {
   test(
-    'names the key of etcd3 when it times out, and the prefix to use for an election',
+    'names the key that an etcd3 client holds when it times out, and campaign() suggests election/NAME',
     inTime(async () => {
       const old = await other.leases.grantExpiring(60);
       await other.put('busy', '', { lease: old.id });
@@ -70,7 +70,7 @@ describe('an etcd3-compatible lock', () => {
   );
 
   test(
-    'waits for the key of etcd3, then holds both that key and the queue',
+    'waits until an etcd3 client releases its key, then holds both that key and a key in the queue',
     inTime(async () => {
       const old = await other.leases.grant(30);
       await other.put('deploy', '', { lease: old.id });

@@ -2,7 +2,7 @@ import type { EtcdClient, EtcdClientOptions } from '@tikv-client/etcd-client';
 import type { Clock } from '@tikv-client/runtime';
 import type { Transport } from '@tikv-client/transport';
 
-/** A partition between a client host and members. Each defaults to all of them. */
+/** A partition between a client host and members. `host` defaults to all hosts, and `members` to all members. */
 export interface Cut {
   readonly host?: string | undefined;
   readonly members?: readonly string[] | undefined;

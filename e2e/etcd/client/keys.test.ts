@@ -112,7 +112,7 @@ describe('keys', () => {
     await expect(run(client.txn(twice))).rejects.toMatchObject({ kind: 'duplicateKey' });
   });
 
-  test('invalid arguments are rejected by name before anything is sent', async () => {
+  test('invalid arguments are rejected before anything is sent, with an error that names the field', async () => {
     await expect(client.put('', 'x')).rejects.toMatchObject({ code: 'INVALID_ARGUMENT', field: 'key' });
     await expect(client.get('a', { revison: 1n } as never)).rejects.toMatchObject({ field: 'options.revison' });
     await expect(client.txn({ compare: ['a'] as never })).rejects.toMatchObject({ field: 'txn.compare[0]' });

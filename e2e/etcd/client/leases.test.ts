@@ -81,7 +81,7 @@ describe('a lease', () => {
         return channel;
       },
     }));
-    // All are renewed every 4 s, which takes 5 s.
+    // Each lease is due for renewal every 4 s, but the responses to 60 renewals take about 5 s.
     const leases = await run(Promise.all(Array.from({ length: 60 }, () => busy.leases.grant(12))));
     await run(etcd.clock.sleep(40_000));
     expect(leases.filter(({ lost }) => lost.aborted)).toHaveLength(0);
@@ -95,7 +95,7 @@ describe('a lease', () => {
   });
 
   test('outlives ten seconds without a leader, and its keys never disappear (etcd-io/etcd#15922)', async () => {
-    // Members may take some seconds more to start.
+    // The TTL exceeds the outage of 10 s, because members may need a few more seconds to start.
     const lease = await run(client.leases.grant(20));
     await run(client.put('service/1', 'here', { lease: lease.id }));
     const watch = await run(client.watch({ prefix: 'service/' }));

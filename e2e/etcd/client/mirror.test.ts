@@ -87,7 +87,7 @@ test(
 );
 
 test(
-  'a mirror ends with its signal and with its client',
+  'a mirror stops when its signal aborts or its client is closed',
   inTime(async () => {
     const client = etcd.client();
     const controller = new AbortController();

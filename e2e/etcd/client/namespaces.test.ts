@@ -71,7 +71,7 @@ describe('a namespace', () => {
   );
 
   test(
-    'has its own locks and elections, whose conditions hold in any namespace',
+    'has its own locks and elections, and the condition lock.held works in any namespace',
     inTime(async () => {
       const [one, other] = [client.namespace('c/'), client.namespace('d/')];
       const [lock, unrelated] = [await one.lock('job'), await other.lock('job')];
@@ -109,7 +109,7 @@ describe('a namespace', () => {
 
 describe('text', () => {
   test(
-    'of a key leads back to the same key, or is rejected',
+    'from keyText addresses the same key, or is rejected if the key is not valid UTF-8',
     inTime(async () => {
       const app = client.namespace('f/');
       for (const key of ['id', '\uFEFFid', '\uFFFD', Uint8Array.of(0xff)]) await app.put(key, '\uFEFFvalue');

@@ -47,7 +47,8 @@ test('a member that hangs costs one delay, and the watch continues on another (e
   for (const kv of await run(Promise.all(reads))) expect(kv?.text).toBe('0');
   const begun = etcd.clock.monotonic();
   for (let i = 1; i <= 20; i++) await run(client.put('k', String(i), limits));
-  // Real time depends on the machine. There, a put that went to the hanging member would time out.
+  // Real time depends on the machine, so only simulated time is checked. On the system clock, a put that went to the
+  // hanging member would still time out.
   if (etcd.clock !== systemClock) expect(etcd.clock.monotonic() - begun).toBeLessThan(1_000);
   const seen: string[] = [];
   while (seen.length < 21) for (const { kv } of (await run(watch.next())).value!.events) seen.push(kv.text);

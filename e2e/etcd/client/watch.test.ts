@@ -25,7 +25,7 @@ async function read(watch: Watch, count: number): Promise<string[]> {
 }
 
 describe('a watch', () => {
-  test('delivers the writes after it is established, and earlier ones on request', async () => {
+  test('delivers the writes after it is established, with their previous values on request', async () => {
     await run(client.put('w/a', '0'));
     const watch = await run(client.watch({ prefix: 'w/' }, { previous: true }));
     await run(client.put('w/a', '1'));
@@ -36,7 +36,7 @@ describe('a watch', () => {
     expect(await run(watch.next())).toEqual({ done: true, value: undefined });
   });
 
-  test('loses and duplicates nothing while members die one after the other', async () => {
+  test('loses no event while members are killed one after the other', async () => {
     const writer = etcd.client();
     const watch = await run(client.watch({ prefix: 'w/' }));
     const expected = Array.from({ length: 60 }, (_, i) => `w/${i}=${i}`);
@@ -103,7 +103,7 @@ describe('a watch', () => {
     expect(new Set(revisions).size).toBe(48);
   });
 
-  test('whose reader is slow keeps a bounded number of bytes and misses nothing', async () => {
+  test('whose reader is slow misses nothing, even if the unread events exceed watchBufferBytes', async () => {
     const slow = etcd.client({ watchBufferBytes: 1_000 });
     const watch = await run(slow.watch('big'));
     for (let i = 0; i < 40; i++) await run(client.put('big', `${i}`.padEnd(200, ' ')));
@@ -122,7 +122,7 @@ describe('a watch', () => {
     expect(await run(read(history, 1))).toEqual(['a=last']);
   });
 
-  test('ends with its signal and leaves the stream to the others', async () => {
+  test('fails when its signal aborts, and other watches on the same stream continue', async () => {
     const ended = new AbortController();
     const first = await run(client.watch('a', { signal: ended.signal }));
     const second = await run(client.watch('a'));
@@ -145,7 +145,7 @@ describe('a watch', () => {
     expect(getEventListeners(signal, 'abort')).toEqual([]);
   });
 
-  test('with an invalid start revision is rejected by name', async () => {
+  test('with an invalid start revision is rejected with an error that names the option', async () => {
     await expect(client.watch('a', { from: 5 as never })).rejects.toMatchObject({ field: 'from' });
   });
 });

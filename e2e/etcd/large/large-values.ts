@@ -14,7 +14,7 @@ export async function largeValues([node, ...program]: readonly string[], mebibyt
   const count = (mebibytes * 1024 * 1024) / valueBytes;
   const random = new SeededRandom(1);
   const noise = Uint8Array.from({ length: 2 * valueBytes }, () => random.below(256));
-  // No two are equal, and none can be compressed.
+  // No two values are equal, and none can be compressed.
   const valueOf = (at: number): Uint8Array =>
     Buffer.concat([Buffer.from(`${at} `), noise.subarray(at % valueBytes, (at % valueBytes) + valueBytes - 10)]);
   const command = [node!, `--max-old-space-size=${heapMiB}`, ...program];

@@ -17,16 +17,19 @@ type BatchStep = (typeof batchSteps)[number];
 export interface Pause {
   readonly step: BatchStep;
   readonly ms: number;
-  /** How long after the pause its timers and its check of the owner are still late. Only the fence protects the store then. */
+  /**
+   * How long after the pause the sequencer's timers and its reads of the owner row are still delayed. During that time,
+   * only the fence protects the store.
+   */
   readonly lagMs: number;
 }
 
 /** The loss of every response to the request that commits one batch. */
 export interface CommitLoss {
-  /** With `request`, the commit does not arrive either. */
+  /** With `reply`, only the responses are lost. With `request`, the commit does not reach TiKV. */
   readonly on: 'request' | 'reply';
   readonly action: 'drop' | 'error';
-  /** Replaces the commit's time limit, so that less of the seed passes in waiting. */
+  /** Overrides the commit's timeout, so that the seed spends less time waiting. */
   readonly timeoutMs: number | undefined;
 }
 
@@ -62,7 +65,7 @@ export class BatchFaults {
     this.#pauses.push(pause);
   }
 
-  /** Applies to the next batch with changes. */
+  /** Loses the commit request, or its responses, of the next batch with changes. */
   loseCommit(loss: CommitLoss): void {
     this.#losses.push(loss);
   }

@@ -24,7 +24,7 @@ export interface Replay {
   }[];
 }
 
-/** A transaction that puts values which no other one does. */
+/** A transaction that puts several values, which no other transaction writes. */
 export interface ManyWrite {
   readonly values: readonly string[];
   /** Undefined without a response. */

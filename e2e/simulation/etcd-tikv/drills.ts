@@ -24,7 +24,7 @@ export interface DrillSystem {
 /** The names of the drills in the totals. */
 export const drillNames = ['replace-idle-sequencer', 'outnumber-sequencer', 'sequencer-loses-store'] as const;
 
-/** Faults that strike alone, so that the time in which the store has to recover from them is known. */
+/** Faults that are injected one at a time, so that the store has a known time limit to recover from each. */
 export class Drills {
   readonly #system: DrillSystem;
   #writes = 0;
@@ -67,7 +67,11 @@ export class Drills {
     this.#system.world.note(`writes work ${(clock.monotonic() - startedAt).toFixed(0)} ms after ${event}`);
   }
 
-  /** A deletion finds nothing in the transaction that the former sequencer has opened ahead, so it commits nothing. */
+  /**
+   * Pauses the sequencer until it is replaced, and then deletes through it a key that its successor wrote. The deletion
+   * finds nothing in the transaction that the former sequencer opened ahead, so it commits nothing. It must not be
+   * reported as a success with 0 keys deleted.
+   */
   async #replaceIdleSequencer(): Promise<void> {
     const { batches, connect, frontEnds, totals, world } = this.#system;
     const former = frontEnds.sequencer!;
@@ -88,7 +92,7 @@ export class Drills {
     totals?.countFault('replace-idle-sequencer');
   }
 
-  /** The holder of the kept lease is on the side of the majority. */
+  /** Partitions the sequencer from the other front ends. The holder of the `KeptLease` is on the majority's side. */
   async #outnumberSequencer(direction: number): Promise<void> {
     const { frontEnds, totals, world } = this.#system;
     const sequencer = [frontEnds.sequencer!];

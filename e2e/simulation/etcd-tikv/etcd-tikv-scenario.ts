@@ -88,7 +88,7 @@ export function faultLimits({ stores }: EmbeddedCluster, hosts: readonly string[
   return { clients: hosts.length, hostOf: (at) => hosts[at]!, storeIds, pds, keys: splitKeys, methods };
 }
 
-/** Starts the cluster. In a third of the seeds, the store has several regions from the start. */
+/** Starts the cluster. In a third of the seeds, the etcd store has several regions from the start. */
 export async function startTikv(
   world: World,
   startCluster: StartCluster,

@@ -71,7 +71,7 @@ function draw(random: Random, kind: FrontEndFault['kind']): FrontEndFault {
   }
 }
 
-/** Injects a fault, and resolves when it is over or waits for its step. */
+/** Injects a fault, and resolves when it is over. A fault that waits for a step of a batch resolves at once. */
 export async function performFrontEndFault(fault: FrontEndFault, system: FrontEndSystem): Promise<void> {
   const { world, frontEnds, machines, batches, totals } = system;
   if (fault.kind === 'pause-sequencer') return batches.pause(fault);

@@ -18,7 +18,7 @@ export const frontEndNames = ['f1', 'f2', 'f3'] as const;
 
 const hourMs = 3_600_000;
 const restartMs = 300;
-/** It collects so soon that only the store's barrier protects the history. */
+/** Options for a collector whose retention is so short that only the store's GC barrier protects the history. */
 const eagerCollector = { retentionMs: 10_000, intervalMs: 8000, graceMs: 1000 };
 const plainPasswords = {
   hash: async (password: string) => `plain ${password}`,
@@ -48,7 +48,7 @@ export class FrontEnds implements MachineProgram {
     this.failure = new Promise((_resolve, reject) => (this.#fail = reject));
   }
 
-  /** The machine of the latest front end that considers itself the sequencer. */
+  /** The machine of the front end that considers itself the sequencer. If several do, the highest term wins. */
   get sequencer(): string | undefined {
     return Array.from(this.#running, ([name, { frontEnd }]) => ({ name, ...frontEnd.status }))
       .filter(({ leader, memberId }) => leader === memberId)
@@ -119,7 +119,8 @@ export class FrontEnds implements MachineProgram {
           ...eagerCollector,
           onCollected: () => totals?.countFault('own-collector'),
         },
-        // A token's first use at a front end is measured against the clock of the one that issued it.
+        // The TTL has to exceed the clock skew of up to 12 hours, because a front end checks a token that it has not
+        // seen yet against the time at which another front end issued it.
         services: { authTokenTtlMs: 24 * hourMs },
       },
       {

@@ -14,7 +14,7 @@ export interface HistoryWorkloadOptions {
   readonly world: World;
   readonly access: Access;
   readonly endpoints: readonly string[];
-  /** Returns the latest revision that may be compacted, because every lasting watch has seen it. */
+  /** Returns the latest revision that may be compacted, because every long-running watch has seen it. */
   readonly watchedRevision: () => number;
   readonly totals: Totals | undefined;
 }

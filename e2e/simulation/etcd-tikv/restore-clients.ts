@@ -111,7 +111,7 @@ export class RestoreClients {
     return retry(this.#world, what, () => this.#once('root', call));
   }
 
-  /** A new connection has the latest token, and does not wait for the backoff of an old one. */
+  /** Makes one attempt on a new connection, which has the latest token and inherits no reconnect backoff. */
   #once<Result>(user: string, call: (client: EtcdClient, endpoint: string) => Promise<Result>): Promise<Result> {
     const client = new EtcdClient(this.#access.transport('app', user), this.#world.clock);
     return call(client, this.#endpoint()).finally(() => client.close());

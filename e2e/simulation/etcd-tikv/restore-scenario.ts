@@ -20,7 +20,10 @@ import { RestoreClients } from './restore-clients.js';
 import { restorerNames, Restorers } from './restorers.js';
 import type { DumpedRows } from './restorers.js';
 
-/** A bumped restore can use another snapshot in each attempt, because its revision shows which one has finished. */
+/**
+ * The kind of restore in each round. A bumped restore can use a different snapshot in each attempt, because the store's
+ * revision shows which attempt has finished.
+ */
 const kinds = ['restore-bumped', 'restore-plain', 'restore-bumped', 'restore-dump'] as const;
 type Kind = (typeof kinds)[number];
 
@@ -36,7 +39,10 @@ export const restoreFaults: readonly string[] = [
 
 const endpoints = frontEndNames.map(clientAddress);
 const clusterFaults = { durationMs: 15_000, longestMs: 2000, mix: { ...commonFaults, extra: 2 } };
-/** More than a seed writes, so that each multiple is above all revisions since the one before. */
+/**
+ * Bumped restores start at multiples of this revision. It exceeds the number of writes in a seed, so each multiple is
+ * above all earlier revisions.
+ */
 const bumpStep = 10_000;
 const maxAttempts = 20;
 

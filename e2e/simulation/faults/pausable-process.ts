@@ -49,7 +49,8 @@ class HeldEvents {
 
 /**
  * The clock and network of a process that can be paused, as by SIGSTOP. Its connections stay open and its clock keeps
- * running, but no timer fires and nothing is received.
+ * running, but no timer fires and no gRPC message
+ * is received. HTTP handlers are not paused.
  */
 export class PausableProcess {
   readonly clock: Clock;

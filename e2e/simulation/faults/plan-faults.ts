@@ -14,7 +14,7 @@ export interface FaultMix {
   readonly extra: number;
 }
 
-/** The faults of every scenario. Those that move regions are more frequent. */
+/** The faults that most TiKV scenarios start from. Those that move regions are more frequent. */
 export const commonFaults: FaultMix = {
   always: [
     'packet-loss',

@@ -1,6 +1,9 @@
 import type { SimulatedFault } from './simulated-fault.js';
 
-/** The minimum rewind. Every client has received a newer timestamp than this, so it can detect the fallback. */
+/**
+ * The minimum rewind. Every client has already received a timestamp newer than the rewound ones, so it can detect the
+ * fallback.
+ */
 const minMs = 10_000;
 
 /** PD gives clients timestamps from the past, as if its clock were broken. */

@@ -6,7 +6,7 @@ import type { Run } from './run.js';
 
 /** The prefix of all transactional keys. */
 export const dataPrefix = 'data/';
-/** Enough for two blocks of a dump, and for several pages and output chunks of a scan. */
+/** Enough keys for two blocks of a dump, and for several pages and output chunks of a scan. */
 const keyCount = 1200;
 
 /** Returns one of the application's keys. They sort by `index`. */
@@ -14,7 +14,7 @@ export function keyAt(index: number): string {
   return `${dataPrefix}${String(index).padStart(4, '0')}`;
 }
 
-/** Some values are empty, and some exceed the 255 bytes that fit in a commit record. */
+/** Returns a value. Some are empty, and some exceed the 255 bytes that fit in a commit record. */
 function valueOf(random: Random, version: string): string {
   const kind = random.below(20);
   return kind === 0 ? '' : version.padEnd(kind === 1 ? 300 : 170, '.');

@@ -8,10 +8,13 @@ import type { Run } from './run.js';
 import { exitCodes, linesOf, tikv, untilDone } from './tikv-command.js';
 
 const holdTtlMs = 4 * minutes;
-/** How long a hold surely lasts after a status without an error. The last renewal can be a tick and a timeout ago. */
+/**
+ * The minimum time that a hold still lasts after `status()` has reported no error. The last renewal can be as old as
+ * one tick plus one timeout.
+ */
 const coveredMs = holdTtlMs - 90 * seconds;
 const pollMs = 10 * seconds;
-/** Three of a collector's ticks. */
+/** How soon a collector must report that its history was collected: three of its ticks. */
 const reportWithinMs = 90 * seconds;
 
 function ago({ world }: Run, ms: number): bigint {
@@ -29,7 +32,7 @@ export function runCollector(run: Run, name: string, retentionMs: number): Promi
   let coveredUntilMs = 0;
   const isCovered = (): boolean => world.clock.monotonic() < coveredUntilMs;
   const retained = (): bigint => {
-    // It moves in steps, so that it stays the same during a read.
+    // The timestamp advances in steps of `pollMs`, so that it stays the same during a read.
     const oldest = ago(run, retentionMs - pollMs + (world.clock.now() % pollMs));
     return oldest > firstHeld ? oldest : firstHeld;
   };
@@ -116,7 +119,10 @@ async function collectLikeClientGo(run: Run, client: TikvClient, target: bigint)
   run.count('foreignGcRounds');
 }
 
-/** Once all processes have exited, every hold that they have left must expire, and removing them must free the collection. */
+/**
+ * Checks, once all processes have exited, that every remaining hold has a TTL, and that nothing blocks garbage
+ * collection after the holds are removed.
+ */
 export async function removeHoldsAndCollect(run: Run): Promise<void> {
   const { source, findings } = run;
   const host = new Host(run, 'operator');

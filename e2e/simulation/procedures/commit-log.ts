@@ -21,8 +21,9 @@ export function textOf(bytes: Uint8Array): string {
 }
 
 /**
- * Every version that was ever committed to a cluster, which garbage collection cannot remove. It takes the writes from
- * all clients' prewrite requests and each outcome from the stores, so it also knows the commits of killed processes.
+ * A record of every version that was ever committed to a cluster, including those that garbage collection has removed.
+ * It takes the writes from all clients' prewrite requests and each outcome from the stores, so it also knows the
+ * commits of killed processes.
  */
 export class CommitLog {
   readonly #cluster: EmbeddedCluster;
@@ -31,7 +32,7 @@ export class CommitLog {
   readonly #decided = new Set<bigint>();
   readonly #versions = new Map<string, Version[]>();
 
-  /** Every client of the cluster needs it. */
+  /** Records the prewrites. Every client of the cluster must use this interceptor. */
   readonly interceptor: RpcInterceptor = {
     name: 'commit-log',
     intercept: async (call, next) => {

@@ -17,7 +17,7 @@ interface ConsumerOptions {
 }
 
 const ttlSeconds = 240n;
-/** What is surely left of the hold after a batch, even if the renewals before it have met an outage. */
+/** The minimum time that the hold still lasts after a batch, even if an outage made the preceding renewals fail. */
 const protectedMs = 120 * seconds;
 const smallBufferBytes = 2 ** 16;
 
@@ -51,7 +51,7 @@ export class Consumer {
     if (hasArrived !== true) findings.add('progress', `${host.name} does not catch up after the faults`);
   }
 
-  /** Starts from the saved position on the standby cluster, whose history is another one. */
+  /** Checks that the standby cluster, which has a different history, rejects the saved position. */
   async tryOnStandby(host: Host): Promise<void> {
     const { standby, findings } = this.#run;
     const after = this.#position;
@@ -70,7 +70,7 @@ export class Consumer {
     );
   }
 
-  /** Each callback waits for I/O, so a kill can come between any two of them. */
+  /** Runs `follow`. Each callback waits for I/O, so a kill can come between any two of them. */
   async #follow(client: TikvClient, process: Process, goal?: bigint): Promise<void> {
     const run = this.#run;
     const { name, prefix, isDurable } = this.#options;

@@ -17,7 +17,7 @@ export interface Backup {
 }
 
 const keepSnapshotMs = 3 * minutes;
-/** What is surely left of `--keep-snapshot` after a kill, since the last renewal can be a minute ago. */
+/** The minimum that remains of `--keep-snapshot` after a kill, since the last renewal can be a minute old. */
 const resumableMs = keepSnapshotMs - 70 * seconds;
 const holdForMs = 4 * minutes;
 
@@ -45,7 +45,7 @@ class DumpJob {
   readonly #keepsHold: boolean;
   #timestamp = 0n;
   #attempts = 0;
-  /** Whether a line after the header has been written, before which the header is synced. */
+  /** Whether the header is synced. The command syncs it before it writes the next line. */
   #hasDurableHeader = false;
   #hasWrittenEnd = false;
 

@@ -30,15 +30,18 @@ interface Fate {
   readonly fault: (typeof processFaults)[number];
   /** The fault strikes at this step, counted from `from`. */
   readonly step: number;
-  /** Milliseconds after the start, or the first I/O that takes a second or more. */
+  /**
+   * When the counting of steps begins: this many milliseconds after the start, or at the first I/O that takes a second
+   * or more.
+   */
   readonly from: number | 'first stall';
 }
 
 const initialSteps = 30;
 
 /**
- * A machine that runs one process at a time, and disturbs about half of them. A fault strikes at a random request or I/O
- * and not at a random time, which would nearly always find the process asleep.
+ * A machine that runs one process at a time, and plans a fault for every service and for some of the jobs. A fault
+ * strikes at a random request or I/O and not at a random time, which would nearly always find the process asleep.
  */
 export class Host {
   readonly name: string;
@@ -57,7 +60,8 @@ export class Host {
   job<T>(program: string, main: (process: Process) => Promise<T>): Promise<T | undefined> {
     const { random } = this;
     const fault = oneOf(random, processFaults);
-    // A seed has few dumps and restores, and is there to resume them. Most steps of a dump come before it has written anything.
+    // Dumps and restores get more faults, because a seed has few of them and has to test that they resume. Most faults
+    // of a dump wait for its first stall, because most of its steps come before it has written anything.
     if (random.below(100) >= (program === 'dump' || program === 'restore' ? 60 : 35)) {
       return this.#start(program, undefined, main);
     }

@@ -96,7 +96,8 @@ async function runProcedures(world: World, options: ScenarioOptions, startCluste
   };
   const indexer = new Consumer(run, { name: 'indexer', prefix: `${dataPrefix}0`, isDurable: true });
   const cache = new Consumer(run, { name: 'cache', prefix: `${dataPrefix}1`, isDurable: false });
-  // A killed service holds the safe point back for minutes, which would hide what the commands fail to protect.
+  // Services start late: a killed one holds the safe point back for minutes, which would hide a command's failure to
+  // protect its history.
   const later = async (service: () => Promise<void>): Promise<void> => {
     await clock.sleep(between(random, 4 * minutes, 7 * minutes));
     await service();

@@ -57,7 +57,10 @@ export class PromisedHistory {
     }
   }
 
-  /** A promise can move on during the read, so only those that are still in force count. */
+  /**
+   * Reports each promised timestamp below the safe point. A promise can advance or end during the read, so only those
+   * that are still in force count.
+   */
   #reportPassed(safePoint: bigint): void {
     for (const { holder, timestamp } of this.#inForce()) {
       if (timestamp >= safePoint) continue;

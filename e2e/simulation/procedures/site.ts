@@ -7,7 +7,10 @@ import type { TikvClient, TikvClientDeps } from 'tikv-client';
 import type { StartCluster } from '../tikv-scenario.js';
 import { CommitLog } from './commit-log.js';
 
-/** Where the data lives: under API v1, in the keyspace `DEFAULT`, or in a keyspace that has its own safe point on main. */
+/**
+ * Where the data lives: under API v1, in the keyspace `DEFAULT`, or in the keyspace `shop`, which has its own safe
+ * point if the TiKV version is `main`.
+ */
 export const layouts = ['v1', 'DEFAULT', 'shop'] as const;
 
 interface SiteOptions {

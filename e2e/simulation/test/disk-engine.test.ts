@@ -13,6 +13,6 @@ async function open(disk: MemoryDisk): Promise<OrderedEngine> {
   return engine;
 }
 
-engineCompliance('the simulated one on disk', { describe, test }, () => open(new MemoryDisk()), {
+engineCompliance('the DiskEngine of the simulation', { describe, test }, () => open(new MemoryDisk()), {
   powerFailure: (engine) => open(disks.get(engine)!.crash(new SeededRandom(1))),
 });

@@ -6,7 +6,7 @@ import { Totals } from '../totals.js';
 import type { Counter } from '../totals.js';
 import { blockTimeoutMs } from './run-block.js';
 
-/** What succeeds in every seed. The soak test also requires the rarer outcomes. */
+/** The counters of the procedures that succeed in every seed. The soak test also requires the rarer outcomes. */
 const successes: readonly Counter[] = [
   'dumps',
   'restoresToSource',

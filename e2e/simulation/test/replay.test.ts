@@ -38,7 +38,7 @@ describe(
       expect(trace).toMatch(/judged {"committed":\d+/);
     });
 
-    test('an unknown name, or one from another scenario, is rejected by name', () => {
+    test('valid arguments are parsed, and invalid ones such as a bug of another scenario are rejected', () => {
       expect(() => readArguments(['--bug', 'none-such'])).toThrow('the scenario raw has no bug named none-such');
       const other = ['--scenario', 'txn', '--bug', 'stale-region-reads'];
       expect(() => readArguments(other)).toThrow('the scenario txn has no bug named stale-region-reads');

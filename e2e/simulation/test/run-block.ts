@@ -7,7 +7,10 @@ import { Totals } from '../totals.js';
 /** Whether this is `npm run soak`, which runs more seeds than `npm test`. */
 export const isSoak = process.env['TEST_SOAK'] === '1';
 
-/** The seeds that `npm run soak` runs. Each block has a file, so that blocks run in parallel. */
+/**
+ * The number of raw seeds that `npm run soak` runs, and of the seeds that are searched for a seeded bug. Each block of
+ * seeds has its own file, so that blocks run in parallel.
+ */
 export const testedSeeds = 100;
 
 /** The timeout of one block on a busy machine, in milliseconds. */

@@ -49,7 +49,7 @@ test.each([
   expect(section?.events[section.opensAt ?? -1]?.text).toBe(text);
 });
 
-test('a line of any kind finds its lane', () => {
+test('each kind of trace line is put in the right lane', () => {
   const lines = [
     '1.000 m1 starts',
     '5.000 fault 0 "packet-loss for 20 ms: some"',

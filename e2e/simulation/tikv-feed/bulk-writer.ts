@@ -3,10 +3,10 @@ import type { TikvClient } from 'tikv-client';
 import type { ClientHost } from '../tikv-txn/client-host.js';
 import { assertExpected } from '../tikv-txn/life.js';
 
-/** They lie on both sides of a region boundary, so that a transaction can need more than one phase. */
+/** These keys lie on both sides of a region boundary, so that a transaction can need more than one phase. */
 export const bulkKeys: readonly string[] = ['b0', 'b1', 'b1\0', 'm0', 'm1', 'm2'];
 
-/** Old and new values of all keys together fit in the smallest buffer, and about ten transactions fill it. */
+/** The old and new values of all keys together fit in the smallest feed buffer, and about ten transactions fill it. */
 const maxValueBytes = 3000;
 const meanPauseMs = 15;
 const timeoutMs = 1000;
@@ -58,7 +58,7 @@ async function pipelined(client: TikvClient, keys: readonly string[], random: Ra
   }
 }
 
-/** `undefined` stands for a deletion. */
+/** Returns a random value, or `undefined` for a deletion. */
 function randomValue(random: Random): Uint8Array | undefined {
   const kind = random.below(8);
   if (kind === 0) return undefined;

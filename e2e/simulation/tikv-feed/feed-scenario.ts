@@ -51,7 +51,7 @@ const resolvedTsIntervalsMs = [20, 50, 200, 1000] as const;
 const bulkTransactions = 40;
 const regionMoves = ['split', 'transfer-leader', 'split', 'merge', 'transfer-leader', 'merge', 'split'] as const;
 const maxMovePauseMs = 200;
-/** Written while the protected consumer is closed. */
+/** The number of transactions that are written while the protected consumer is closed. */
 const quietTransactions = 8;
 /** The collection and the late consumer each start at a random time within this window, in ms. */
 const collectionRaceMs = 150;
@@ -109,7 +109,7 @@ class FeedRun implements TxnCompanion {
   }
 
   async settle(): Promise<void> {
-    // No read has resolved the last abandoned locks, so the feeds have to.
+    // No read has resolved the last abandoned locks, so the feeds have to resolve them.
     await this.#catchUpAll();
     // The faults overlap so much that feeds learn most changes from scans. These steps hit feeds that are streaming.
     for (const consumer of this.#parts.consumers) consumer.start();
@@ -221,7 +221,10 @@ async function catchUp(consumer: FeedConsumer, goal: bigint): Promise<void> {
   }
 }
 
-/** Every put and delete in the cluster. Only the keys of the workloads and the bulk writer are ever deleted. */
+/**
+ * Returns every put and delete in the cluster. A scan misses deleted keys, so the keys of the workloads and the bulk
+ * writer are added. No others are ever deleted.
+ */
 async function storedWrites(cluster: EmbeddedCluster, client: TikvClient): Promise<KnownWrite[]> {
   const present = await (await client.snapshot()).scan({ start: 'a', end: 'z' }, { limit: 10_000 });
   const names = [...workloads.flatMap(([{ keys }]) => keys), ...bulkKeys, ...present.map(({ key }) => textOf(key))];

@@ -19,7 +19,10 @@ import { tikvScenario } from '../tikv-scenario.js';
 import type { StartCluster } from '../tikv-scenario.js';
 import { assertExpected } from '../tikv-txn/life.js';
 
-/** A PD whose time steps back gives stores timestamps that break the order of raw writes, which no client can repair. */
+/**
+ * The common faults without `tso-step-back`. A PD whose time steps back gives stores timestamps that break the order of
+ * raw writes, which no client can repair.
+ */
 export const keyspaceFeedFaults: FaultMix = {
   ...commonFaults,
   sometimes: commonFaults.sometimes.filter((name) => name !== 'tso-step-back'),
@@ -28,7 +31,7 @@ export const keyspaceFeedFaults: FaultMix = {
 /** In a keyspace, transactional keys may begin with `r`. */
 const prefix = 'row/';
 const watchedKeys = Array.from({ length: 12 }, (_, at) => `${prefix}${at}`);
-/** The scan of raw keys ignores the range, so the client has to drop these. */
+/** The incremental scan of a raw feed ignores the range, so the client has to drop `a` and `z`. */
 const keys = ['a', ...watchedKeys, 'z'];
 const methods = ['RawPut', 'RawDelete', 'KvPrewrite', 'KvCommit', 'GetRegion', 'BatchCommands'];
 const pds = 3;

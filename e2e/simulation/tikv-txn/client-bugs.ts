@@ -59,7 +59,10 @@ function forgetFairLocks(): RpcInterceptor {
   };
 }
 
-/** Before a stale read, the client reads at "now" as its local clock extrapolates it, which overtakes PD between two of PD's steps. */
+/**
+ * Before a stale read, the client reads at "now" as its local clock extrapolates it. PD advances its time in steps, so
+ * that timestamp can be ahead of PD.
+ */
 function readAtLocalTime(clock: Clock): RpcInterceptor {
   let newest = { timestamp: 0n, seenAt: 0 };
   return {

@@ -68,7 +68,7 @@ export class ClientHost {
   }
 
   /**
-   * Opens a client that has received a correct timestamp from PD. A client that has not could not detect a stale one.
+   * Opens a client that has received a correct timestamp from PD. Without one, it could not detect stale timestamps.
    */
   async #open(): Promise<TikvClient> {
     for (;;) {

@@ -3,8 +3,9 @@ import type { TransactionHandle, TxnTarget } from '@tikv-client/workloads';
 import { BrokenHistory } from '../broken-history.js';
 
 /**
- * A commit that begins after another has been acknowledged does not get an earlier timestamp. The two can be equal: a store can commit
- * at the timestamp that PD issues next, and a two-phase commit can be the one to receive it. No snapshot then lies between them.
+ * Checks that a commit which begins after another has been acknowledged does not get an earlier timestamp. The two can
+ * be equal: a store can commit at the timestamp that PD issues next, and a two-phase commit can then receive that
+ * timestamp from PD. No snapshot lies between the two commits.
  */
 export class CommitOrder {
   #latest = 0n;

@@ -6,8 +6,9 @@ import { BrokenHistory } from '../broken-history.js';
 const rounds = 3;
 
 /**
- * Locks a key that a one-phase commit has just written, and then another key, while no other client requests timestamps. The fair
- * lock's conflict timestamp is then one that PD has not issued. Busy sessions make PD issue it too soon for a store to notice its use.
+ * Locks a key that a one-phase commit has just written, and then another key, while no other client requests
+ * timestamps. The fair lock's conflict timestamp is then one that PD has not issued. With busy sessions, PD would issue
+ * it before a store could notice that a client has used it too early.
  */
 export async function lockAfterOnePhaseCommit(client: TikvClient): Promise<void> {
   for (let round = 0; round < rounds; round += 1) {

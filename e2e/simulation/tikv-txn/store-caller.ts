@@ -32,8 +32,8 @@ export class StoreCaller {
   }
 
   /**
-   * Sends a request, and retries after region errors and lost responses. The latter set `isRetryRequest`. Throws
-   * `NoAnswer` or PD's error.
+   * Sends a request, and retries after region errors and lost responses. After a lost response, retries set
+   * `isRetryRequest`. Throws `NoAnswer` or PD's error.
    */
   async send<Req, Res extends RegionResponse>(
     client: TikvClient,

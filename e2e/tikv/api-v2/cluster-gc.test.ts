@@ -37,7 +37,7 @@ describe('admin.collectGarbage', () => {
     expect(await two.admin.collectGarbage(target - 1n)).toMatchObject({ safePoint: target });
   });
 
-  test("moves the cluster's safe point, which a keyspace's own collection reports as behind", async () => {
+  test("advances the cluster's safe point, which a keyspace-level collection only reports", async () => {
     const [client] = (await withOwnSafePoints('only')) as [TikvClient];
     const target = await client.pd.getTimestamp();
     const own = () => client.txn.collectGarbage(client.pd, target);

@@ -23,7 +23,7 @@ const expected = (mark: string): string[] =>
   [...keys].sort((a, b) => Buffer.compare(Buffer.from(a), Buffer.from(b))).map((key) => `${key}=${mark}:${key}`);
 
 describe('raw data in keyspaces', () => {
-  test('two keyspaces are isolated from each other in every call', async () => {
+  test('keyspaces are isolated from each other in reads, writes, scans and deletes', async () => {
     const cluster = await startV2();
     await createKeyspaces(cluster, 'left', 'right');
     const [plain, left, right] = await Promise.all([
@@ -87,7 +87,7 @@ describe('raw data in keyspaces', () => {
     expect(await all(next)).toEqual(expected('n'));
   });
 
-  test('leaders move and stores restart', async () => {
+  test('scans return all keys after leader transfers and a store restart', async () => {
     const cluster = await startV2({ stores: 3 });
     const client = await connectV2(cluster);
     await fill(client, 'v');
@@ -138,7 +138,7 @@ describe('raw data in keyspaces', () => {
     await expect(client.raw.put(Buffer.alloc(8189), 'v')).rejects.toThrow(InvalidArgumentError);
   });
 
-  test('health reads in the keyspace', async () => {
+  test('health() succeeds in a keyspace', async () => {
     const cluster = await startV2({ stores: 3, regions: 4 });
     const client = await connectV2(cluster);
     const health = await client.health();

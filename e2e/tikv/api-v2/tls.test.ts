@@ -4,7 +4,7 @@ import { makeCertificates } from '../../../packages/transport/test/certificates.
 import { connect, text } from '../rawkv/raw-setup.js';
 
 describe('an embedded cluster with custom certificates', () => {
-  test('serves PD, stores and status ports over TLS only, and advertises https addresses', async () => {
+  test('serves PD, stores and status ports over TLS, and advertises https addresses', async () => {
     const { ca, client: own, server } = await makeCertificates();
     const cluster = await createEmbeddedCluster({ stores: 1, apiVersion: 2, tls: { ...server, clientCa: ca } });
     onTestFinished(async () => cluster.close());

@@ -140,7 +140,7 @@ describe('transactions and keyspaces', () => {
 });
 
 describe('garbage collection of a keyspace', () => {
-  test('with keyspace-level GC it advances only that safe point, and locks of other keyspaces stay', async () => {
+  test("with keyspace-level GC it advances only that keyspace's safe point, and locks of other keyspaces stay", async () => {
     const cluster = await startV2();
     const config = { gc_management_type: 'keyspace_level' };
     const own = await keyspaceApi(cluster.pdEndpoints[0], 'POST', '', { name: 'own', config });

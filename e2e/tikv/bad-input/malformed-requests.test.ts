@@ -65,7 +65,7 @@ function validRequest(path: string, simulated: Simulated): Uint8Array {
     count: 1,
     splitKeys: [key],
   };
-  // The rows have different types. Each takes the fields that it knows from the parts.
+  // Each PD method has its own request type, which takes the fields that it knows from `parts`.
   const request = method.request as { encode(message: object): Uint8Array; fromPartial(part: object): object };
   return request.encode(request.fromPartial(parts));
 }

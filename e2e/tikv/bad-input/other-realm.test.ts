@@ -45,7 +45,7 @@ const show = (bytes: Uint8Array | undefined) => (bytes === undefined ? undefined
 const key: Bytes = foreign('k');
 const value: Bytes = foreign('v');
 
-test('bytes from another realm are accepted in every raw call', async () => {
+test('bytes from another realm are accepted in raw calls and region lookups', async () => {
   expect(foreign('x') instanceof Uint8Array).toBe(false);
   const simulated = await Simulated.start({ stores: 1 });
   const client = await simulated.client({ raw: { atomic: true } });

@@ -85,33 +85,30 @@ describe('an address that is not a PD', () => {
 });
 
 describe('an address that is not a store', () => {
-  test.each(impostors)(
-    'it %s: calls fail in time and name it, and succeed once the store is back',
-    async (_name, behave) => {
-      const { cluster, listener } = await startProxied({ stores: 1 });
-      const client = await connect(cluster);
-      await client.raw.put('key', 'before');
-      const impostor = await startImpostor(behave);
-      onTestFinished(impostor.close);
-      const [store] = cluster.stores;
-      const proxy = listener.proxy(store?.address ?? '');
-      proxy.setTarget(impostor.address);
-      proxy.reset();
-      const outcomes = await Promise.all([
-        timed(() => client.raw.get('key', { timeoutMs })),
-        timed(() => client.raw.put('key', 'during', { timeoutMs })),
-        timed(() => client.raw.batchPut([{ key: 'other', value: 'during' }], { timeoutMs })),
-        timed(() => client.raw.scan({}, { timeoutMs })),
-      ]);
-      for (const outcome of outcomes) expectTyped(outcome, 'DEADLINE_EXCEEDED', 'RETRIES_EXHAUSTED');
-      await listener.heal(store?.address ?? '');
-      const after = await timed(() => client.raw.get('key', { timeoutMs: 3000 }));
-      expect(after.error).toBeUndefined();
-      expect(Buffer.from(after.value ?? []).toString()).toBe('before');
-      // No failed call was written, even in part.
-      expect(await client.raw.get('other')).toBeUndefined();
-    },
-  );
+  test.each(impostors)('it %s: calls fail in time, and succeed once the store is back', async (_name, behave) => {
+    const { cluster, listener } = await startProxied({ stores: 1 });
+    const client = await connect(cluster);
+    await client.raw.put('key', 'before');
+    const impostor = await startImpostor(behave);
+    onTestFinished(impostor.close);
+    const [store] = cluster.stores;
+    const proxy = listener.proxy(store?.address ?? '');
+    proxy.setTarget(impostor.address);
+    proxy.reset();
+    const outcomes = await Promise.all([
+      timed(() => client.raw.get('key', { timeoutMs })),
+      timed(() => client.raw.put('key', 'during', { timeoutMs })),
+      timed(() => client.raw.batchPut([{ key: 'other', value: 'during' }], { timeoutMs })),
+      timed(() => client.raw.scan({}, { timeoutMs })),
+    ]);
+    for (const outcome of outcomes) expectTyped(outcome, 'DEADLINE_EXCEEDED', 'RETRIES_EXHAUSTED');
+    await listener.heal(store?.address ?? '');
+    const after = await timed(() => client.raw.get('key', { timeoutMs: 3000 }));
+    expect(after.error).toBeUndefined();
+    expect(Buffer.from(after.value ?? []).toString()).toBe('before');
+    // No failed call was written, even in part.
+    expect(await client.raw.get('other')).toBeUndefined();
+  });
 });
 
 describe('the wrong cluster', () => {
@@ -182,7 +179,7 @@ describe('a response without a body', () => {
     expect(Buffer.from((await client.raw.get('key')) ?? []).toString()).toBe('other');
   });
 
-  test('from PD: a typed error that names it', async () => {
+  test('from PD: a typed error, and the next valid response is accepted', async () => {
     const { cluster, tap } = await startProxied();
     const client = await connect(cluster);
     for (const name of ['GetRegion', 'GetAllStores', 'Tso', 'ScanRegions'])

@@ -43,7 +43,7 @@ class Vandal {
     return { start, end };
   }
 
-  /** An argument, either from Node's buffer pool or in a separate array. */
+  /** Creates an argument for `spoil` to overwrite, either in Node's buffer pool or in a separate array. */
   give(text: string): Uint8Array {
     const bytes = this.random.below(2) === 0 ? Buffer.from(text) : new TextEncoder().encode(text);
     this.#given.push(bytes);
@@ -54,7 +54,7 @@ class Vandal {
     return { start: this.give(start), end: this.give(end) };
   }
 
-  /** Call it right after a call has started. */
+  /** Overwrites the arguments created by `give`, and returns `begun`. Use it right after a call has started. */
   spoil<T>(begun: T): T {
     for (const bytes of this.#given.splice(0)) bytes.fill(0xee);
     return begun;
@@ -70,7 +70,7 @@ class Vandal {
     return text;
   }
 
-  /** The same for one of a response's many keys or values. It may share memory with others, which must stay intact. */
+  /** Like `take`, for one of a response's many keys or values. It may share memory, so others must stay intact. */
   takeOneOfMany(bytes: Uint8Array | undefined): string | undefined {
     if (bytes === undefined || bytes.buffer.byteLength === bytes.byteLength) return this.take(bytes);
     const text = Buffer.from(bytes).toString();

@@ -210,7 +210,7 @@ describe('a failed lock call', () => {
         () => txn.put('b', 'x'),
         () => txn.insert('b', 'x'),
         () => txn.delete('b'),
-        // This key is not known to be free either, because the whole call failed.
+        // No other transaction holds `c`, but its write is rejected too, because the whole lock call failed.
         () => txn.put('c', 'x'),
       ]) {
         expect(await errorOf(call)).toMatchObject(rejected);
@@ -326,7 +326,7 @@ describe.each(modes)('%s: concurrent misuse of one transaction', (mode) => {
 });
 
 describe('lock calls in flight', () => {
-  test('a commit during a lock call is rejected, and succeeds once that has completed', async () =>
+  test('a commit during a lock call is rejected, and succeeds once the lock call has completed', async () =>
     run(async ({ client, other, setup }) => {
       const holder = await other.begin({ mode: 'pessimistic' });
       await holder.lockKeys(['c']);

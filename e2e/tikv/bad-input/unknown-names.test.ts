@@ -49,7 +49,7 @@ describe('a misspelt name is rejected, not ignored', () => {
     expect(rejected).toEqual(Object.fromEntries(Object.keys(pdCalls).map((name) => [name, 'options.timeout'])));
   });
 
-  test('as is a signal passed in place of the options, which would be ignored', async () => {
+  test('a signal passed in place of the options is also rejected', async () => {
     const client = await (await Simulated.start({ stores: 1 })).client();
     const calls: Readonly<Record<string, (options: never) => Promise<unknown>>> = {
       ...Object.fromEntries(
@@ -121,7 +121,7 @@ describe('a misspelt name is rejected, not ignored', () => {
       }
       const keyOnly = { keyOnly: true } as object;
       await expect(view.scan(keyOnly)).rejects.toMatchObject({ field: 'options.keyOnly' });
-      // Extra arguments that a method receives when it is used as a callback.
+      // The index and array that `forEach` passes to a callback are not mistaken for options.
       ['a', 'b'].forEach(txn.delete.bind(txn));
       expect(txn.count).toBe(2);
     }));

@@ -11,7 +11,7 @@ const small = { bufferBytes: 64 * 1024 };
 const large = 'x'.repeat(40_000);
 const crash = new Error('crash');
 
-/** Collects as much as the holds allow, and returns the safe point. */
+/** Collects garbage as far as the holds allow, and returns the safe point. */
 async function collect(client: TikvClient): Promise<bigint> {
   await client.admin.collectGarbage(await client.pd.getTimestamp());
   return client.pd.getGcSafePoint();
@@ -81,13 +81,13 @@ describe('follow', () => {
         if (steps === crashAt) throw crash;
       };
       expect(await failure(mirror.follow(client, small))).toBe(crash);
-      // With this buffer, the old position would work again.
+      // With the default buffer, resuming from the old position would succeed. The copy must restart anyway.
       await mirror.sync(client);
       expect([mirror.copy.size, mirror.copyReasons.at(-1)]).toEqual([5, 'interruptedCopy']);
     }),
   );
 
-  test('does not call a copy exact while it repeats changes that were applied and not saved', () =>
+  test('does not call onSynced while it replays changes that were applied but whose position was not saved', () =>
     withTxn(async ({ client, other }) => {
       const mirror = new Mirror(range);
       await mirror.sync(client);
@@ -180,7 +180,7 @@ describe('follow', () => {
       { stores: 1 },
     ));
 
-  test("rejects with a callback's error, also with one that would make it copy again", () =>
+  test("rejects with a callback's error, even a TooLargeError, which otherwise triggers a new copy", () =>
     withTxn(async ({ client }) => {
       const own = new TooLargeError({ what: 'transaction', size: 2, limit: 1 });
       expect(await failure(new Mirror(range).follow(client, { clear: () => Promise.reject(own) }))).toBe(own);
@@ -207,7 +207,7 @@ describe('follow', () => {
     }
   });
 
-  test('decodes a typed prefix, and can deliver what does not decode in the copy and in the feed', () =>
+  test('decodes a typed prefix, and can deliver decode errors from both the copy and the feed', () =>
     withTxn(async ({ client, other }) => {
       const codec = { key: tuple('integer'), value: json<{ total: number }>() };
       await other.runTransaction(async (txn) => {

@@ -21,7 +21,7 @@ export async function nextChanges<K, V, C>(feed: ChangeFeed<K, V, C>, count: num
   return changes;
 }
 
-/** All changes up to the present, described. The feed needs the option `progress`. */
+/** Reads all changes up to now, formatted by `describeChange`. The feed needs the option `progress`. */
 export async function catchUp(feed: ChangeFeed, client: TikvClient): Promise<string[]> {
   const now = await client.pd.getTimestamp();
   const changes: Change[] = [];
@@ -31,8 +31,8 @@ export async function catchUp(feed: ChangeFeed, client: TikvClient): Promise<str
 
 /**
  * Commits `secondary=first` and `conflicting=second`. Then a transaction that started at the first commit's timestamp
- * fails. Its rollback of `secondary` finds that commit in its place, so it writes no record. `conflicting` must be in
- * another region than the other two keys.
+ * fails. Its rollback of `secondary` writes no record, because the commit record already occupies that timestamp.
+ * `conflicting` must be in a different region from the other two keys.
  */
 export async function rollBackWithoutRecord(
   client: TikvClient,

@@ -17,7 +17,7 @@ export class Mirror {
     this.#range = range;
   }
 
-  /** Follows the range, and fails if the copy differs from a snapshot whenever `follow` reports that it does not. */
+  /** Follows the range. At every `onSynced`, asserts that the copy equals a snapshot at the reported timestamp. */
   follow(client: TikvClient, options: Partial<FollowOptions> = {}): Promise<never> {
     return client.txn.follow(this.#range, {
       after: this.position,

@@ -34,7 +34,7 @@ test('a feed keeps up with a region that splits several times between resolved t
     expect(await catchUp(feed, other)).toEqual(keys.map((key) => `${key}=1`));
   }));
 
-test('a feed leaves a store that hangs during its scans', () =>
+test('a feed fails over from a store that hangs during its initial scans', () =>
   withTxn(async ({ client, other, cluster, setup }) => {
     const after = await client.pd.getTimestamp();
     await put(other, { a: '1', b: '1', c: '1' });

@@ -5,7 +5,7 @@ import { nextChanges } from './follower.js';
 
 const orders = 50;
 
-/** Writes orders and their index entries beside a feed of the orders, and returns its warnings about the index's keys. */
+/** Writes `order/` and `ref/` keys while a feed watches `order/`. Returns the warnings about keys that begin with r. */
 async function warningsOfIndexedWrites({ client, other, setup }: Started): Promise<string[]> {
   await using feed = await client.txn.watch({ prefix: 'order/' });
   for (let n = 0; n < orders; n += 1) {
@@ -16,10 +16,10 @@ async function warningsOfIndexedWrites({ client, other, setup }: Started): Promi
   return setup.warnings.filter((warning) => warning.includes("keys that begin with 'r'"));
 }
 
-test('a feed that unwatched r keys stall names the cause, and catches up afterwards', () =>
+test('a feed stalled by unwatched keys that begin with r names the cause, and catches up afterwards', () =>
   withTxn(async (started) => expect(await warningsOfIndexedWrites(started)).not.toEqual([])));
 
-test('r keys in separate regions do not disturb a feed', () =>
+test('keys that begin with r do not disturb a feed if they are in separate regions', () =>
   withTxn(async (started) => {
     await started.client.admin.splitRegions(['r', 's']);
     expect(await warningsOfIndexedWrites(started)).toEqual([]);

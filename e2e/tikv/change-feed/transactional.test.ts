@@ -15,7 +15,7 @@ async function drain(feed: ChangeFeed): Promise<void> {
   for await (const _batch of feed);
 }
 
-/** Writes 30 values of 10 KB, and returns how a feed describes them. */
+/** Writes 30 values of 10 KB, and returns them as `key=value`, the format of `describeChange`. */
 async function writeMuch({ other }: Started): Promise<string[]> {
   const written: string[] = [];
   for (let i = 0; i < 30; i += 1) {
@@ -181,7 +181,7 @@ describe('a transactional feed', () => {
       expect((await nextBatch(resumed)).changes).toHaveLength(2);
     }));
 
-  test('starts over the locks of a transaction that is larger than its buffer once they have expired', () =>
+  test('can start despite the locks of a transaction that is larger than its buffer, once they have expired', () =>
     withTxn(async ({ client, other, setup }) => {
       const dead = await ForeignTxn.begin(setup, other, 'a1');
       await dead.prewrite({ a1: 'x'.repeat(40_000), a2: 'x'.repeat(40_000) }, { lockTtl: 10_000n });
@@ -282,7 +282,7 @@ describe('a transactional feed', () => {
       expect(setup.warnings).toContain('change feed could not query PD');
     }));
 
-  test('passes locks that a range deletion has removed', () =>
+  test('advances past locks that a range deletion has removed', () =>
     withTxn(async ({ client, other, setup }) => {
       const feed = await client.txn.watch(range, { progress: true });
       await (await ForeignTxn.begin(setup, other, 'a1')).prewrite({ a1: '1', a2: '2' });
@@ -294,7 +294,7 @@ describe('a transactional feed', () => {
 
   test('registers again if a vanished lock outside its range holds it back', () =>
     withTxn(async ({ client, other, setup }) => {
-      // A store ignores a range without an end.
+      // If the range has no end, the store does not filter by it, so locks outside it hold the feed back.
       const feed = await client.txn.watch({ start: 'x' }, { progress: true });
       await rollBackWithoutRecord(other, 'w1', 'w2', 'a');
       await put(other, { x: '1' });

@@ -78,7 +78,7 @@ describe.each(tikvVersions)('a change feed on TiKV %s', (version) => {
       expect(await catchUp(feed, client)).toEqual(['a1=secondary', 'b=live']);
     }));
 
-  test('passes a rollback that leaves no record, and forgets its prewrite', () =>
+  test('advances past a rollback that leaves no record, and discards the buffered prewrite', () =>
     onVersion(version, async ({ client, other, setup }) => {
       const feed = await client.txn.watch(range, { progress: true });
       const { registrations } = feed.debugSnapshot();
@@ -88,7 +88,7 @@ describe.each(tikvVersions)('a change feed on TiKV %s', (version) => {
       expect(feed.debugSnapshot()).toMatchObject({ bufferedBytes: 0, registrations });
     }));
 
-  test('passes a lock that is older than the feed and that a range deletion removes', () =>
+  test('advances past a lock that is older than the feed and that a range deletion removes', () =>
     onVersion(version, async ({ client, other, setup }) => {
       await (await ForeignTxn.begin(setup, other, 'a1')).prewrite({ a1: '1' }, { lockTtl: 60_000n });
       const feed = await client.txn.watch(range, { progress: true });
@@ -96,7 +96,7 @@ describe.each(tikvVersions)('a change feed on TiKV %s', (version) => {
       await put(other, { a2: '2' });
       const now = await other.pd.getTimestamp();
       await setup.sleep(2000);
-      // From 8.5 on, the store waits for the lock until the feed has checked it.
+      // From 8.5 on, the lock holds back the store's resolved timestamp until the feed has checked the lock.
       expect(feed.debugSnapshot().resolvedTs < now).toBe(version === '8.5' || version === 'main');
       expect(await catchUp(feed, client)).toEqual(['a2=2']);
     }));

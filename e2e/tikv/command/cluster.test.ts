@@ -45,7 +45,7 @@ describe('gc', () => {
     expect((await tikv('gc --grace 0s --keep 1s --force')).stdout).toMatch(/Held back by .*backup/);
   });
 
-  test('it leaves a cluster to TiDB, and no flag overrides that while one is running', async () => {
+  test('it leaves garbage collection to TiDB, and no flag overrides that while a TiDB is running', async () => {
     const { cluster, client, tikv } = await setUp();
     const etcd = createEtcdClient({ endpoints: cluster.pdEndpoints });
     onTestFinished(() => etcd.close());
@@ -96,7 +96,7 @@ describe('watch', () => {
     ]);
   });
 
-  test('a commit that exceeds the buffer passes without previous values, or with a larger buffer', async () => {
+  test('a commit that exceeds the buffer is delivered without previous values, or with a larger buffer', async () => {
     const { client, tikv } = await setUp();
     await fill(client, 'j/', 20, 'x'.repeat(20_000));
     const watch = `watch --prefix j/ --after ${await client.pd.getTimestamp()} --limit 20`;
@@ -120,7 +120,7 @@ describe('watch', () => {
     expect(broken.stderr).toMatch(/^warning: change feed reopens a stream: the stream to .* ended/);
   });
 
-  test('an interruption reports the position, and a closed pipe ends it', async () => {
+  test('it reports its position when interrupted, and exits when its pipe is closed', async () => {
     const { client, tikv } = await setUp();
     const interruption = new AbortController();
     const stopped = await tikv('watch a', { signal: interruption.signal, onStderr: () => interruption.abort() });

@@ -16,7 +16,7 @@ import {
 } from './run-command.js';
 import type { Setup } from './run-command.js';
 
-/** Three blocks. */
+/** Enough keys for a dump of three blocks. */
 const keys = 2100;
 
 async function collectEverything(client: TikvClient): Promise<string | undefined> {
@@ -144,7 +144,7 @@ describe('dump', () => {
     expect([code, renewed.length, stderr]).toEqual([0, 1, expect.stringContaining('Dumping: 3 keys')]);
   });
 
-  test("it changes no existing file, and continues no other cluster's or range's dump", async () => {
+  test('it does not overwrite an existing file, or resume the dump of another cluster or range', async () => {
     const { client, tikv, file } = await dumped(3);
     const partial = readFileSync(file).subarray(0, -20);
     writeFileSync(file, partial);

@@ -56,7 +56,7 @@ describe('a read', () => {
     expect(await tikv('scan', { deps: collectAfter('KvScan'), onStdout: brokenPipe })).toMatchObject(passed);
   });
 
-  test('of a range delete misses no key whose version was collected', () =>
+  test('for a range delete misses no key whose version was garbage-collected', () =>
     onSimulatedTime({ version: '8.5' }, async ({ client, tikv }) => {
       await fill(client, 'k/', 600);
       const deps = afterRequest('KvScan', 1, async () => dropHistory(client, 600));
@@ -77,7 +77,7 @@ test('gc announces its safe point to readers 100 seconds before the stores get i
   }));
 
 describe('the hold of a dump', () => {
-  test('lasts for --hold-for from its end, so that a watch can follow', () =>
+  test('lasts for --hold-for after the dump completes, so that a watch can continue from the dump', () =>
     onSimulatedTime({}, async ({ client, clock, tikv }) => {
       await tikv('put k/1 old');
       const dump = await tikv('dump - --keep-snapshot 8s --hold-for 30s', {
@@ -115,7 +115,7 @@ describe('the hold of a dump', () => {
   });
 });
 
-test.each(['8.5', 'main'] as const)('holds lists and removes holds on %s', (version) =>
+test.each(['8.5', 'main'] as const)('the holds command lists and removes holds on %s', (version) =>
   onSimulatedTime({ version }, async ({ client, clock, tikv }) => {
     expect(await tikv('holds')).toMatchObject({ code: 0, stdout: '', stderr: 'No holds\n' });
     const timestamp = await client.pd.getTimestamp();

@@ -54,7 +54,7 @@ describe('get, put and scan', () => {
     expect((await tikv('scan --start k00001', { isTerminal: true })).stderr).toBe('');
   });
 
-  test('a closed pipe ends a scan silently, and an interruption ends the wait for a stalled one', async () => {
+  test('a closed pipe ends a scan silently, and an interruption ends the wait for a stalled pipe', async () => {
     const { client, tikv } = await setUp();
     await fill(client, 'k', 3);
     expect(await tikv('scan', { onStdout: brokenPipe })).toMatchObject({ code: 0, stderr: '' });

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { afterRequest, fill, jsonLines, scratchFile, setUp } from './run-command.js';
 import { onSimulatedTime } from './simulated-command.js';
 
-/** Two blocks. */
+/** Enough pairs for a dump of two blocks. */
 const pairs: RawPutPair[] = Array.from({ length: 1030 }, (_, n) => ({ key: `k/${10_000 + n}`, value: `v${n}` }));
 
 test.each([

@@ -25,7 +25,7 @@ export interface RunOptions extends Pick<CommandIo, 'signal' | 'deps'> {
   readonly onStderr?: (chunk: string) => void;
 }
 
-/** A string is split at spaces. */
+/** Runs the `tikv` command. If `args` is a string, it is split at spaces. */
 export type Tikv = (args: string | readonly string[], options?: RunOptions) => Promise<Result>;
 
 /** Returns a function that runs the command in process, with `TIKV_URL` set. */
@@ -101,7 +101,7 @@ export function jsonLines(text: string): Record<string, unknown>[] {
     .map((line) => JSON.parse(line) as Record<string, unknown>);
 }
 
-/** Client dependencies that run `action` once, after the nth request of a command has been served. */
+/** Client dependencies that run `action` once, after the nth RPC named `command` has been served. */
 export function afterRequest(command: string, nth: number, action: () => unknown): TikvClientDeps {
   let seen = 0;
   const interceptor: RpcInterceptor = {
@@ -115,7 +115,7 @@ export function afterRequest(command: string, nth: number, action: () => unknown
   return { interceptors: [interceptor] };
 }
 
-/** Options that interrupt the command after the nth request of a command has been served. */
+/** Options that interrupt the `tikv` command after the nth RPC named `command` has been served. */
 export function interruptedAfter(command: string, nth: number): RunOptions {
   const interruption = new AbortController();
   return { signal: interruption.signal, deps: afterRequest(command, nth, () => interruption.abort()) };

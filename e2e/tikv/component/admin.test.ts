@@ -11,7 +11,7 @@ describe('unsafeDestroyRange', () => {
       await put(client, { a: '1', b: '1', b5: '1', c: '1', d: '1' });
       const holder = await client.begin({ mode: 'pessimistic' });
       await holder.lockKeys(['b1']);
-      // Replicas that have yet to apply a write would do so after the call.
+      // Let every replica apply the writes first, or a lagging one would apply them after the range is destroyed.
       await setup.sleep(2500);
       await client.admin.unsafeDestroyRange({ start: 'b', end: 'd' });
       expect(await values(client, 'a', 'b', 'b5', 'c', 'd')).toEqual(['1', undefined, undefined, undefined, '1']);
@@ -105,14 +105,14 @@ describe('unsafeDestroyRange', () => {
 });
 
 describe('compaction', () => {
-  // Stores collect garbage automatically at every tick, so these never tick.
+  // Stores collect garbage automatically at every tick, so the tick interval is longer than the test.
   const still = { stores: 1, tickMs: 60_000, electionTimeoutMs: 600_000 } as const;
 
   test.each([
     ['all data', {}, [1, 1]],
     ['a range', { start: 'a', end: 'b' }, [1, 2]],
   ] as const)(
-    'of %s frees versions older than the safe point, which its region reports beforehand',
+    'of %s frees versions older than the safe point; until then, regionProperties counts them',
     async (_, range, left) =>
       withTxn(
         async ({ client, cluster }) => {
@@ -120,7 +120,7 @@ describe('compaction', () => {
           const versions = (): number[] => ['a', 'b'].map((key) => cluster.mvcc(Buffer.from(key)).writes.length);
           const region = cluster.regions().find(({ startKey }) => text(startKey)?.startsWith('a') === true);
           const properties = async () => client.admin.regionProperties(region?.id ?? 0n);
-          // Properties describe files, and compaction writes them.
+          // Region properties are computed from SST files, and there are none until a compaction writes them.
           expect(await properties()).toMatchObject({ 'mvcc.num_rows': '0' });
           await client.admin.compact(range);
           await client.txn.collectGarbage(client.pd, await client.pd.getTimestamp());
@@ -200,7 +200,7 @@ describe('splitRegions', () => {
       });
     }));
 
-  test('reports and scatters the regions created by a request whose response was lost', async () =>
+  test('reports the regions created by a request whose response was lost', async () =>
     withTxn(async ({ client, cluster }) => {
       const lost = cluster.addFault({ method: 'SplitRegion', on: 'reply', action: 'drop', times: 1 });
       const made = await client.admin.splitRegions(['bb', 'm'], { scatter: false });
@@ -272,7 +272,7 @@ describe('regions', () => {
 });
 
 describe('findTransaction', () => {
-  test('reports what a timestamp has written, in any region', async () =>
+  test('finds a key written by the transaction with a given start timestamp, in any region', async () =>
     withTxn(
       async ({ client }) => {
         await client.admin.splitRegions(['b', 'd']);

@@ -71,7 +71,7 @@ describe('a compare-and-swap that was certainly not executed is resent', () => {
     expect(await value()).toBe('b');
   });
 
-  test('no store is reachable: the request is never sent, and the deadline error reports that', async () => {
+  test('no store is reachable: the request is never sent, and the call fails with DeadlineExceededError', async () => {
     const { simulated, cluster, cas, arrived } = await setUp();
     for (const { id } of cluster.stores) await simulated.run(cluster.stopStore(id));
     // Let the client notice that its connections are closed.

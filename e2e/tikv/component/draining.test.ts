@@ -14,7 +14,7 @@ test('close waits for calls, open transactions and their follow-up work', async 
     await client.raw.put('a', '1');
     await client.raw.put('b', '2');
     txn.put('t', '3');
-    // Work that is not a call of the client.
+    // Application work, during which no client call is in flight.
     await clock.sleep(1000);
     await txn.commit();
   };

@@ -54,7 +54,7 @@ describe('health', () => {
     expect((await simulated.run(client.health())).status).toBe('ok');
   });
 
-  test('a store that accepts connections but whose disk hangs is not healthy', async () => {
+  test('a partitioned store, whose connections stay open, is not healthy', async () => {
     const simulated = await Simulated.start({ regions: 6, electionTimeoutMs: 600_000 });
     const client = await simulated.client();
     simulated.cluster.partitionStore(3n);
@@ -79,7 +79,7 @@ describe('health', () => {
     expect((await simulated.run(client.health())).status).toBe('degraded');
   });
 
-  test('all other results of a client survive JSON.stringify', async () => {
+  test('results of transactions, PD calls and garbage collection survive JSON.stringify', async () => {
     const simulated = await Simulated.start();
     const client = await simulated.client();
     const { pd } = client;

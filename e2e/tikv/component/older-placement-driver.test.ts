@@ -59,7 +59,7 @@ describe('with a PD of version 6.5', () => {
       expect(await failure(first.get('a'))).toMatchObject({ code: 'TXN_ABORTED_BY_GC' });
       expect(text(await second.get('a'))).toBe('second');
 
-      // The backup has stopped without removing its safe point.
+      // The backup never removed its service safe point, but the TTL has expired by now.
       expect((await collect()).safePoint).toBeGreaterThan(second.timestamp);
       expect(await values(client, 'a')).toEqual(['third']);
     }));

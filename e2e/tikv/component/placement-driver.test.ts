@@ -123,7 +123,7 @@ describe('operations of the placement driver', () => {
     expect((await simulated.run(pd.advanceTxnSafePoint(target))).newTxnSafePoint).toBe(target);
   });
 
-  test('external and lowest timestamps', async () => {
+  test('external and minimum timestamps', async () => {
     const simulated = await Simulated.start();
     const { pd } = await simulated.client();
     const before = await simulated.run(pd.getTimestamp());
@@ -134,7 +134,7 @@ describe('operations of the placement driver', () => {
     expect(await back).toBeInstanceOf(PdError);
   });
 
-  test('keyspaces by id, all of them, and through their states', async () => {
+  test('keyspaces can be looked up by name or id, listed and disabled', async () => {
     const simulated = await Simulated.start({ apiVersion: 2 });
     await create(simulated, 'shop');
     const { pd } = await simulated.client({ apiVersion: 'v2' });

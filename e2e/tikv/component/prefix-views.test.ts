@@ -48,7 +48,7 @@ describe('a view of what is stored under a prefix', () => {
     expect(await run(raw.scan({}))).toHaveLength(4);
   });
 
-  test('one function reads from a transaction and from a snapshot', async () => {
+  test('a function that takes a TxnReader reads from both a transaction and a snapshot', async () => {
     const simulated = await Simulated.start({ stores: 1 });
     const client = await simulated.client();
     const agesOf = async (reader: TxnReader): Promise<(number | undefined)[]> => {

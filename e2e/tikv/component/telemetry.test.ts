@@ -28,7 +28,10 @@ class Collector extends MetricReader {
   protected override async onShutdown(): Promise<void> {}
 }
 
-/** Returns a meter of OpenTelemetry's SDK, and its measurements: `name label…` with counts of histograms and sums of counters. */
+/**
+ * Returns an OpenTelemetry SDK meter, and a function that collects its measurements. They are keyed by `name label…`.
+ * A histogram is represented by its count.
+ */
 function meterOf(): { readonly meter: Meter; readonly collected: () => Promise<ReadonlyMap<string, unknown>> } {
   const reader = new Collector();
   const provider = new MeterProvider({ readers: [reader] });
@@ -47,7 +50,7 @@ function meterOf(): { readonly meter: Meter; readonly collected: () => Promise<R
   return { meter: provider.getMeter('test'), collected };
 }
 
-/** A transaction that writes these keys. */
+/** Commits a transaction that writes these keys. */
 async function write(client: TikvClient, keys: readonly string[], options: object = {}): Promise<void> {
   const txn = await client.begin(options);
   for (const key of keys) txn.put(key, 'value');
@@ -118,7 +121,7 @@ describe('a meter', () => {
     expect(seen.get('ts_future_wait_seconds')).toBeGreaterThanOrEqual(8);
   });
 
-  test('has the names that the documentation has', async () => {
+  test('gets exactly the instruments that the documentation lists', async () => {
     const { meter } = meterOf();
     const made = new Set<string>();
     const noting = new Proxy(meter, {
@@ -132,7 +135,7 @@ describe('a meter', () => {
       },
     });
     const client = await connect({ meter: noting });
-    // Transactions are opened by the first.
+    // The transactional client, and with it its instruments, is created on first use.
     await client.snapshot();
     const page = readFileSync(new URL('../../../docs/reference/metrics.md', import.meta.url), 'utf8');
     const [table = ''] = page.split('## client-go metrics that are not exported');

@@ -141,7 +141,7 @@ describe('a view with tuple keys', () => {
   });
 });
 
-test('a value codec selects text keys, also if it is untyped or its values are arrays', async () => {
+test('a view with only a value codec has text keys, even if the codec is untyped or its values are arrays', async () => {
   const simulated = await Simulated.start({ stores: 1 });
   const client = await simulated.client();
   const [snapshot, txn] = await simulated.run(Promise.all([client.snapshot(), client.begin()]));

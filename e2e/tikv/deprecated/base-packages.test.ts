@@ -17,7 +17,7 @@ test('AbortError is TxnAbortedError, and KEY_ABORT is only a type', () => {
   expectTypeOf<'KEY_ABORT'>().toExtend<TikvErrorCode>();
 });
 
-test('the mode of every command is its access', () => {
+test('the mode property of every command equals its access property', () => {
   for (const { mode, access } of [...Object.values(commands), emptyCommand]) expect(mode).toBe(access);
   expectTypeOf(commands.RawPut.mode).toEqualTypeOf<'read' | 'write'>();
 });
@@ -75,7 +75,7 @@ describe('region cache', () => {
     expect(newRegion().meta).toEqual(meta);
   });
 
-  test('a store can be marked slow and buried without a time', () => {
+  test('a store can be marked slow, and bury() needs no time argument', () => {
     const store = new Store(1n);
     store.slow = true;
     expect(store.health.isSlow).toBe(true);

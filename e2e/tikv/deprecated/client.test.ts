@@ -29,7 +29,7 @@ async function startRequesterDeps() {
   return { pd, deps: { cache, rpc, clock, random, logger } };
 }
 
-test('askOutcome, onUnheard, trouble and obstacle are the renamed members', async () => {
+test('askOutcome, onUnheard, trouble and obstacle still work as aliases of the renamed members', async () => {
   const { cluster, network } = await startCluster();
   await using client = await createTikvClient({ pd: cluster.pdEndpoints }, { transport: network });
   const txn = await client.begin();
@@ -60,7 +60,7 @@ test('askOutcome, onUnheard, trouble and obstacle are the renamed members', asyn
   expect(pd.trouble).toBe(pd.lastError);
 });
 
-test('deps.mutations seeds bugs', async () => {
+test('deps.mutations injects bugs into the stores', async () => {
   const mutations: StoreMutations = { splitDropsBorderKey: true };
   const { cluster, network } = await startCluster({ mutations });
   await using client = await createTikvClient({ pd: cluster.pdEndpoints }, { transport: network });

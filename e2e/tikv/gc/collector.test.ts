@@ -65,7 +65,7 @@ class World {
     return this.sim.clock.sleep(ms);
   }
 
-  /** Resolves to the simulated time that it took. */
+  /** Waits until the condition holds, and resolves to the simulated milliseconds that this took. */
   async until(condition: () => boolean | Promise<boolean>): Promise<number> {
     const start = this.sim.clock.monotonic();
     while (!(await condition())) await this.sleep(200);
@@ -101,7 +101,7 @@ describe('the garbage collector', () => {
         const worker = await world.start();
         const client = await world.connect();
         await put(client, '1');
-        // It was opened before its client's collector, which never runs a round.
+        // The snapshot is opened before its client starts a collector. That collector never runs a round.
         const snapshot = await client.snapshot({ cache: false });
         const reader = await client.startGarbageCollector({ ...quick, intervalMs: 1e9 });
         await put(client, '2');
@@ -145,39 +145,45 @@ describe('the garbage collector', () => {
     });
   });
 
-  test.each(generations)('keeps a long retention through a restart with rounds in it: %j', async (kind) => {
-    await simulate(kind, async (world) => {
-      const long = { retentionMs: 3_600_000 };
-      const before = await world.start(long);
-      const timestamp = await before.client.pd.getTimestamp();
-      const { client, collector } = await world.start();
-      await before.client.close();
-      await world.until(() => collector.status().rounds >= 4);
-      expect(collector.status().lastResult?.blockedBy).toContain(before.collector.status().id);
+  test.each(generations)(
+    'keeps the long retention of a restarting process while another process runs rounds: %j',
+    async (kind) => {
+      await simulate(kind, async (world) => {
+        const long = { retentionMs: 3_600_000 };
+        const before = await world.start(long);
+        const timestamp = await before.client.pd.getTimestamp();
+        const { client, collector } = await world.start();
+        await before.client.close();
+        await world.until(() => collector.status().rounds >= 4);
+        expect(collector.status().lastResult?.blockedBy).toContain(before.collector.status().id);
 
-      const after = await world.start(long);
-      expect(after.collector.status().missingHistoryMs).toBe(0);
-      await client.admin.removeHold(before.collector.status().id);
-      await world.sleep(10_000);
-      await client.admin.checkHistory(timestamp);
-    });
-  });
-
-  test.each(generations)('releases open reads on close, and lets a kept hold expire: %j', async (kind) => {
-    await simulate(kind, async (world) => {
-      const { client, collector } = await world.start({ keepHoldOnClose: true });
-      const snapshot = await client.snapshot();
-      await world.sleep(10_000);
-      await collector.close();
-      const [hold] = await client.admin.holds();
-      expect(hold?.timestamp).toBeGreaterThan(snapshot.timestamp);
-      await world.start({ intervalMs: 20_000 });
-      expect(await world.passes(client, hold?.timestamp ?? 0n)).toBeGreaterThanOrEqual(quick.holdTtlMs - 1000);
-    });
-  });
+        const after = await world.start(long);
+        expect(after.collector.status().missingHistoryMs).toBe(0);
+        await client.admin.removeHold(before.collector.status().id);
+        await world.sleep(10_000);
+        await client.admin.checkHistory(timestamp);
+      });
+    },
+  );
 
   test.each(generations)(
-    'reports a retention that has already been collected, until it is covered again: %j',
+    'stops protecting open reads on close, and with keepHoldOnClose leaves its hold to expire: %j',
+    async (kind) => {
+      await simulate(kind, async (world) => {
+        const { client, collector } = await world.start({ keepHoldOnClose: true });
+        const snapshot = await client.snapshot();
+        await world.sleep(10_000);
+        await collector.close();
+        const [hold] = await client.admin.holds();
+        expect(hold?.timestamp).toBeGreaterThan(snapshot.timestamp);
+        await world.start({ intervalMs: 20_000 });
+        expect(await world.passes(client, hold?.timestamp ?? 0n)).toBeGreaterThanOrEqual(quick.holdTtlMs - 1000);
+      });
+    },
+  );
+
+  test.each(generations)(
+    'reports missingHistoryMs until the remaining history covers retentionMs again: %j',
     async (kind) => {
       await simulate(kind, async (world) => {
         const other = await world.connect();
@@ -243,7 +249,7 @@ describe('the garbage collector', () => {
       const snapshot = await unprotected.snapshot({ cache: false });
       await put(unprotected, '2');
       await world.sleep(10_000);
-      // It trusts the safe point that it has just read for as long as it can.
+      // This read refreshes the client's cached safe point, so the cache stays valid for as long as possible.
       expect(textOf(await snapshot.get('k'))).toBe('1');
       const { client } = await world.start({ graceMs: undefined });
       expect(await world.passes(client, snapshot.timestamp)).toBeGreaterThanOrEqual(100_000);
@@ -384,7 +390,7 @@ describe('the garbage collector', () => {
   });
 
   test.each(generations)(
-    'leaves a cluster to TiDB, even a stopped one, unless configured otherwise: %j',
+    'leaves garbage collection to TiDB, even to a stopped one unless ignoreStoppedTidb is set: %j',
     async (kind) => {
       await simulate(kind, async (world) => {
         const etcd = world.etcd();
@@ -399,7 +405,7 @@ describe('the garbage collector', () => {
         expect(careful.log.filter((line) => line.includes('TiDB'))).toHaveLength(1);
         expect(await client.pd.getGcSafePoint()).toBe(0n);
 
-        // TiDB's GC worker advances this service, and collects up to the minimum that PD returns.
+        // TiDB's GC worker advances this service safe point, and collects up to the minimum that PD returns.
         const worker = {
           serviceId: 'gc_worker',
           safePoint: await client.pd.getTimestamp(),

@@ -66,7 +66,7 @@ test.each(generations)('a collector that ignores holds is noticed by every call:
   }),
 );
 
-test('a collection between the check and the hold is noticed', () =>
+test('protectHistory notices a collection that runs between its safe point check and setting the hold', () =>
   withClient({ version: '8.5' }, async ({ admin, pd }, { cluster, clock }) => {
     const timestamp = await pd.getTimestamp();
     cluster.addFault({ method: 'UpdateServiceGCSafePoint', on: 'request', action: 'delay', delayMs: 500 });
@@ -135,7 +135,7 @@ test('no name that PD would resolve to another record is sent', () =>
     expect(await admin.holds()).toHaveLength(3);
   }));
 
-test('cachedSafePoint opens a snapshot without PD, and still rejects a safe point that the client knows', () =>
+test('cachedSafePoint opens a snapshot without PD, and still rejects a timestamp below the cached safe point', () =>
   withClient({}, async (client, { cluster }) => {
     const timestamp = await client.pd.getTimestamp();
     await client.snapshot({ timestamp });

@@ -15,7 +15,7 @@ test('a store that takes longer than the attempt timeout for every request still
       for (const key of ['a', 'b', 'c']) txn.put(key, 'v');
       setup.sent.length = 0;
       await txn.commit({ timeoutMs });
-      // One per region, because the client already knows that the stores are busy.
+      // At most two for each of the three regions, because the client already knows that the stores are busy.
       expect(setup.prewrites().length).toBeLessThanOrEqual(6);
       expect(await values(client, 'a', 'b', 'c')).toEqual(['v', 'v', 'v']);
     },
@@ -61,22 +61,25 @@ describe.each([
     expectSuccess(await sim.timed(() => raw.put('k', 'next')), 5100);
   });
 
-  test('so does a store that hangs while it reports itself healthy', async () => {
+  test('a store that hangs while it reports itself healthy costs no more than one ordinary attempt', async () => {
     const { sim, cluster, raw, storeId, moveLeader } = await start(interceptors);
     cluster.addFault({ method: 'RawPut', storeId, on: 'request', action: 'drop' });
     moveLeader();
     expectSuccess(await sim.timed(() => raw.put('k', 'next')), 5200);
   });
 
-  test.each([false, true])('a batch leaves such a store too; the region has split: %s', async (splits) => {
-    const { sim, cluster, raw, storeId, moveLeader } = await start(interceptors);
-    cluster.addFault({ method: 'RawBatchPut', storeId, on: 'request', action: 'drop' });
-    moveLeader();
-    await sim.run(sim.clock.sleep(100));
-    if (splits) await sim.run(cluster.splitRegion('m'));
-    expectSuccess(await sim.timed(() => raw.batchPut(['a', 'z'].map((key) => ({ key, value: 'next' })))), 5200);
-    expect((await sim.run(raw.batchGet(['a', 'z']))).map(textOf)).toEqual(['next', 'next']);
-  });
+  test.each([false, true])(
+    'a batch fails over from a store that hangs while it reports itself healthy (region split: %s)',
+    async (splits) => {
+      const { sim, cluster, raw, storeId, moveLeader } = await start(interceptors);
+      cluster.addFault({ method: 'RawBatchPut', storeId, on: 'request', action: 'drop' });
+      moveLeader();
+      await sim.run(sim.clock.sleep(100));
+      if (splits) await sim.run(cluster.splitRegion('m'));
+      expectSuccess(await sim.timed(() => raw.batchPut(['a', 'z'].map((key) => ({ key, value: 'next' })))), 5200);
+      expect((await sim.run(raw.batchGet(['a', 'z']))).map(textOf)).toEqual(['next', 'next']);
+    },
+  );
 });
 
 test('a busy leader is waited for while PD reports another leader', async () => {
@@ -90,7 +93,7 @@ test('a busy leader is waited for while PD reports another leader', async () => 
   expectSuccess(await sim.timed(() => raw.put('k', 'slow')), 12_300);
 });
 
-test('a batch waits for it too, and is sent there no more often than a put', async () => {
+test('a batch waits for a busy leader while PD reports another leader, and is sent there at most four times', async () => {
   const sentTo: bigint[] = [];
   const counting: RpcInterceptor = {
     name: 'counting',

@@ -109,7 +109,7 @@ test("while all stores are down, a transaction's background work queries PD for 
 });
 
 test.each(Object.entries(events))(
-  '%s after 30 s: errors report what they wait for, and the first call of each kind works afterwards',
+  '%s (a 30 s outage): errors name the cause, and the first call of each kind works afterwards',
   async (_event, { begin, end, waitsFor }) => {
     const on = await Simulated.start({ pds: 3, regions: 4 });
     const client = await on.client();

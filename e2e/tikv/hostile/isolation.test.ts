@@ -6,7 +6,7 @@ import { Simulated, expectSuccess, expectTypedFailure, textOf } from './simulate
 
 const timeoutMs = 2000;
 
-/** A key in each region, with the store that leads it. A new cluster assigns its six leaders round-robin. */
+/** A key in each region, with the store that leads it. A new cluster assigns its leaders round-robin. */
 function ledBy(regions: readonly ClusterRegion[]): { readonly key: Uint8Array; readonly storeId: bigint }[] {
   return regions.map(({ startKey, leaderStoreId }) => ({
     key: startKey.length === 0 ? Uint8Array.of(1) : startKey,

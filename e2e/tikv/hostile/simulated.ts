@@ -51,7 +51,7 @@ export class Simulated {
   ): Promise<TikvClient> {
     const { clock, network, random } = this;
     const deps = { clock, transport: network.from(name), random: random.fork(name), interceptors };
-    // Without detection, the stores see only the requests that a test makes.
+    // With API version detection off, the stores see only the requests that a test makes.
     const all = { pd: this.cluster.pdEndpoints, versionCheckTimeoutMs: 0, ...options };
     const client = await this.run(createTikvClient(all, deps));
     onTestFinished(() => this.run(client.close()));

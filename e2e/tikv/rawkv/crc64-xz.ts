@@ -1,4 +1,4 @@
-/** CRC-64/XZ (ECMA-182 reflected), computed bit by bit. It is a slow but obviously correct reference for checksums. */
+/** CRC-64/XZ (ECMA-182 reflected), computed with bigints. It is a slow but simple reference for checksums. */
 export function createCrc64Xz(): (bytes: Uint8Array) => bigint {
   const all = (1n << 64n) - 1n;
   const table = Array.from({ length: 256 }, (_, byte) => {

@@ -7,7 +7,7 @@ import { clusterUnderTest, until } from './cluster-under-test.js';
 const pessimistic = { mode: 'pessimistic' } as const;
 
 describe('fields that a store does not send', () => {
-  it('of a lock in a history are those that locks() reports', async () => {
+  it('for a lock in history() or findTransaction(), they match what locks() reports', async () => {
     const cluster = await clusterUnderTest();
     const client = await cluster.connect();
     const key = cluster.key('k');
@@ -25,7 +25,7 @@ describe('fields that a store does not send', () => {
     await holder.rollback();
   });
 
-  it('of a lock are read by key where the scan misses in-memory locks, as up to TiKV 7.5', async () => {
+  it('for a lock, they are read by key if the lock scan misses in-memory locks, as it does up to TiKV 7.5', async () => {
     const blind: RpcInterceptor = {
       name: 'no locks in scans',
       async intercept(call, next) {
@@ -47,7 +47,7 @@ describe('fields that a store does not send', () => {
     expect(await values(client, secondary)).toEqual(['v']);
   });
 
-  it('of a lock wait are left out, and of a deadlock come from its wait chain', async () => {
+  it('for a lock wait they are omitted, and for a deadlock they come from its wait chain', async () => {
     const cluster = await clusterUnderTest();
     const client = await cluster.connect();
     const [a, b] = [cluster.key('a'), cluster.key('b')];
@@ -74,7 +74,7 @@ describe('fields that a store does not send', () => {
     for (const keys of victims) expect(keys.toSorted((x = '', y = '') => x.localeCompare(y))).toEqual([a, b]);
   });
 
-  it('of a wait behind shared locks name each holder', async () => {
+  it('for a wait behind shared locks, lockWaits() names each holder', async () => {
     const cluster = await clusterUnderTest();
     const client = await cluster.connect();
     const key = cluster.key('shared');

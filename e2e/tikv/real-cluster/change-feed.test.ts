@@ -86,7 +86,7 @@ describe('a change feed', () => {
   });
 
   it(
-    'passes a rollback that leaves no record, also while another feed watches the region',
+    'advances past a rollback that leaves no record, even while another feed watches the region',
     { timeout: 60_000 },
     async () => {
       const cluster = await clusterUnderTest({ embedded });

@@ -67,7 +67,7 @@ describe('empty transactional values', () => {
       const { client, a, b, c, d } = await start();
       await client.runTransaction(async (txn) => [a, b].forEach((key) => txn.put(key, '')));
       const txn = await client.begin({ mode });
-      // One key takes a fair lock, whose response has another form.
+      // A single-key lock request uses fair locking, whose response has a different format.
       expect(text(await txn.getForUpdate(a))).toBe('');
       expect((await txn.batchGetForUpdate([b, c])).map(text)).toEqual(['', undefined]);
       txn.put(d, '');
@@ -102,7 +102,7 @@ describe('empty transactional values', () => {
     const { client, a, b, c, d } = await start(apiVersion);
     await client.runTransaction(async (txn) => [a, b, c, d].forEach((key) => txn.put(key, 'old')));
     const txn = await client.beginPipelined({ flushKeys: 1, flushBytes: 1 });
-    // Interleaved, so that the ranges of the two kinds overlap.
+    // Interleaved, so that the key ranges of the empty values and of the deletes overlap.
     await Promise.all([txn.put(a, ''), txn.delete(b), txn.put(c, ''), txn.delete(d)]);
     const expected = ['', undefined, '', undefined];
     expect((await txn.batchGet([a, b, c, d])).map(text)).toEqual(expected);
@@ -123,7 +123,7 @@ describe('empty transactional values', () => {
     await expect(txn.commit()).rejects.toThrow(KeyExistsError);
   });
 
-  it('cannot be written without the option, and read as absent', async () => {
+  it('without txn.allowEmptyValues cannot be written, and point reads report them as absent', async () => {
     const { cluster, client, a, range } = await start();
     await client.runTransaction(async (txn) => txn.put(a, ''));
     await client.txn.backgroundIdle();

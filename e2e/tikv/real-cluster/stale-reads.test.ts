@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { put, text } from '../txn/txn-setup.js';
 import { clusterUnderTest, until } from './cluster-under-test.js';
 
-/** Flags reads for the leader as stale, as the client does when it takes that replica for a follower. */
+/** Sets `staleRead` on reads sent to the leader, as the client does when it mistakes the leader for a follower. */
 const unknownLeader: RpcInterceptor = {
   name: 'unknown-leader',
   intercept(call, next) {
@@ -25,7 +25,7 @@ it.each(['get', 'batchGet', 'scan'] as const)('a delayed commit lands above a st
   const key = cluster.key('k');
   const reader = await cluster.connect({}, { interceptors: [unknownLeader] });
   await put(reader, { [key]: 'old' });
-  // An earlier snapshot must not count as cover for the later one.
+  // This read raises the store's `max_ts`, but not far enough for the later snapshot, which must raise it again.
   await reads[name](await reader.snapshot({ staleRead: true }), key);
 
   let release: (() => void) | undefined;

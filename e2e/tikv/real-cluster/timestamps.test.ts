@@ -38,7 +38,7 @@ async function read(client: TikvClient, key: string): Promise<string | undefined
 }
 
 describe('no request raises max_ts above the timestamps that PD has issued', () => {
-  test('a snapshot without staleness neither overtakes PD nor hides a commit', async () => {
+  test('a snapshot with stalenessMs: 0 neither overtakes PD nor hides a commit', async () => {
     const cluster = await clusterUnderTest();
     const client = await cluster.connect();
     for (let round = 0; round < rounds; round += 1) {
@@ -54,7 +54,7 @@ describe('no request raises max_ts above the timestamps that PD has issued', () 
     }
   });
 
-  test('such a snapshot reads past a live lock', async () => {
+  test('a snapshot with stalenessMs: 0 reads past a live lock', async () => {
     const cluster = await clusterUnderTest();
     const commits = holdNext('KvCommit');
     const writer = await cluster.connect({ txn: twoPhases }, { interceptors: [commits.interceptor] });

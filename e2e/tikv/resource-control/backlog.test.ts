@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { expectSuccess, expectTypedFailure, Simulated, textOf } from '../hostile/simulated.js';
 import type { Outcome } from '../hostile/simulated.js';
 
-/** A small write to three replicas costs about 5.1 units, so the group allows about 20 a second. */
+/** A small write to three replicas costs about 5.1 units, so the group allows about 20 writes a second. */
 const unitsPerSecond = 100;
 const twentySeconds = 400;
 

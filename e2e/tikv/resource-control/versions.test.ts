@@ -24,7 +24,7 @@ describe.each(['7.1', '7.5', '8.1', '8.5', 'main'] as const)('resource groups on
     await on.run(groups.put(web, scope));
     await on.run(groups.put({ ...web, priority: 3 }, scope));
     expect(await on.run(groups.get('web', scope))).toMatchObject({ ...web, priority: 3 });
-    // Releases have one set of groups for the whole cluster.
+    // Released versions of PD have one set of groups for the whole cluster.
     expect((await on.run(groups.get('web')))?.name).toBe(version === 'main' ? undefined : 'web');
     await on.run(groups.remove('web', scope));
     expect(await on.run(groups.get('web', scope))).toBeUndefined();

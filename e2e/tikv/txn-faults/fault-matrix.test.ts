@@ -9,7 +9,7 @@ import { expectTruth, expiredLocks, truthOf, verdictOf } from './truth.js';
 
 failOnStrayRejections();
 
-/** What another client does with the same keys: from the fault on, once the locks have expired, or after everything. */
+/** Another client writes the same keys from the fault on, reads them once the locks expire, or writes at the end. */
 type Rival = 'writes meanwhile' | 'reads meanwhile' | 'writes afterwards';
 
 const columns: readonly (readonly [FaultKind, Rival])[] = [

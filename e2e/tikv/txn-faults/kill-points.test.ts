@@ -16,7 +16,7 @@ failOnStrayRejections();
  */
 const marginMs = { optimistic: 300, pessimistic: 2300 } as const;
 
-/** Three regions: one key is changed in each, one deleted, one inserted. */
+/** The values of four keys in three regions. The transaction updates `a` and `i`, deletes `r` and inserts `s`. */
 const before = { a: 'old', i: 'old', r: 'old', s: undefined } as const;
 const after = { a: 'new', i: 'new', r: undefined, s: 'new' } as const;
 type Values = Readonly<Record<keyof typeof before, string | undefined>>;
@@ -57,7 +57,7 @@ async function born(sim: Simulated, name: string, endsAt: number, onDeath: () =>
   return Object.assign(victim as Victim, { life, client: await createTikvClient(settings(sim), deps) });
 }
 
-/** The victim's transaction, which reads, updates, deletes and inserts. A pessimistic one lasts for a heartbeat. */
+/** The victim's transaction, which reads, updates, deletes and inserts. A pessimistic one waits for a heartbeat. */
 async function transact(sim: Simulated, victim: Victim, mode: TransactionMode): Promise<void> {
   const { client, name } = victim;
   const [a, i, r, s] = names.map((key) => keyOf(key, name)) as [string, string, string, string];

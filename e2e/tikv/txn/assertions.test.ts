@@ -94,7 +94,8 @@ describe('client-go: integration_tests/assertion_test.go', () => {
   test('TestAssertionErrorLessPriorToOtherError: a lost lock takes precedence over the assertion failure that it causes', async () =>
     withTxn(
       async ({ client, other, cluster, setup }) => {
-        // In one request, in two, in two with either one delayed, and known to fail since the key was locked.
+        // The two keys are prewritten in one request, in two, and in two with either one delayed. In the last case,
+        // locking the key has already shown that the assertion is false.
         for (const [locked, unlocked, late] of [
           ['aa', 'ab', undefined],
           ['a1', 'b1', undefined],

@@ -52,7 +52,7 @@ describe('client-go: integration_tests/async_commit_test.go', () => {
     ['the secondary', { primary: false, secondary: true }],
     ['both', { primary: true, secondary: true }],
   ])(
-    'TestResolveTxnFallbackFromAsyncCommit: %s went back to two phases, so nothing was committed',
+    'TestResolveTxnFallbackFromAsyncCommit: %s fell back to two-phase commit, so nothing was committed',
     async (_, which) => {
       for (const order of [
         ['a', 'b'],
@@ -92,7 +92,7 @@ describe('client-go: integration_tests/async_commit_test.go', () => {
       const secondaries = [Buffer.from('b'), Buffer.from('c')];
       await txn.prewrite({ a: 'new' }, { useAsyncCommit: true, secondaries, lockTtl: 1000n, maxCommitTs });
       await setup.sleep(2000);
-      // This read of an unrelated key raises `max_ts`, which pushes any async commit above the limit.
+      // This read of a key that is not locked yet raises `max_ts`, which pushes any async commit above `maxCommitTs`.
       expect(await values(client, 'b')).toEqual([undefined]);
       const [late] = await txn.prewrite({ b: 'new' }, { useAsyncCommit: true, maxCommitTs });
       expect(late).toMatchObject({ errors: [], minCommitTs: 0n });
@@ -150,7 +150,7 @@ describe('client-go: integration_tests/1pc_test.go', () => {
 });
 
 describe('client-go: integration_tests/lock_test.go', () => {
-  test('TestResolveTxnFallenBackFromAsyncCommit: a writer rolls it back once it has expired', async () =>
+  test('TestResolveTxnFallenBackFromAsyncCommit: a writer rolls back an expired transaction that fell back to two-phase commit', async () =>
     withTxn(async ({ setup, client }) => {
       await fallenBack(setup, client, { primary: false, secondary: true });
       const began = setup.sim.clock.monotonic();

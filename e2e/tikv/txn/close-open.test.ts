@@ -22,7 +22,7 @@ describe('transactions that are open when their client closes', () => {
       await txn.rollback();
     }));
 
-  test('pipelined, with a write that waits for buffer space', async () =>
+  test('pipelined: a write that waits for buffer space fails with CLOSED, and no lock is left', async () =>
     withTxn(async ({ setup, client, cluster }) => {
       cluster.addFault({ method: 'KvFlush', on: 'request', action: 'delay', delayMs: 500 });
       const txn = await client.beginPipelined(small);

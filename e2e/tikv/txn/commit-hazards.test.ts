@@ -39,7 +39,7 @@ describe('async-commit locks that other transactions find', () => {
     ['committed', 'new'],
     ['rolled back', 'old'],
   ])(
-    'one of two neighbours is already %s, and a transaction that wants the other one gets it (pingcap/tidb#59494)',
+    'only one of two secondaries in a region is locked: a pessimistic transaction resolves it as %s and gets the key (pingcap/tidb#59494)',
     async (_, value) =>
       withTxn(async ({ setup, client, other }) => {
         await put(client, { a1: 'old', b1: 'old', b2: 'old' });
@@ -129,7 +129,7 @@ describe('requests that were executed and are then retried', () => {
   test.each([
     ['one phase', inOnePhase],
     ['one phase or locks', usual],
-  ])('by %s: a region splits after it has committed everything but before it responds', async (_, options) =>
+  ])('commit by %s: the response is lost and the region splits, and the retry finds the commit', async (_, options) =>
     withTxn(async ({ setup, cluster, client, other }) => {
       const txn = await written(client, 'optimistic', 'a1', 'a3');
       const fault = cluster.addFault({ method: 'KvPrewrite', on: 'reply', action: 'drop', times: 1 });
@@ -150,7 +150,7 @@ describe('requests that were executed and are then retried', () => {
     ['locks', byLocks, 'KvPrewrite'],
     ['one phase', inOnePhase, 'KvPrewrite'],
   ])(
-    'by %s: whoever gives up between two attempts does not know either (tikv/client-go#2062)',
+    'commit by %s: an abort between two attempts leaves the outcome undetermined (tikv/client-go#2062)',
     async (_, options, method) =>
       withTxn(async ({ setup, cluster, client, other }) => {
         const txn = await written(client, 'optimistic', 'a1');
@@ -190,21 +190,23 @@ test('a transaction that failed on an existing key stays failed, even if its cli
 test.each([
   ['request', 'rolledBack'],
   ['reply', 'committed'],
-] as const)('its region splits while a %s is lost, and it checks a key that it does not write: %s', async (on, kind) =>
-  withTxn(async ({ setup, cluster, client, other }) => {
-    const txn = await written(client, 'optimistic', 'a1');
-    txn.insert('a3', 'mine');
-    txn.delete('a3');
-    const fault = cluster.addFault({ method: 'KvPrewrite', on, action: 'drop', times: 1 });
-    const commit = failure(txn.commit());
-    await setup.until(() => fault.taken > 0);
-    await cluster.splitRegion(encodeBytes(Buffer.from('a2')));
-    await put(other, { a3: 'theirs' });
-    expect(await commit).toBeInstanceOf(UndeterminedError);
-    expect(await txn.outcome()).toMatchObject({ kind });
-    expect(await values(other, 'a1', 'a3')).toEqual([kind === 'committed' ? 'new' : undefined, 'theirs']);
-    await nothingLeft(setup, client, other);
-  }, usual),
+] as const)(
+  'a commit that checks a key without writing it is undetermined if its prewrite %s is lost and its region splits (outcome: %s)',
+  async (on, kind) =>
+    withTxn(async ({ setup, cluster, client, other }) => {
+      const txn = await written(client, 'optimistic', 'a1');
+      txn.insert('a3', 'mine');
+      txn.delete('a3');
+      const fault = cluster.addFault({ method: 'KvPrewrite', on, action: 'drop', times: 1 });
+      const commit = failure(txn.commit());
+      await setup.until(() => fault.taken > 0);
+      await cluster.splitRegion(encodeBytes(Buffer.from('a2')));
+      await put(other, { a3: 'theirs' });
+      expect(await commit).toBeInstanceOf(UndeterminedError);
+      expect(await txn.outcome()).toMatchObject({ kind });
+      expect(await values(other, 'a1', 'a3')).toEqual([kind === 'committed' ? 'new' : undefined, 'theirs']);
+      await nothingLeft(setup, client, other);
+    }, usual),
 );
 
 test('a pipelined transaction whose commit gets no response may be committed (pingcap/tidb#69821)', async () =>
@@ -235,7 +237,7 @@ test.each([
   ['locks', byLocks],
   ['one phase', inOnePhase],
 ])(
-  'by %s: a transaction that is too old to commit is rejected before it writes anything (pingcap/tidb#69831)',
+  'commit by %s: a transaction that is too old to commit is rejected before it writes anything (pingcap/tidb#69831)',
   async (_, options) =>
     withTxn(async ({ setup, client, other }) => {
       const startTs = (await client.pd.getTimestamp()) - ((25n * 3_600_000n) << 18n);

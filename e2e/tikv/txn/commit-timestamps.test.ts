@@ -58,7 +58,7 @@ describe('client-go: integration_tests/snapshot_fail_test.go', () => {
 });
 
 describe('client-go: kv/kv_test.go', () => {
-  test('TestGetOptions, TestBatchGetOptions: only those reads request the commit timestamp', async () =>
+  test('TestGetOptions, TestBatchGetOptions: only getWithCommitTs and batchGetWithCommitTs request the commit timestamp', async () =>
     withTxn(async ({ setup, client }) => {
       await put(client, { a: 'v' });
       setup.sent.length = 0;

@@ -66,7 +66,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
         await txn.lockKeys(['b']);
         await txn.lockKeys(['a0', 'a00']);
         for (const key of keys) txn.put(key, 'never');
-        // The locks on `b`, the primary, and on the others stay as they are.
+        // Leave `a0`, `a00` and the primary `b` out of the prewrite, so that their locks stay pessimistic.
         setup.respond = ({ command, request }) => {
           if (command.name === 'KvPrewrite') leaveOut(request as kvrpcpb.PrewriteRequest, ['a0', 'a00', 'b']);
           return undefined;

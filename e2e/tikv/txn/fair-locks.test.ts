@@ -21,7 +21,7 @@ async function lockEach(txn: Transaction, ...keys: string[]): Promise<void> {
 
 describe('fair locks', () => {
   test.each([false, true])(
-    'TestPessimisticLockAllowLockWithConflict: a changed key is locked immediately, with its newest value (requested: %s)',
+    'TestPessimisticLockAllowLockWithConflict: a changed key is locked immediately, with its newest value (returnValues: %s)',
     async (returnValues) =>
       withTxn(async ({ setup, client, other }) => {
         await put(client, { a1: 'old' });
@@ -119,7 +119,7 @@ describe('fair locks', () => {
       }),
   );
 
-  test('a caller that keeps retrying a key needs one clean-up, or keeps the lock when it is granted', async () =>
+  test('repeated lock timeouts on one key cost one KvCleanup, and a lock that is granted after them is kept', async () =>
     withTxn(async ({ setup, client, other, cluster }) => {
       const holder = await other.begin(pessimistic);
       await holder.lockKeys(['a1']);
@@ -141,7 +141,7 @@ describe('fair locks', () => {
       await lucky.rollback();
     }));
 
-  test('TestPrewriteCheckForUpdateTS (lock_test.go): a lock that another transaction took in between does not satisfy the prewrite', async () =>
+  test('TestPrewriteCheckForUpdateTS (lock_test.go): a prewrite fails if a fair lock does not have the expected for_update_ts', async () =>
     withTxn(async ({ setup, client }) => {
       const txn = await client.begin(pessimistic);
       await txn.lockKeys(['a1']);
@@ -174,7 +174,7 @@ describe('retried statements', () => {
         expect(await all()).toBe('k1,k2,k3,k4');
         const requested = lockRequests(setup).length;
         await lockEach(txn, 'k4', 'k5');
-        // The first lock was already held.
+        // `k4` is still locked from the previous attempt, so only `k5` is requested.
         expect(lockRequests(setup)).toHaveLength(requested + 1);
         statement.repeat();
         expect(await all()).toBe('k1,k2,k4,k5');
@@ -210,7 +210,7 @@ describe('retried statements', () => {
       expect(await locked({ setup, client })).toEqual([]);
     }));
 
-  test('TestAggressiveLockingLoadValueOptionChanges: an attempt that requests more than the previous one gets it', async () =>
+  test('TestAggressiveLockingLoadValueOptionChanges: an attempt gets existence or values that the previous attempt did not request', async () =>
     withTxn(async ({ client }) => {
       await put(client, { k2: 'v2' });
       const txn = await client.begin(pessimistic);

@@ -11,7 +11,7 @@ const kinds = (setup: TxnSetup): string[] =>
   setup.cluster.locks().map(({ key, lock }) => `${text(key)} ${lock.kind} of ${text(lock.primary)}`);
 
 describe('client-go: integration_tests/lock_test.go', () => {
-  test('TestCheckTxnStatusTTL: live until its TTL, then permanently rolled back; a commit is reported with its timestamp', async () =>
+  test('TestCheckTxnStatusTTL: getOutcome waits on a live lock, and reports a rollback, or a commit with its timestamp', async () =>
     withTxn(async ({ setup, client }) => {
       const open = await ForeignTxn.begin(setup, client, 'a');
       await open.prewrite({ a: 'v' }, { lockTtl: 60_000n });

@@ -8,7 +8,7 @@ type Region = ReturnType<TxnSetup['cluster']['regions']>[number];
 
 const bytes = (text: string): Uint8Array => Buffer.from(text);
 
-/** What async commit, one-phase commit and fallbacks from them add to a prewrite. */
+/** The prewrite fields that a test can set, mostly for async commit, one-phase commit and their fallbacks. */
 type PrewriteFields = DeepPartial<
   Pick<
     kvrpcpb.PrewriteRequest,

@@ -94,7 +94,7 @@ describe('while a call waits for one of its keys', () => {
     }, longTimeout),
   );
 
-  test('it is released when the wait fails, and its heartbeat stops', async () =>
+  test('the key that it has already locked is released when the wait fails, and the heartbeat stops', async () =>
     withTxn(async ({ setup, client, other }) => {
       const holder = await other.begin(pessimistic);
       await holder.lockKeys(['b1']);

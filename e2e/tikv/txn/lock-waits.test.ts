@@ -16,7 +16,7 @@ async function sentDuring(setup: TxnSetup, work: Promise<unknown>): Promise<Map<
 }
 
 describe('waiting for a lock', () => {
-  test('of 50 s costs a few requests and event-loop iterations per second', async () =>
+  test('for 50 s costs only a few requests per second', async () =>
     withTxn(
       async ({ client, other, setup }) => {
         const holder = await other.begin(pessimistic);
@@ -127,7 +127,7 @@ describe('timestamps ahead of the placement driver', () => {
       await txn.rollback();
     }));
 
-  test('one to which a reader has pushed a commit is waited for', async () =>
+  test('a commit that a reader has pushed to such a timestamp waits for it, and is retried only once', async () =>
     withTxn(async ({ client, setup }) => {
       const txn = await client.begin();
       txn.put('a', '1');

@@ -74,7 +74,7 @@ describe('locks of a client that died before it committed', () => {
       await on.clock.advance(60_000);
       const snapshot = await on.run(client.snapshot());
       expect(await on.run(scanned(snapshot))).toBe(allOld);
-      // The first one reads past the locks of the second region, since it knows their transaction by then.
+      // Scan again: the first scan skipped the second region's locks, since it knew their transaction's status.
       expect(await on.run(scanned(await on.run(client.snapshot())))).toBe(allOld);
       await noLocksLeft(setup);
     },
@@ -109,8 +109,8 @@ describe('locks of a client that died before it committed', () => {
   });
 });
 
-describe('locks of a client that died after its primary', () => {
-  test('client-go: integration_tests/lock_test.go TestScanLockResolveWithSeek: scans in both directions read the committed values', async () => {
+describe('locks of a client that died after it committed its primary', () => {
+  test('client-go: integration_tests/lock_test.go TestScanLockResolveWithSeek: a scan reads the committed values', async () => {
     const setup = await setUp();
     const { on, client } = setup;
     await abandoned(setup, 'KvCommit', 2);
@@ -120,7 +120,7 @@ describe('locks of a client that died after its primary', () => {
     await noLocksLeft(setup);
   });
 
-  test('client-go: integration_tests/lock_test.go TestScanLockResolveWithBatchGet: batch gets and reverse scans, too', async () => {
+  test('client-go: integration_tests/lock_test.go TestScanLockResolveWithBatchGet: batch gets and reverse scans read the committed values', async () => {
     const setup = await setUp();
     const { on, client } = setup;
     await abandoned(setup, 'KvCommit', 2);
@@ -131,7 +131,7 @@ describe('locks of a client that died after its primary', () => {
     await noLocksLeft(setup);
   });
 
-  test('a snapshot from before the commit does not see it, whichever client resolves the locks', async () => {
+  test('a snapshot from before the commit does not see it, and a later snapshot does', async () => {
     const setup = await setUp();
     const { on, client } = setup;
     const before = await on.run(client.snapshot());

@@ -48,17 +48,19 @@ describe('a lock that was lost while another transaction wrote its key', () => {
   test.each([
     ['delivered', async (txn: Transaction) => txn.lockKeys(['k'])],
     ['failed', async (txn: Transaction) => failure(txn.lockKeys(['k']))],
-  ] as const)('is not replaced by a late copy of a fair request that was %s before a batch', async (fate, lockFairly) =>
-    withTxn(async ({ client, other }) => {
-      const late = firstLockRequest(fate);
-      const txn = await client.begin({ mode: 'pessimistic', interceptors: [late.interceptor] });
-      await lockFairly(txn);
-      await txn.batchGetForUpdate(['k', 'z']);
-      await loseLockAndWrite(other);
-      late.deliverBeforeNextRequest();
-      txn.put('k', 'ours');
-      expect((await failure(txn.commit())).message).toContain('PessimisticLockNotFound');
-      expect(await values(other, 'k')).toEqual(['theirs']);
-    }),
+  ] as const)(
+    'is not restored by a late copy of a fair lock request (original: %s) that preceded a batchGetForUpdate',
+    async (fate, lockFairly) =>
+      withTxn(async ({ client, other }) => {
+        const late = firstLockRequest(fate);
+        const txn = await client.begin({ mode: 'pessimistic', interceptors: [late.interceptor] });
+        await lockFairly(txn);
+        await txn.batchGetForUpdate(['k', 'z']);
+        await loseLockAndWrite(other);
+        late.deliverBeforeNextRequest();
+        txn.put('k', 'ours');
+        expect((await failure(txn.commit())).message).toContain('PessimisticLockNotFound');
+        expect(await values(other, 'k')).toEqual(['theirs']);
+      }),
   );
 });

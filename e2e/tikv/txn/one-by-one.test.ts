@@ -78,7 +78,7 @@ describe('client-go: integration_tests/ticlient_test.go', () => {
             return cluster.regions().length - before;
           };
           expect(await write(keys.slice(1))).toBe(0);
-          // Ten bytes each, with a split after every hundred.
+          // A key and its value take ten bytes, so the region is split after every hundred keys.
           expect(await write(keys)).toBe(5);
           const { startTs } = await client.begin();
           expect((await (await client.snapshot({ timestamp: startTs })).batchGet(keys)).map(text)).toEqual(
@@ -259,7 +259,7 @@ describe('client-go: integration_tests/lock_test.go', () => {
       for (const ttl of others) expect(ttl).toBeGreaterThanOrEqual(6000n);
     }));
 
-  test('TestLockWaitTimeLimit: no wait, a zero wait and an expired wait have different error messages', async () =>
+  test('TestLockWaitTimeLimit: noWait, waitTimeoutMs and timeoutMs each fail on time, with a distinct reason or code', async () =>
     withTxn(async ({ client, other, setup }) => {
       const holder = await client.begin(pessimistic);
       await holder.lockKeys(['a']);

@@ -71,7 +71,7 @@ describe('locks of live clients', () => {
       { timeoutMs: 60_000 },
     ));
 
-  test('a statement that locks again keeps them alive (pingcap/tidb#66581)', async () =>
+  test('a retried statement that locks its key again keeps the lock alive (pingcap/tidb#66581)', async () =>
     withTxn(async ({ setup, client, other }) => {
       const txn = await client.begin({ mode: 'pessimistic' });
       const statement = txn.beginStatement();
@@ -235,7 +235,7 @@ describe('raw data', () => {
       { apiVersion: 'v1ttl' },
     ));
 
-  test("is written across the client's own new splits (tikv/client-java#738)", async () =>
+  test('can be written right after the client has split its region (tikv/client-java#738)', async () =>
     withTxn(async ({ client }) => {
       const key = (n: number): Uint8Array => {
         const bytes = Buffer.alloc(14);

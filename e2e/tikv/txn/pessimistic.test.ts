@@ -120,7 +120,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       await none.lockKeys(['key0', 'key2', 'key3'], only);
       expect([text(none.primaryKey), setup.locks()]).toEqual(['key3', ['key3']]);
       await none.commit();
-      // Values are read even though the caller did not request them.
+      // `lockOnlyIfExists` also works without `returnValues`, and then returns no values.
       const quiet = await client.begin(pessimistic);
       expect(shown(await quiet.lockKeys(['key', 'key2'], { lockOnlyIfExists: true }))).toEqual([
         ['key', true, true, undefined],

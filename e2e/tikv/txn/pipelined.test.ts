@@ -47,7 +47,7 @@ describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
       expect(broadcasts.taken).toBe(2 * cluster.stores.length);
     }));
 
-  test('TestPipelinedFlushTrigger, TestPipelinedAdjustFlushCondition: enough keys and enough bytes, or far too many bytes', async () =>
+  test('TestPipelinedFlushTrigger, TestPipelinedAdjustFlushCondition: a flush starts when both flushKeys and flushBytes are reached, or at maxBufferedBytes', async () =>
     withTxn(async ({ client }) => {
       const flushesAfter = async (keys: number, options: BeginPipelinedOptions): Promise<number> => {
         const txn = await client.beginPipelined(options);
@@ -74,7 +74,7 @@ describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
       await txn.rollback();
     }));
 
-  test('TestPipelinedMemDBBufferGet, TestPipelinedPrefetch: it reads its own writes, whether buffered, in flight or flushed', async () =>
+  test('TestPipelinedMemDBBufferGet, TestPipelinedPrefetch: a transaction reads its own writes, whether buffered, in flight or flushed', async () =>
     withTxn(async ({ setup, client }) => {
       await put(client, { a0000: 'before', c9999: 'stored', b0001: 'before' });
       const txn = await client.beginPipelined(small);
@@ -92,7 +92,7 @@ describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
       expect(await values(client, ...wanted)).toEqual(expected);
     }));
 
-  test('TestPipelinedFlushSize: it reports the size of all writes, flushed or not', async () =>
+  test('TestPipelinedFlushSize: a transaction reports the size of all its writes, flushed or not', async () =>
     withTxn(async ({ setup, client }) => {
       const txn = await client.beginPipelined(small);
       await fill(txn, 0, 10);
@@ -119,7 +119,7 @@ describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
       await txn.rollback();
     }));
 
-  test('TestResolveLockRace: concurrent readers that find its locks while it commits all see one consistent state', async () =>
+  test('TestResolveLockRace: readers that find the locks of a committing transaction see all of its writes or none', async () =>
     withTxn(async ({ client, other }) => {
       const txn = await client.beginPipelined(small);
       await fill(txn, 0, 120);
@@ -154,7 +154,7 @@ describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
       expect(await values(client, nameOf(399))).toEqual(['x'.repeat(50)]);
     }));
 
-  test('TestPipelinedRollback: nothing is left of it, flushed or not', async () =>
+  test('TestPipelinedRollback: a rollback discards all writes, flushed or not', async () =>
     withTxn(async ({ setup, client, cluster }) => {
       const txn = await client.beginPipelined(small);
       await fill(txn, 0, 35);
@@ -167,7 +167,7 @@ describe('client-go: integration_tests/pipelined_memdb_test.go', () => {
       expect(client.txn.debugSnapshot()).toMatchObject({ heartbeats: 0, openTransactions: 0 });
     }));
 
-  test('TestPipelinedDMLFailedByPKRollback: a resolver that assumes it dead rolls it back', async () =>
+  test('TestPipelinedDMLFailedByPKRollback: the commit fails after a resolver has rolled the transaction back', async () =>
     withTxn(async ({ setup, client, other, cluster }) => {
       const txn = await client.beginPipelined(small);
       await fill(txn, 0, 20);

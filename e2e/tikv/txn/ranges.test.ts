@@ -74,7 +74,7 @@ describe('client-go: integration_tests/range_task_test.go', () => {
       }
     }));
 
-  test('TestRangeTaskError: the first region that fails stops it, and later regions are untouched', async () =>
+  test('TestRangeTaskError: deleteRange stops at the first region that fails, and later regions are untouched', async () =>
     withTxn(async ({ client, cluster, setup }) => {
       for (const letter of letters.slice(3)) await cluster.splitRegion(encodeBytes(Buffer.from(letter)));
       expect(await client.txn.deleteRange({ start: '', end: '' })).toBe(11);
@@ -130,7 +130,7 @@ describe('garbage collection up to a timestamp', () => {
         await txn.lockKeys([keys[index] ?? '']);
         txn.put(keys[index] ?? '', 'new');
       }
-      // The same holds when a service holds the safe point back: it protects exactly the timestamp that it names.
+      // A service safe point holds the collection back to exactly the timestamp that it names.
       await other.pd.updateServiceGcSafePoint({ serviceId: 'backup', safePoint: at.startTs, ttlSeconds: 600n });
       const { safePoint, locks } = await other.txn.collectGarbage(other.pd, after.startTs);
       expect({ safePoint, locks }).toEqual({ safePoint: at.startTs, locks: 1 });

@@ -86,7 +86,7 @@ describe('close', () => {
     return txn.commit();
   };
 
-  test.each(stages)('while %s has no response: the call fails, and no timer stays', async (method, run) =>
+  test.each(stages)('while %s has no response: the call settles, and no timer stays', async (method, run) =>
     withTxn(async ({ setup, cluster }) => {
       const { client, clock } = await connectCounting(setup);
       const fault = cluster.addFault({ method, on: 'request', action: 'drop' });
@@ -148,7 +148,7 @@ describe('close', () => {
       const { client, clock } = await connectCounting(setup);
       const txn = await client.begin(pessimistic);
       cluster.addFault({ method: 'KvPessimisticLock', on: 'reply', action: 'delay', delayMs: 500, times: 1 });
-      // Background work makes it wait for the grace period.
+      // Background work makes `close()` wait for the grace period.
       cluster.addFault({ method: 'KvCommit', on: 'request', action: 'delay', delayMs: 3000 });
       const other = await client.begin();
       for (const key of ['b', 'c']) other.put(key, '1');
@@ -217,7 +217,7 @@ describe('a large transaction', () => {
       { stores: 1 },
     ));
 
-  test('a failure cancels in-flight requests and rolls back the prewrites', async () =>
+  test('a write conflict on its last key rolls back all its prewrites', async () =>
     withTxn(
       async ({ client, other, setup }) => {
         const txn = await client.begin();

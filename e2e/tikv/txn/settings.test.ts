@@ -52,7 +52,7 @@ describe('client-go: integration_tests/interceptor_test.go', () => {
 describe('client-go: integration_tests/resource_tag_test.go', () => {
   const own = Buffer.from('TEST-TAG-1');
   const byRequest = Buffer.from('TEST-TAG-2');
-  /** Tags every untagged request according to its type. */
+  /** Gives every untagged request the tag `byRequest`. */
   const tagger: RpcInterceptor = {
     name: 'tagger',
     intercept: async (call, next) => {

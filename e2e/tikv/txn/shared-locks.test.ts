@@ -180,7 +180,7 @@ describe('client-go: integration_tests/shared_lock_test.go', () => {
       { txn: { managedLockTtlMs: 3000 } },
     ));
 
-  test('TestPrewriteResolveExpiredSharedLock: it waits for a live holder, and yields to one that began later', async () =>
+  test('TestPrewriteResolveExpiredSharedLock: an optimistic writer waits for a live holder, and yields to one that began later', async () =>
     withTxn(async ({ client, other, setup }) => {
       const early = await other.begin();
       early.put('k', 'early');
@@ -282,7 +282,7 @@ describe('shared locks', () => {
       expect(await values(client, 'a')).toEqual(['1']);
     }));
 
-  test('an exclusive lock stays exclusive, and is not requested again', async () =>
+  test('an exclusive lock stays exclusive when its holder requests a shared lock on the key', async () =>
     withTxn(async ({ client, setup }) => {
       await put(client, { k: 'v' });
       const txn = await client.begin(pessimistic);
@@ -338,7 +338,7 @@ describe('shared locks', () => {
       await txn.rollback();
     }));
 
-  test("two holders of a shared key that request each other's keys deadlock", async () =>
+  test('a holder of a shared lock deadlocks if it requests a key of a transaction that waits for that lock', async () =>
     withTxn(async ({ client, other, setup }) => {
       const first = await sharing(client, 'a');
       const second = await sharing(other, 'b');

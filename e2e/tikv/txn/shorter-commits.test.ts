@@ -202,7 +202,7 @@ describe('async commits', () => {
   test.each([
     ['one phase', inOnePhase, ['a1']],
     ['locks', byLocks, ['a1', 'b1']],
-  ])('by %s: a store that cannot commit by max_commit_ts falls back to two-phase commit', async (_, options, keys) =>
+  ])('commit by %s: a store that cannot meet max_commit_ts falls back to two-phase commit', async (_, options, keys) =>
     withTxn(async (on) => {
       const { client, setup } = on;
       setup.onSend = ({ command, request }) => {
@@ -217,7 +217,7 @@ describe('async commits', () => {
   );
 
   test.each(['commit', 'rollback'] as const)(
-    'after a lost response, a newer lock is waited for until the store can report the outcome (it ends by %s)',
+    'after a prewrite without a response, the retry waits for a newer lock, and the %s of its holder decides the outcome',
     async (how) =>
       withTxn(async ({ setup, cluster, client, other }) => {
         cluster.addFault({ method: 'KvPrewrite', on: 'request', action: 'drop', times: 1 });

@@ -17,7 +17,7 @@ describe('client-go: integration_tests/split_test.go', () => {
       expect(requested).toEqual([['aa', 'ab', 'ac'], ['aa'], ['ab', 'ac']]);
     }));
 
-  test('TestBatchGetUsingAsyncAPI: several regions, a split in progress, a lock and a lost response', async () =>
+  test('TestBatchGetUsingAsyncAPI: a batch get handles several regions, a split, a lock and a lost response', async () =>
     withTxn(async ({ client, other, cluster, setup }) => {
       const read = async (): Promise<(string | undefined)[]> => values(client, 'aa', 'ab', 'ac');
       await put(client, { aa: 'a', ac: 'c' });

@@ -25,7 +25,7 @@ describe('an interceptor that never settles', () => {
       let commits = 0;
       setup.hold = ({ command }) => {
         if (command.name === 'KvCommit') commits += 1;
-        // The primary's commit, and then the others in the background.
+        // Let the primary's commit through, and block the background commits of the secondaries.
         return commits > 1 ? never() : undefined;
       };
       await txn.commit();

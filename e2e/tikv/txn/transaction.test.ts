@@ -39,7 +39,7 @@ describe.each(modes)('%s: calls on a transaction that is not active', (mode) => 
     }
   };
 
-  test('while it commits, after it has, and after a rollback', async () =>
+  test('are rejected while it commits, after its commit, and after a rollback', async () =>
     withTxn(async ({ client, cluster }) => {
       const committed = await client.begin({ mode });
       committed.put('a', '1');
@@ -174,7 +174,7 @@ describe('runTransaction', () => {
     }),
   );
 
-  test('both kinds at once', async () =>
+  test('nothing is lost when optimistic and pessimistic transactions write the same key', async () =>
     withTxn(async ({ client, other }) => {
       await Promise.all(
         Array.from({ length: 20 }, async (_, i) => add(client, i % 2 === 0 ? 'optimistic' : 'pessimistic')),
@@ -343,7 +343,7 @@ describe('querying the outcome later', () => {
       });
     }));
 
-  test('a client that closes during a commit reports what it knows', async () =>
+  test('a commit during which its client closes is atomic, and reports no false outcome', async () =>
     withTxn(async ({ setup, other }) => {
       const closing = await setup.connect('closing');
       const txn = await closing.begin();

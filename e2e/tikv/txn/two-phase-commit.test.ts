@@ -20,7 +20,7 @@ describe('client-go: integration_tests/2pc_test.go', () => {
       expect(setup.locks()).toEqual([]);
     }));
 
-  test('TestPrewriteRollback: a reader does not wait for a transaction that is dead, and reads below it', async () =>
+  test('TestPrewriteRollback: a reader skips the locks of a dead transaction, and reads the previous values', async () =>
     withTxn(async ({ client, other, setup }) => {
       await put(client, { a: 'a0', b: 'b0' });
       const txn = await client.begin();
@@ -368,7 +368,7 @@ describe('lost responses', () => {
 });
 
 describe('regions that change during a commit', () => {
-  test('locks written after a split keep others from resolving them key by key', async () =>
+  test('prewrites that are retried after a split carry the maximum txnSize, so that their locks are not resolved key by key', async () =>
     withTxn(async ({ client, cluster, setup }) => {
       await put(client, { a1: '0', a5: '0', a9: '0' });
       const txn = await client.begin();

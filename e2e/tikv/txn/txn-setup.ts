@@ -14,7 +14,7 @@ export class TxnSetup {
   readonly warnings: string[] = [];
   /** Called before an attempt is sent. */
   onSend: ((call: RpcCall) => void) | undefined;
-  /** Attempts wait for it before they are sent. */
+  /** If this returns a promise, the attempt is sent only after it resolves. */
   hold: ((call: RpcCall) => Promise<void> | undefined) | undefined;
   /** Returns a response in place of the store's. If it returns undefined, the request goes to the store. */
   respond: ((call: RpcCall) => unknown) | undefined;

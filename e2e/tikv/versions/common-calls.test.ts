@@ -112,7 +112,7 @@ describe.each(tikvVersions)('calls that work on every version: TiKV %s', (versio
       }),
   );
 
-  test("readers roll back a crashed client's prewrites", () =>
+  test("readers skip a crashed client's prewrites, and resolveLocks removes them", () =>
     onVersion(version, async ({ setup, client, other }) => {
       await put(client, { a1: 'old', b1: 'old' });
       const dead = await other.begin();

@@ -28,7 +28,7 @@ function take(state: FeedState, maxBytes = Infinity): [string[], bigint] | undef
 }
 
 describe('FeedState', () => {
-  test('delivers up to the lowest part, also if that has no registration', () => {
+  test('delivers up to the lowest resolved timestamp of all parts, including parts without a registration', () => {
     const state = stateOf();
     const left = ready(state, { start: '', end: 'm' });
     state.accept(left, [committed('a', 11, 12, '1'), committed('a', 13, 14, '2')]);

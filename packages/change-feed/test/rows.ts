@@ -34,7 +34,7 @@ export function prewrite(key: string, startTs: number, value?: string, old?: str
   return row(PREWRITE, key, startTs, 0, value, old);
 }
 
-/** The value `''` makes the commit of a long value. */
+/** Pass `''` for a long value, which only the prewrite row carries. */
 export function commit(key: string, startTs: number, commitTs: number, value?: string): Row {
   return row(COMMIT, key, startTs, commitTs, value);
 }

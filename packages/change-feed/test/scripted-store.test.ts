@@ -153,16 +153,20 @@ test('a scan that never ends is requested again', () =>
 test.each([
   [20n, undefined],
   [21n, 'TXN_ABORTED_BY_GC'],
-])('a scan after 20 during which the safe point rises to %d fails with %s', (safePoint, code) =>
-  ScriptedStore.run(async (store, feed) => {
-    store.resolve(20n);
-    store.event({ $case: 'error', error: { notLeader: {} } });
-    await store.registered(2);
-    store.safePoint = safePoint;
-    store.rows(committed('a', 21, 22, 'v'), initialized);
-    store.resolve(30n);
-    expect(await nextKeys(feed).catch((error: unknown) => error)).toMatchObject(code === undefined ? ['a'] : { code });
-  }),
+])(
+  'a scan from timestamp 20 fails only if the safe point passes it meanwhile (safe point: %d, error code: %s)',
+  (safePoint, code) =>
+    ScriptedStore.run(async (store, feed) => {
+      store.resolve(20n);
+      store.event({ $case: 'error', error: { notLeader: {} } });
+      await store.registered(2);
+      store.safePoint = safePoint;
+      store.rows(committed('a', 21, 22, 'v'), initialized);
+      store.resolve(30n);
+      expect(await nextKeys(feed).catch((error: unknown) => error)).toMatchObject(
+        code === undefined ? ['a'] : { code },
+      );
+    }),
 );
 
 test.each<[string, (store: ScriptedStore) => void]>([

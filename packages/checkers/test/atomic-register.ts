@@ -17,7 +17,7 @@ export interface RunOptions {
   readonly processes: number;
   /** Share of attempts without a reply. */
   readonly open?: number;
-  /** Few values make reads ambiguous. Absent: every value is written once. */
+  /** The number of distinct values. Few values make reads ambiguous. By default, every value is written once. */
   readonly values?: number;
   readonly ops?: readonly RegisterOp[];
   readonly key?: string;

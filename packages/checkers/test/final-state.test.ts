@@ -52,7 +52,7 @@ describe('the final state', () => {
       ).toMatchObject({ ok: false, lost: [{ key: 'k', found }] });
   });
 
-  test('names the last acknowledged write, key by key, and counts them', () => {
+  test('names the lost write of each wrong key, and counts keys and acknowledged writes', () => {
     const [first, second] = [put([1, 2], 'a'), put([3, 4], 'b')];
     const keys = new Map([
       ['good', [first, second, put([5, 0], 'c')]],

@@ -98,7 +98,7 @@ describe('the two algorithms', () => {
 });
 
 describe('size', () => {
-  test('a hot key: 20,000 attempts of 64 processes with compare-and-swap and open writes stay near one state per attempt', () => {
+  test('a hot key: 20,000 attempts of 64 processes with compare-and-swap and open writes need under three states per attempt', () => {
     const history = runAtomicRegister({ seed: 7, attempts: 20_000, processes: 64, open: 0.002 });
     const verdict = checkKeyLinearizability(history);
     expect(verdict.result).toBe('ok');
@@ -123,7 +123,7 @@ describe('size', () => {
     });
   });
 
-  test('a single-key check rejects a history with one attempt on another key', () => {
+  test('a single-key check rejects a history with attempts on two keys', () => {
     const mixed = [
       ...attemptsOf(runAtomicRegister({ seed: 1, attempts: 2, processes: 1, key: 'a' })),
       ...attemptsOf(runAtomicRegister({ seed: 1, attempts: 2, processes: 1, key: 'b' })),

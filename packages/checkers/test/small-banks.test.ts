@@ -15,7 +15,7 @@ describe('small banks, transaction by transaction', () => {
     const times = { invoked, completed, invokedTime: invoked, completedTime: completed };
     return { attempt: invoked, id, process: 1, mode: 'optimistic', outcome: 'ok', startTs, commitTs, steps, ...times };
   };
-  /** Accounts `a` and `b` open with 10 each: `t1` moves 3 at 2, `t2` moves 4 at 4. */
+  /** Accounts `a` and `b` open with 10 each: `t1` moves 3 at timestamp 2, and `t2` moves 4 at timestamp 4. */
   const transfers = [
     committed('t1', 1n, 2n, [add('a', -3, 10), add('b', 3, 10)]),
     committed('t2', 3n, 4n, [add('a', -4, 7), add('b', 4, 13)]),
@@ -167,7 +167,7 @@ describe('small banks, transaction by transaction', () => {
     };
     const transfersSeen = { acknowledged: 2, failed: 1, undetermined: 2 };
     const told = { ok: true, transfers: transfersSeen, undeterminedPresent: 1, snapshots: 1, counts: {}, findings: [] };
-    // Its commit time is unknown, so no read can be replayed.
+    // The commit timestamp of `came` is unknown, so no read can be replayed.
     expect(judgeSmall(small)).toEqual({ ...told, compared: 0, replayed: 0 });
     const truth = new Map([['came', { committed: true, commitTs: 8n }]]);
     expect(judgeSmall({ ...small, truth })).toEqual({ ...told, compared: 1, replayed: 7 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { checkListAppend } from '../src/index.js';
 import { smallLists } from './small-lists.js';
 
-test('a third of the histories are valid, and a fifth are invalid', () => {
+test('more than a third of the histories are valid, and more than a fifth are invalid', () => {
   const right = smallLists.filter(({ isRight }) => isRight).length;
   expect(right).toBeGreaterThan(smallLists.length / 3);
   expect(smallLists.length - right).toBeGreaterThan(smallLists.length / 5);
@@ -21,7 +21,7 @@ test('the serializability verdict matches a brute-force search over all serial o
   expect(judged.filter(({ counts }) => counts.G2 !== undefined).length).toBeGreaterThan(10);
 });
 
-test('some invalid histories have a long fork as their only anomaly', () => {
+test('some histories have a long fork, and all of those are invalid', () => {
   const forks = smallLists.filter(
     ({ transactions }) => checkListAppend(transactions).counts['G-nonadjacent'] !== undefined,
   );

@@ -5,8 +5,8 @@ const keys = ['x', 'y'] as const;
 type Key = (typeof keys)[number];
 
 /**
- * Generates a few transactions on two lists. Each reads every list at a separate instant, which may be invalid, and
- * appends in transaction order. The last one reads everything.
+ * Generates a few transactions on two lists. Each read sees its list at a random point of the history, which may
+ * violate snapshot isolation. Appends apply in transaction order. The last transaction reads both final lists.
  */
 function drawn(seed: number): Transaction[] {
   const random = numbers(seed);

@@ -43,7 +43,7 @@ function isExplained({ attempts, impossible }: SmallHistory): boolean {
 const verdictOf = ({ impossible }: SmallHistory): 'ok' | 'violation' => (impossible === undefined ? 'ok' : 'violation');
 
 describe.each(shapes)('%s, against every order of up to seven attempts', (_name, histories) => {
-  test('a fifth of the histories are valid, and a fifth are invalid', () => {
+  test('more than a fifth of the histories are valid, and more than a fifth are invalid', () => {
     const wrong = histories.filter((one) => verdictOf(one) === 'violation').length;
     expect(Math.min(wrong, histories.length - wrong)).toBeGreaterThan(histories.length / 5);
   });

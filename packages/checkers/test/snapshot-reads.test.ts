@@ -169,7 +169,7 @@ describe('snapshot reads', () => {
     expect(checkSnapshotReads(rows, { maxFindings: 1 })).toMatchObject({ violations: 4, findings: [findings[0]] });
   });
 
-  test('initial values, and several writes with one commit timestamp', () => {
+  test('reads are checked against initial values, and against a committed write without a commit timestamp', () => {
     const initial = new Map([['a', '0']]);
     const rows = history([1, 2, [get('a', '0'), scan([['a', '0']])]], [3, 0, [get('a', null)]]);
     expect(checkSnapshotReads(rows, { initial })).toMatchObject({ violations: 1, reads: 3, transactions: 2 });
@@ -177,7 +177,7 @@ describe('snapshot reads', () => {
     expect(checkSnapshotReads(unknown)).toMatchObject({ violations: 1, reads: 3, ambiguous: 1 });
   });
 
-  test('the recorder makes such histories, and is bounded', () => {
+  test('TransactionRecorder produces histories that the checker accepts, and is bounded by maxSteps', () => {
     let now = 0;
     const recorder = new TransactionRecorder({ time: () => now++, maxSteps: 4 });
     const one = recorder.begin('p', [put('a', '1')], { id: 'first', mode: 'pessimistic' });

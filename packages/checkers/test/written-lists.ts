@@ -1,8 +1,8 @@
 import type { Transaction, TransactionStep } from '../src/index.js';
 
 /**
- * One transaction per line: `name [p] [!|?] [@start[-commit]] steps`, `p` pessimistic, `!` failed, `?` undetermined; steps `x+1` (append),
- * `x=1,2` (read), `x=` (read an empty list), `x~1,2` (locking read).
+ * One transaction per line: `name [p] [!|?] [@start[-commit]] steps`. `p` is pessimistic, `!` failed, `?` undetermined.
+ * Steps: `x+1` (append), `x=1,2` (read), `x=` (read an empty list), `x~1,2` (locking read).
  */
 export function written(text: string): Transaction[] {
   return text

@@ -35,7 +35,7 @@ describe('arguments are not modified and share no memory with results', () => {
   test.each(Object.entries(makers))('%s', (_name, make) => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 20 }), (given) => {
-        // Out of Node's pool, as most Buffers are.
+        // Allocated from Node's pool, as most Buffers are.
         const argument = Buffer.from(given);
         const made = make(argument);
         expect([...argument]).toEqual([...given]);

@@ -9,7 +9,7 @@ const bytes = fc.oneof(
   fc.array(fc.constantFrom(0, 1, 254, 255), { maxLength: 20 }).map((a) => Uint8Array.from(a)),
 );
 
-/** Bytes of each group in decimal. */
+/** Pairs of plain bytes and their encoding, in decimal. */
 const vectors: [number[], number[]][] = [
   [[], [0, 0, 0, 0, 0, 0, 0, 0, 247]],
   [[0], [0, 0, 0, 0, 0, 0, 0, 0, 248]],

@@ -61,7 +61,7 @@ describe('raw commands under API v2 (§6.4, §6.5)', () => {
     );
   });
 
-  test('an empty key list is accepted; a key outside the region is a region error', async () => {
+  test('an empty key list is accepted; a key outside the region is a region error, except in RawBatchGet, where its pair has the error', async () => {
     expect(await call(commands.RawBatchGet, {})).toEqual({ regionError: undefined, pairs: [] });
     const halves = await SimCluster.start({ apiVersion: 2 });
     await halves.run(halves.cluster.splitRegion(encodeBytes(v2('m'))));
@@ -147,7 +147,7 @@ describe('raw commands under API v2 (§6.4, §6.5)', () => {
     expect((await call(commands.RawGet, { key: v2('k') })).notFound).toBe(true);
   });
 
-  test('a column family is deprecated', async () => {
+  test('a request that names a column family is rejected as deprecated', async () => {
     const text = 'cf is deprecated in API V2, cf name: default';
     expect((await call(commands.RawPut, { key: v2('k'), cf: 'default' })).error).toBe(text);
     expect((await call(commands.RawGet, { key: v2('k'), cf: 'default' })).error).toBe(text);
@@ -164,7 +164,7 @@ describe('raw commands under API v2 (§6.4, §6.5)', () => {
     ['reverse', 'rb', 'ra', true, ''],
     ['reverse from s', 's', 'ra', true, `(Some("73"), Some("7261"))`],
     ['reverse without a lower bound', 'rb', '', true, `(Some("7262"), None)`],
-  ])('a range %s', async (_title, startKey, endKey, reverse, rejection) => {
+  ])('the key mode check of a raw range: %s', async (_title, startKey, endKey, reverse, rejection) => {
     const bounds = { startKey: utf8(startKey), endKey: utf8(endKey) };
     const { kvs } = await call(commands.RawScan, { ...bounds, limit: 1, reverse });
     const abort = kvs[0]?.error?.abort ?? '';
@@ -257,12 +257,15 @@ describe('region boundaries', () => {
     ['7.1', 'rrxx'],
     ['8.5', 'rrxx'],
     ['main', 'xx'],
-  ] as const)('PD %s splits the default keyspace at the modes "%s"', async (version, modes) => {
-    const cluster = await SimCluster.start({ apiVersion: 2, version });
-    const firstBytes = cluster.cluster.regions().map(({ startKey }) => startKey.subarray(0, 1));
-    expect(Buffer.concat(firstBytes).toString()).toBe(modes);
-    await cluster.close();
-  });
+  ] as const)(
+    'PD %s splits the default keyspace at keys whose first bytes (r for raw, x for txn) are "%s"',
+    async (version, modes) => {
+      const cluster = await SimCluster.start({ apiVersion: 2, version });
+      const firstBytes = cluster.cluster.regions().map(({ startKey }) => startKey.subarray(0, 1));
+      expect(Buffer.concat(firstBytes).toString()).toBe(modes);
+      await cluster.close();
+    },
+  );
 
   test('SplitRegion: raw and transactional keys alike are encoded under v2', async () => {
     for (const isRawKv of [true, false]) {
@@ -297,7 +300,7 @@ describe('region boundaries', () => {
     await cluster.close();
   });
 
-  test('versions of one key stay together', () => {
+  test('boundaryOf strips the timestamp, so that a split keeps the versions of a key together', () => {
     const key = encodeBytes(utf8('some key'));
     expect(boundaryOf(Buffer.concat([key, Buffer.alloc(8, 0xfe)]))).toEqual(Buffer.from(key));
     expect(boundaryOf(key)).toBe(key);

@@ -57,7 +57,7 @@ describe('the command', () => {
     await expect(fetch(`http://${ready.pd[0]}/pd/api/v1/ping`)).rejects.toThrow('fetch failed');
   });
 
-  test('without --admin nothing can be changed from outside, and a taken port is one line on stderr', async () => {
+  test('without --admin the admin API returns 404, and a port in use is reported in one line on stderr', async () => {
     const first = run('--stores', '1');
     await first.started;
     const ready: Ready = JSON.parse(first.out[0] ?? '');

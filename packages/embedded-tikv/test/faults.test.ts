@@ -10,7 +10,7 @@ beforeEach(async () => {
 });
 afterEach(() => sim.close());
 
-/** Whether PD has a leader that knows the region, and the region's leader accepts a write. */
+/** Whether the region of `k` has a leader that accepts a write. */
 async function serves(): Promise<boolean> {
   const { leaderStoreId } = sim.region('k');
   if (leaderStoreId === undefined) return false;

@@ -71,7 +71,7 @@ describe('all stores are almost full', () => {
     expect(await writes.prewrite(AllowedOnAlmostFull)).toBeUndefined();
     expect(await writes.commit()).toBeUndefined();
     expect(await writes.flush(AllowedOnAlmostFull)).toBeUndefined();
-    // The leader rejects only `NotAllowedOnFull`, but full followers pass only `AllowedOnAlmostFull`.
+    // The leader rejects only `NotAllowedOnFull`, but almost full followers accept only `AllowedOnAlmostFull`.
     expect((await writes.prewrite(AllowedOnAlreadyFull))?.diskFull?.storeId).toEqual(followers);
     fill('normal', leader, ...followers);
     expect(await writes.prewrite()).toBeUndefined();
@@ -87,7 +87,7 @@ describe('all stores are almost full', () => {
   });
 });
 
-test('already full stores reject all writes, whatever the request allows, and still serve reads', async () => {
+test('already full stores reject raw writes, splits and prewrites with AllowedOnAlmostFull, and still serve reads', async () => {
   await sim.put('k', 'v');
   fill('alreadyFull', leader, ...followers);
   for (const regionError of [await writes.rawPut(), await writes.prewrite(AllowedOnAlmostFull)]) {
@@ -127,7 +127,7 @@ test("free space on the leader is not enough: the followers' disks are checked t
   expect(await writes.prewrite()).toBeUndefined();
 });
 
-test('PD is notified immediately', async () => {
+test('a change of disk usage appears in the store stats of PD immediately', async () => {
   const stats = async (): Promise<pdpb.StoreStats | undefined> => {
     const channel = sim.network.open(sim.cluster.pdEndpoints[0] ?? '');
     const { path, request, response } = pdMethods.GetStore;

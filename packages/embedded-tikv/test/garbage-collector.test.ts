@@ -90,7 +90,7 @@ describe('old versions', () => {
     for (let i = 0; i < 3; i += 1) await commit('k', at(i));
     await txn.sim.clock.advance(10);
     await prewriteMany(20_000, at());
-    // The second heartbeat is the first that comes more than ten seconds after the versions.
+    // GC starts on the heartbeats to PD, every 10 s. At the second one, the versions are older than the GC lifetime.
     await txn.sim.clock.advance(22_000);
     expect(versions('k')).toBe(1);
   });

@@ -5,8 +5,8 @@ import { StatusCode } from '@tikv-client/transport';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { CallFailed, SimCluster, textOf, utf8 } from './sim-cluster.js';
 
-// Region checks in the order of a real store. The titles name the rows of its table. Every case violates its own row
-// and as many later ones as it can, so that only the order decides the error.
+// Region checks in the order of a real store. The titles name the rows of the table in §7.1. Every case violates its
+// own row and as many later ones as it can, so that only the order decides the error.
 
 let sim: SimCluster;
 beforeAll(async () => {
@@ -238,7 +238,7 @@ describe('reads that start with a seek get a region error for a key outside the 
     expect(await scan('z', true)).toBeUndefined();
   });
 
-  test('KvScanLock, KvGet under RC and RawScan, but a limit of 0 skips the seek', async () => {
+  test('KvScanLock, KvGet under RC and RawScan get key_not_in_region, but RawScan with a limit of 0 skips the seek', async () => {
     const context = halves.context('a');
     const store = context.peer?.storeId ?? 0n;
     const locks = await halves.call(commands.KvScanLock, store, { context, startKey: utf8('z'), maxVersion: 5n });

@@ -68,7 +68,7 @@ describe('raw replica reads', () => {
     expect(regionError?.notLeader?.leader).toBeUndefined();
   });
 
-  test('a partitioned leader serves no replica reads either', async () => {
+  test('replica reads return no stale value while the old leader is partitioned, or from that store after it rejoins', async () => {
     await start();
     await sim.put('a', '1');
     const old = leaderOf('a');

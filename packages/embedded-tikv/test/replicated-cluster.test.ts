@@ -24,7 +24,7 @@ describe('a replicated cluster', () => {
     await sim.close();
   });
 
-  test('hundreds of regions all find new leaders when a store stops, also where a tick does not reach all of them', async () => {
+  test('all regions elect new leaders when a store stops, even if there are more regions than one store tick visits', async () => {
     const sim = await SimCluster.start({ regions: 300 });
     const [store = 0n] = sim.region('a').storeIds;
     await sim.run(sim.cluster.stopStore(store));
@@ -36,7 +36,7 @@ describe('a replicated cluster', () => {
     await sim.close();
   });
 
-  test('a short partition moves no leader, also where a tick does not reach all regions within the election timeout', async () => {
+  test('a short partition moves no leader, even if ticking all regions takes longer than the election timeout', async () => {
     const sim = await SimCluster.start({ regions: 600, electionTimeoutMs: 50 });
     await sim.clock.advance(1000);
     const leaders = () => sim.cluster.regions().map(({ leaderStoreId }) => leaderStoreId);
@@ -116,7 +116,7 @@ describe('a replicated cluster', () => {
     await sim.close();
   });
 
-  test('a split: the original id keeps the right part, version + n, data on both sides on every store', async () => {
+  test('a split at n keys: the rightmost part keeps the region id, the epoch version grows by n, and every store has the data of all parts', async () => {
     const sim = await SimCluster.start();
     for (const key of ['a', 'g', 'm', 't']) await sim.put(key, key);
     const before = sim.region('a');
@@ -190,7 +190,7 @@ describe('a replicated cluster', () => {
     await sim.close();
   });
 
-  test('splitKeys: a region that shrinks below the limit during the delay is not split', async () => {
+  test('splitKeys: a region that shrinks below the limit while its automatic split is delayed is not split', async () => {
     const sim = await SimCluster.start({ splitKeys: 10 });
     const context = sim.context('k', undefined, { regionEpoch: { confVer: 0n, version: 0n } });
     const storeId = context.peer?.storeId ?? 0n;

@@ -23,7 +23,7 @@ const text = (value: unknown): string =>
     typeof one === 'bigint' ? String(one) : one instanceof Uint8Array ? Buffer.from(one).toString('hex') : one,
   );
 
-test('the caller owns the results of inspections, and the keys that it passes to calls', async () => {
+test('overwriting the bytes that regions(), mvcc() and locks() return, or the keys passed to splitRegion(), does not change the cluster', async () => {
   const { cluster } = txn.sim;
   const boundary = utf8('m');
   await txn.sim.run(cluster.splitRegion(boundary));

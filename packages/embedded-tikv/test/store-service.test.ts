@@ -63,7 +63,7 @@ describe('BatchCommands', () => {
     await sim.close();
   });
 
-  test('large responses are sent in frames of 1 MiB, and other requests are served between them', async () => {
+  test('large responses are sent in frames of up to 1 MiB, and other requests are served between them', async () => {
     const sim = await SimCluster.start({ stores: 1 });
     await sim.put('k', 'v'.repeat(300 * 1024));
     await sim.put('small', 'v');
@@ -425,7 +425,7 @@ describe('status port: regions and settings', () => {
     await sim.close();
   });
 
-  test('the settings that have an effect can be changed', async () => {
+  test('POST /config changes the lock wait timeout and the wake-up delay', async () => {
     const { sim, call } = await start();
     const change = {
       'pessimistic-txn.wait-for-lock-timeout': '1h30m',
@@ -510,7 +510,7 @@ describe('createEmbeddedCluster', () => {
     expect(sim.clock.pendingTimers).toBe(0);
   });
 
-  test('over sockets: every command, a restart at the same address, and two independent clusters', async () => {
+  test('over sockets: two clusters get different ids, and a store restarts at the same address', async () => {
     const [one, two] = await Promise.all([createEmbeddedCluster(), createEmbeddedCluster({ enableTtl: true })]);
     expect(one.clusterId).not.toBe(two.clusterId);
     const before = one.stores[0]?.address;

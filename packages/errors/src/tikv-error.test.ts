@@ -6,7 +6,7 @@ import type { FailedAttempt, TikvErrorCode } from './index.js';
 const key = new Uint8Array([1, 0xab]);
 const attempt: FailedAttempt = { kind: 'regionMiss', reason: new Error('region 7 is gone'), time: 0 };
 
-/** One of each class of the tree, with the code and a piece of the message that it must have. */
+/** An instance of each error class, with the name, the code and a piece of the message that it must have. */
 const tree: readonly [errors.TikvError, string, TikvErrorCode, string][] = [
   [new errors.ConfigError('tls.ca', 'is not PEM'), 'ConfigError', 'CONFIG', 'tls.ca: is not PEM'],
   [
@@ -128,7 +128,7 @@ const tree: readonly [errors.TikvError, string, TikvErrorCode, string][] = [
   [new errors.TxnAbortedError('gone'), 'TxnAbortedError', 'KEY_TXN_ABORTED', 'gone'],
 ];
 
-describe('the tree', () => {
+describe('the error class hierarchy', () => {
   test.each(tree.map((row) => [row[1], row] as const))('%s has its name, code and message', (_name, row) => {
     const [error, name, code, message] = row;
     expect(error.name).toBe(name);
@@ -151,7 +151,7 @@ describe('the tree', () => {
     }
   });
 
-  test('every class of the tree is in the table', () => {
+  test('the table of this test has every exported error class', () => {
     const names = Object.entries(errors).filter(([, value]) => typeof value === 'function' && 'codes' in value);
     const abstract = ['KeyError'];
     const aliases = ['AbortError'];
@@ -227,13 +227,13 @@ describe('subclasses in other packages', () => {
     }
   }
 
-  test('take the name of their class and are found by their code', () => {
+  test('take the name of their class, and match instanceof by their code', () => {
     expect(new Coded().name).toBe('Coded');
     expect(new Coded() instanceof Coded).toBe(true);
     expect(Object.keys(new Coded())).toEqual(['code']);
   });
 
-  test('without codes they are found by identity', () => {
+  test('without codes they match instanceof by their prototype chain', () => {
     expect(new Silent() instanceof Silent).toBe(true);
     expect(new Coded() instanceof Silent).toBe(false);
   });

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { ServedCluster } from './cluster/clients.js';
 import { HeldWrites } from '../../etcd-server/test/held-writes.js';
 
-test('leases are renewed, through any member, while the leader applies a write that takes longer than they last', async () => {
+test('leases are renewed, through any member, while the leader applies a write that takes longer than their TTL', async () => {
   const engines = new Map<string, HeldWrites>();
   const served = await ServedCluster.start({ members: 3 }, (member) => {
     const engine = new HeldWrites(createMemoryEngine({ families: engineFamilies }));

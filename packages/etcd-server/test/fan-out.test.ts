@@ -84,7 +84,7 @@ test.for([
   expect(second).toMatchObject([{ watchId: -5n, events: [{ type: 0 }, { type: 1, kv: { modRevision: 5n } }] }]);
 });
 
-test('previous values split the response to a batch between revisions, or into fragments', async () => {
+test('large previous values split the events of a batch into several responses, between revisions or as fragments', async () => {
   const { watch, apply } = await start();
   const keys = ['k1', 'k2', 'k3', 'k4', 'k5'];
   await apply(keys.map((key) => put(key, new Uint8Array(1_100_000))));

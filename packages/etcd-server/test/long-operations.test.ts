@@ -5,7 +5,7 @@ import { ServedStore } from './served-store.js';
 import { newEngine } from './store-driver.js';
 
 const count = 12_000;
-/** The store's largest slice is 5,000 records. */
+/** The most records allowed in one event-loop iteration: the store's largest slice of 5,000, plus a margin. */
 const maxPerTurn = 5_100;
 const all = { key: Buffer.from('k'), rangeEnd: Buffer.from('l') };
 

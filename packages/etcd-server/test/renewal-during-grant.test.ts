@@ -26,7 +26,7 @@ test('a lease can be renewed while the leader is still writing its grant', async
   await served.close();
 });
 
-test('a lease can be renewed while the leader is writing a grant that followed its catch-up', async () => {
+test('a lease can be renewed while the leader is writing its grant, even if linearize() does not wait for that write', async () => {
   const engine = new HeldWrites(createMemoryEngine({ families: engineFamilies }));
   const served = await ServedStore.start({}, engine);
   engine.holds = true;

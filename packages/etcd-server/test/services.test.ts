@@ -135,7 +135,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     await served.call(kvMethods.Put, { key: bytes('e'), value });
   });
 
-  test('a store that members with larger quotas have filled stops all writes (kubernetes-retired/etcdadm#383)', async () => {
+  test('a store that members with larger quotas have filled raises the NOSPACE alarm (kubernetes-retired/etcdadm#383)', async () => {
     await served.close();
     served = await ServedStore.start({ quotaBytes: 40_960 }, engine);
     const putElsewhere = (size: number): Promise<unknown> => {
@@ -154,7 +154,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect((await served.call(maintenanceMethods.Alarm, {})).alarms).toEqual([]);
   });
 
-  test('no events are buffered for a client that does not read, and it gets all of them later', async () => {
+  test('a watch delivers the events of many large writes completely and in order', async () => {
     const watch = served.open(watchMethods.Watch);
     watch.send({ requestUnion: { $case: 'createRequest', createRequest: { key: bytes('k'), startRevision: 1n } } });
     await watch.next();
@@ -220,7 +220,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect(await served.open(watchMethods.Watch).end()).toMatchObject(reason);
   });
 
-  test('a downgrade goes one minor version back, one at a time, until it is cancelled', async () => {
+  test('a downgrade must target the previous minor version, and blocks other downgrades until it is cancelled', async () => {
     const { DowngradeRequest_DowngradeAction: Action } = etcdserverpb;
     const send = (action: etcdserverpb.DowngradeRequest_DowngradeAction, version = '') =>
       served.call(maintenanceMethods.Downgrade, { action, version });
@@ -276,7 +276,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect(text((await served.clock.runUntil(second))?.key)).toBe('lock/48');
   });
 
-  test('a signed token from before a change of users cannot take a lock or win an election', async () => {
+  test('a signed token from before a password change cannot take a lock or win an election', async () => {
     const readable = {
       sign: ({ user, authRevision }: Caller) => Promise.resolve(`${user}/${authRevision}`),
       verify(token: string) {
@@ -335,7 +335,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     const change = { name: 'root', password: 'new' };
     await ahead.call(authMethods.UserChangePassword, change, await login(ahead, 'secret'));
     const { index, chunks } = ahead.store.snapshot();
-    // Read it under its own store's clock, because the other clock would not wait for the disk.
+    // Read the snapshot under the clock of `ahead`, because the clock of `served` would not wait for that disk.
     const parts: Uint8Array[] = [];
     const read = async (): Promise<void> => {
       for await (const chunk of chunks) parts.push(chunk);

@@ -77,7 +77,7 @@ test('watchers that read a long history are indexed once, not for each part of i
   expect(await usesFor(9_000)).toBe(await usesFor(1_000));
 });
 
-test('many watchers of one key read history in parts that bound the events of all together', async () => {
+test('many watchers of one key read history in chunks, with a limit on the total events of a chunk across all watchers', async () => {
   const { hub, watch } = await openHub(2_000);
   const watchers = 1_000;
   const { promise, resolve } = withResolvers();

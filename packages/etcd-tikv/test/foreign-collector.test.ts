@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { everything, World } from './world.js';
 
-test('the store compacts when a collector passes its hold, which PD 8.5 allows', () =>
+test('the store compacts when another garbage collector moves the GC safe point past its hold, which PD 8.5 allows', () =>
   World.run(
     async (world) => {
       const [node, tikv] = [await world.start('a'), await world.tikv()];

@@ -78,22 +78,24 @@ test("a watch whose history cannot be read ends without TiKV's error text", () =
     expect(world.warnings[0]).toMatch(/^b: failed to read from TiKV .*store/);
   }));
 
-test.each(['stopped', 'running'])('history that is collected while the store is %s becomes compacted', (state) =>
-  World.run(async (world) => {
-    const [first, tikv] = [await world.start('a'), await world.tikv()];
-    await first.put('k', 'old');
-    await first.put('k', 'new');
-    if (state === 'stopped') await first.frontEnd.close();
-    await tikv.admin.unprotectHistory('etcd-tikv-default');
-    await collectAll(world, tikv);
-    const node = state === 'stopped' ? await world.start('b') : first;
-    await world.until(() => world.warnings.some((line) => line.includes('compacting to the current one')));
-    await world.clock.sleep(100);
-    const watch = await node.watch({ ...everything, startRevision: 2n });
-    await world.until(() => watch.responses.length > 1);
-    expect(watch.responses[1]).toMatchObject({ canceled: true, compactRevision: 3n });
-    expect(await node.get('k')).toBe('new');
-  }),
+test.each(['stopped', 'running'])(
+  'history that is garbage-collected while the store is %s is reported as compacted',
+  (state) =>
+    World.run(async (world) => {
+      const [first, tikv] = [await world.start('a'), await world.tikv()];
+      await first.put('k', 'old');
+      await first.put('k', 'new');
+      if (state === 'stopped') await first.frontEnd.close();
+      await tikv.admin.unprotectHistory('etcd-tikv-default');
+      await collectAll(world, tikv);
+      const node = state === 'stopped' ? await world.start('b') : first;
+      await world.until(() => world.warnings.some((line) => line.includes('compacting to the current one')));
+      await world.clock.sleep(100);
+      const watch = await node.watch({ ...everything, startRevision: 2n });
+      await world.until(() => watch.responses.length > 1);
+      expect(watch.responses[1]).toMatchObject({ canceled: true, compactRevision: 3n });
+      expect(await node.get('k')).toBe('new');
+    }),
 );
 
 test('a gap in the log ends a watch instead of being skipped', () =>
@@ -154,7 +156,7 @@ test.each([
       if (sortOrder === 0) page.key = bytes(`${text(kvs.at(-1)!.key)}\0`);
       else page.rangeEnd = kvs.at(-1)!.key;
     }
-    // The pages themselves, and on each front end one count and the keys between its pages.
+    // The scans cover the pages themselves and, on each front end, one full count and the keys between its pages.
     expect(scanned).toBeGreaterThan(2000);
     expect(scanned).toBeLessThan(4.1 * 2000);
   }),

@@ -36,7 +36,7 @@ test.each([1500, 2500, 3100, 10_000, 100_000])('an outage of TiKV of %i ms expir
   }),
 );
 
-test.each(['scans', 'PD'])("a user's lease survives while its front end has no %s", (lost) =>
+test.each(['scans', 'PD'])("a user's lease survives while its front end loses access to %s", (lost) =>
   World.run(async (world) => {
     await world.start('sequencer');
     const a = await world.start('a');

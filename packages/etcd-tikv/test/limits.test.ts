@@ -23,7 +23,7 @@ test('the longest key works with a lease, and a longer one is rejected', () =>
     expect(await b.call(kvMethods.Range, { key: bytes('k'), rangeEnd: key })).toMatchObject({ count: 1n });
   }));
 
-test('an oversized command is rejected alone, and has no effect', () =>
+test('an oversized command is rejected and has no effect, while concurrent commands succeed', () =>
   World.run(async (world) => {
     const [a, b] = [await world.start('a', { maxCommandBytes: 100_000 }), await world.start('b')];
     for (const [prefix, count] of [
@@ -47,7 +47,7 @@ test('an oversized command is rejected alone, and has no effect', () =>
     expect(await b.call(kvMethods.Range, { ...everything, countOnly: true })).toMatchObject({ count: 302n });
   }));
 
-test('a range counts each time that a transaction reads it', () =>
+test('a range counts towards maxCommandBytes each time that a transaction reads it', () =>
   World.run(async (world) => {
     const a = await world.start('a', { maxCommandBytes: 100_000 });
     await a.fill('x/', 10, 'v'.repeat(8000));
@@ -57,7 +57,7 @@ test('a range counts each time that a transaction reads it', () =>
     await expect(a.call(kvMethods.Txn, { success: [put, range, range] })).rejects.toThrow('--max-command-bytes');
   }));
 
-test('a row that TiKV cannot store is rejected alone', () =>
+test('a row that TiKV cannot store is rejected, while concurrent puts succeed', () =>
   World.run(async (world) => {
     const a = await world.start('a', { tikv: { pd: world.cluster.pdEndpoints, txn: { maxEntryBytes: 10_000 } } });
     const outcomes = await Promise.allSettled([a.put('a', 'v'), a.put('b', 'v'.repeat(10_000)), a.put('c', 'v')]);
@@ -65,7 +65,7 @@ test('a row that TiKV cannot store is rejected alone', () =>
     expect(await a.call(kvMethods.Range, everything)).toMatchObject({ count: 2n, header: { revision: 3n } });
   }));
 
-test('a lease takes only as many keys as its revocation can delete, and is revoked under a lower limit', () =>
+test('a lease takes only as many keys as its revocation can delete, and can still be revoked after the limit is lowered', () =>
   World.run(async (world) => {
     const a = await world.start('a', { maxCommandBytes: 100 * (512 + 8) });
     await a.call(leaseMethods.LeaseGrant, { ID: 7n, TTL: 100n });

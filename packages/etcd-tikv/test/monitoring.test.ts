@@ -8,7 +8,7 @@ const valueOf = async (metrics: Registry, name: string): Promise<number> =>
 test.each([
   [undefined, Infinity],
   [2 ** 30, 2 ** 30],
-])("etcd's alerts on space and leaders are quiet with a quota of %s", (quotaBytes, reported) =>
+])("the metrics behind etcd's space and leader alerts have healthy values with a quota of %s", (quotaBytes, reported) =>
   World.run(async (world) => {
     const metrics = new Registry();
     await world.start('a', { services: { quotaBytes } }, { metrics });

@@ -20,7 +20,7 @@ test('creating a store is logged once, and mustExist never creates one', () =>
   World.run(async (world) => {
     const tikv = await world.tikv();
     await expect(world.open('a', { mustExist: true })).rejects.toMatchObject({ code: 'missing' });
-    // The check at the start is skipped while a region is unavailable, so the takeover makes it too.
+    // The takeover also checks `mustExist`, because the check at startup is skipped while a region is unavailable.
     const base = { tikv: tikv.txn, layout: new Layout('default', 4096), random: world.random, logger: silentLogger };
     const deps = { ...base, mustExist: true, keyHistory: (key: Uint8Array) => tikv.txn.history(key) };
     await expect(takeOver(deps, undefined, { memberId: 1n, peerUrl: '' })).rejects.toMatchObject({ code: 'missing' });

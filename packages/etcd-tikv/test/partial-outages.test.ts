@@ -69,7 +69,7 @@ describe('the loss of one TiKV store', () => {
       await world.clock.sleep(1000);
       expect(await statuses()).toEqual([503, 503]);
       heal();
-      // No write arrives at a front end that is not ready.
+      // Readiness must recover without a client write, because an unready front end receives none.
       await world.clock.sleep(14_000);
       expect(await statuses()).toEqual([200, 200]);
       await world.clock.sleep(20_000);
@@ -101,7 +101,7 @@ describe('the loss of one TiKV store', () => {
       await world.until(async () => (await statuses()).every((status) => status === 200), 8000);
     }));
 
-  test('leaves the role to the only front end that reaches the store', () =>
+  test('moves the sequencer role to the only front end that reaches the store', () =>
     run(async (world, store) => {
       const [, , c] = await startAll(world, 'abc');
       world.stall((from, to) => (from === 'a' || from === 'b') && to === store);
@@ -158,7 +158,7 @@ describe('a partition between front ends', () => {
     }),
   );
 
-  test('that isolates every front end gives each one turn', () =>
+  test('that isolates every front end makes each of them the sequencer once', () =>
     World.run(async (world) => {
       const nodes = await startAll(world, 'abc');
       partition(world, 'a', 'b', 'c');
@@ -166,7 +166,7 @@ describe('a partition between front ends', () => {
       expect(nodes.filter(({ isSequencer }) => isSequencer).map(({ frontEnd }) => frontEnd.status.term)).toEqual([3n]);
     }));
 
-  test('does not count a front end twice that restarts, and leaves no rows behind', () =>
+  test('does not count a restarted front end twice, and leaves no complaint rows behind', () =>
     World.run(async (world) => {
       const [a, b] = await startAll(world, 'ab');
       const { txn } = await world.tikv();

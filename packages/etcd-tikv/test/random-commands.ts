@@ -2,7 +2,7 @@ import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import type { SeededRandom } from '@tikv-client/runtime';
 import { bytes } from './world.js';
 
-/** Few enough for commands to overlap, with prefixes of each other and the extreme bytes. */
+/** Few enough keys for commands to overlap. Some are prefixes of others, and some contain the bytes 0x00 or 0xff. */
 const keys = ['\0', 'a', 'a\0', 'a/1', 'a/2', 'a/3', 'b', 'b/1', 'c', 'd', 'e', '\xff', '\xff\xff'];
 export const leaseIds = [1n, 2n, 255n, -1n];
 

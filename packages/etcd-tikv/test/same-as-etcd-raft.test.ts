@@ -31,7 +31,7 @@ function randomWrite(make: RandomCommands): Request {
   const [put, txn, deletion, revision] = [make.put(), make.txn(), make.deleteRange(), make.someRevision() - 30n];
   if (kind < 16) return (caller) => caller.call(kvMethods.Put, put);
   if (kind < 30) {
-    // A transaction without a write would not wait for its turn in a batch.
+    // A read-only transaction would bypass the batch. With a nested transaction, it never counts as read-only.
     txn.failure.push({ request: { $case: 'requestTxn', requestTxn: { compare: [], success: [], failure: [] } } });
     return (caller) => caller.call(kvMethods.Txn, txn);
   }
@@ -80,7 +80,7 @@ async function startReference({ clock, network, random }: World): Promise<{ call
   return { caller: new Caller(clock, network.open('raft:2379')), member };
 }
 
-/** Odd seeds split the store into several regions. */
+/** The number of seeds to run. Odd seeds split the store into several regions. */
 const seedCount = process.env['TEST_SOAK'] === '1' ? 8 : 2;
 
 test.each(Array.from({ length: seedCount }, (_, seed) => seed))(

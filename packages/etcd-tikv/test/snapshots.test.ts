@@ -118,7 +118,7 @@ test('an empty store is saved and restored', () =>
     expect([await keysOf(copy), (await copy.put('k', 'v')).header?.revision]).toEqual([[], 2n]);
   }));
 
-test('after a bump, watchers of the lost revisions get compacted, also after another save and restore', () =>
+test('after a revision bump, watches of the skipped revisions are cancelled as compacted, also after another save and restore', () =>
   World.run(async (world) => {
     const { txn } = await world.tikv();
     await restore(world, txn, snapshotOf(['kept', 'v']), { bump: 1000 });

@@ -205,7 +205,7 @@ export class World {
     return client;
   }
 
-  /** Holds the packets that match until the returned function is called. */
+  /** Holds the packets of the matching links, in both directions, until the returned function is called. */
   stall(matches: (from: string, to: string) => boolean): () => void {
     const before = this.policy;
     this.policy = (from, to, size) => (matches(from, to) || matches(to, from) ? 'stall' : before(from, to, size));

@@ -20,7 +20,7 @@ test.each([
   }),
 );
 
-test('a replaced sequencer does not respond to a write without effect from the transaction that it opened ahead', () =>
+test('a replaced sequencer does not acknowledge a delete as a no-op based on a stale transaction that it opened in advance', () =>
   World.run(async (world) => {
     // Its check of the owner never returns, and its timeouts are long, so only the batch can notice the takeover.
     const tikv: NonNullable<EtcdFrontEndSeams['tikv']> = (client) => ({

@@ -197,7 +197,7 @@ describe('a flood of useless frames', () => {
     expect(server.error?.code).toBe(11);
   });
 
-  test('does not include an active peer that pings with every message', () => {
+  test('is not reported for an active peer that pings with every message', () => {
     const [client, server] = [new RawPeer(false), new RawPeer(true)];
     const random = new SeededRandom(1);
     for (let i = 0; i < 20_000; i++) {
@@ -241,7 +241,7 @@ test('a connection that has exhausted its stream IDs accepts no more streams', (
   expect(exchanges.map(({ outcome }) => outcome)).toEqual(['trailers', 'trailers']);
 });
 
-test('a draining server serves the streams opened before the client saw GOAWAY, and reports which it ignores', () => {
+test('a draining server serves the streams opened before the client saw GOAWAY, after which the client can open no more', () => {
   const [client, server] = [new RawPeer(false), new RawPeer(true)];
   const random = new SeededRandom(1);
   const exchanges = [new Exchange(), new Exchange()];

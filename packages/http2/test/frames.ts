@@ -14,7 +14,7 @@ export function uint32(value: number): Buffer {
   return bytes;
 }
 
-/** Fields as HPACK writes them without tables and Huffman code. */
+/** Encodes fields as HPACK literals, without indexing or Huffman coding. */
 export function plainBlock(...fields: readonly (readonly [string, string])[]): Buffer {
   const text = (value: string): Buffer => Buffer.concat([Buffer.from([value.length]), Buffer.from(value, 'latin1')]);
   return Buffer.concat(fields.flatMap(([name, value]) => [Buffer.from([0]), text(name), text(value)]));
@@ -29,7 +29,7 @@ export interface SentFrame {
   readonly payload: Buffer;
 }
 
-/** Whole frames, one after the other. */
+/** Parses a sequence of complete frames. */
 export function framesOf(bytes: Buffer): SentFrame[] {
   const frames: SentFrame[] = [];
   for (let at = 0; at + 9 <= bytes.length;) {

@@ -41,7 +41,7 @@ test.each([undefined, 'gzip'] as const)('calls of all kinds work with the compre
   pair.close();
 });
 
-test('a server that sends GOAWAY returns the calls that it has not processed', () => {
+test('after a GOAWAY, a call that the server has not processed is returned for a transparent retry', () => {
   const pair = new GrpcPair();
   const random = new SeededRandom(1);
   pair.exchange(random);
@@ -49,7 +49,7 @@ test('a server that sends GOAWAY returns the calls that it has not processed', (
   let codes: (StatusCode | undefined)[] = [];
   const call = () => pair.unary('/e.E/Unary', Buffer.alloc(1), (failure) => (codes = [...codes, failure?.code]));
   call();
-  // The request crosses the first GOAWAY and is served; what would begin after it is never sent.
+  // The first request crosses the first GOAWAY and is served. The second call starts later and is not processed.
   pair.exchange(random);
   call();
   pair.exchange(random);
@@ -58,7 +58,7 @@ test('a server that sends GOAWAY returns the calls that it has not processed', (
   pair.close();
 });
 
-test('a connection that breaks returns its unsent calls', () => {
+test('a connection that breaks returns its unsent calls for a transparent retry', () => {
   const pair = new GrpcPair();
   const random = new SeededRandom(1);
   pair.exchange(random);
@@ -79,7 +79,7 @@ test.each(['client', 'server'] as const)('corrupted bytes sent to a %s throw not
 });
 
 test.each([0.2, 1, 59.9, 60, 1234, 4999.98, 100_000_000, 1e13])(
-  'a timeout of %d ms is sent rounded up by at most 5 percent',
+  'a timeout of %d ms is sent rounded up slightly, and capped at eight digits of seconds',
   (ms) => {
     const text = writeTimeout(ms);
     expect(text).toMatch(/^\d{1,8}[mS]$/);

@@ -45,7 +45,7 @@ test.each(['Unary', 'Stream'])('cancelled calls count against the limit while th
   while ((await quick()) !== undefined) await systemClock.sleep(1);
 });
 
-test('clients wait until gRPC is served, and one that disconnects leaks nothing', async () => {
+test('clients wait until gRPC is served, and the server closes the socket of a client that disconnects meanwhile', async () => {
   let open = (): void => {};
   const grpcFrom = new Promise<void>((resolve) => (open = resolve));
   const handlers = { unary: { '/e.E/Unary': (request: Uint8Array) => request } };

@@ -160,7 +160,7 @@ test.each<[string, Handlers]>([
       },
     },
   ],
-])('%s that the client has no window for ends at its deadline', async (_what, handlers) => {
+])('%s is reset at its deadline if the client grants no flow-control window', async (_what, handlers) => {
   const address = await serve(handlers);
   const session = connect(`http://${address}`, { settings: { initialWindowSize: 0 } });
   onTestFinished(() => session.destroy());
@@ -188,7 +188,7 @@ test('each call gets a separate status object', async () => {
   });
   const channel = createHttp2Transport().open(address);
   onTestFinished(() => channel.close());
-  // From the third time on the trailers are equal byte by byte.
+  // From the third call on, the encoded trailers are byte-identical to those of the previous call.
   for (let i = 0; i < 5; i++) {
     const status = await new Promise<Status>((resolve) => {
       channel.stream('/e.E/Say', soon(), { onMessage() {}, onEnd: resolve });

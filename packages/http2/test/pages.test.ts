@@ -53,7 +53,7 @@ test('a non-gRPC request gets the same response as over HTTP/1.1', async () => {
   expect([head.headers[':status'], head.body.length]).toEqual([201, 0]);
 });
 
-test('a body that is too long and a handler that fails', async () => {
+test('a body that is too long gets status 413, and a handler that throws gives status 500', async () => {
   const session = await serve(() => {
     throw new Error('out of order');
   });

@@ -81,7 +81,7 @@ test.each([go, java])('a BDP ping (%s) is acknowledged with the data that reache
   await client.close();
 });
 
-test('the first nine are acknowledged immediately, because a late ack would keep the window of grpc-go small', async () => {
+test('the first nine BDP pings are acknowledged immediately, because a late ack would keep the window of grpc-go small', async () => {
   const client = await connected(0);
   for (let sent = 0; sent < 9; sent += 1) {
     client.send(ping(go));
@@ -92,7 +92,7 @@ test('the first nine are acknowledged immediately, because a late ack would keep
   await client.close();
 });
 
-test('after a long response it is acknowledged immediately, because the window may be too small', async () => {
+test('after a long response a BDP ping is acknowledged immediately, because the window may be too small', async () => {
   const client = await connected();
   await client.call(20);
   client.send(ping(go));
@@ -100,7 +100,7 @@ test('after a long response it is acknowledged immediately, because the window m
   await client.close();
 });
 
-test('all other pings are acknowledged immediately, and in order', async () => {
+test('non-BDP pings are acknowledged immediately, and all acks stay in order', async () => {
   const client = await connected();
   client.send(ping(other));
   expect(await client.call(0)).toEqual([other]);

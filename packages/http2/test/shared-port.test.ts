@@ -9,7 +9,7 @@ test('servers share a port if all set reusePort and Node supports it', async () 
     onTestFinished(() => server.close());
     return server.address;
   };
-  // Elsewhere Node refuses to try.
+  // Set `reusePort` only where it is supported, because Node rejects it on some platforms.
   const address = await listen('127.0.0.1:0', canShare);
   const second = await listen(address, canShare).catch(({ code }: NodeJS.ErrnoException) => code);
   expect(second).toBe(canShare ? address : 'EADDRINUSE');

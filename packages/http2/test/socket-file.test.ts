@@ -16,7 +16,7 @@ const listen = (path: string) => createHttp2Listener().listen({}, { address: `un
 
 test('a server replaces the socket file of one that was killed', async () => {
   const path = join(folder, 'socket');
-  // Closing removes a socket only under its original name, which leaves the same file as a killed process would.
+  // Simulate the socket of a killed process. Closing a server does not remove a socket file that was renamed.
   const killed = createServer().listen(`${path}-`);
   await once(killed, 'listening');
   await rename(`${path}-`, path);

@@ -56,13 +56,16 @@ describe('chains are verified as Go verifies them', () => {
     });
   });
 
-  test.each(chainCases.filter(({ admits }) => admits === 'both'))('the host name counts: $title', async (given) => {
-    const { call } = await listen({ tls: { cert: pemOf(given.chain), key: given.chain[0]!.key } });
-    expect(await call({ ca: pemOf(given.trusted), serverName: 'other.test' })).toMatch(/does not match/);
-  });
+  test.each(chainCases.filter(({ admits }) => admits === 'both'))(
+    'a wrong host name is rejected: $title',
+    async (given) => {
+      const { call } = await listen({ tls: { cert: pemOf(given.chain), key: given.chain[0]!.key } });
+      expect(await call({ ca: pemOf(given.trusted), serverName: 'other.test' })).toMatch(/does not match/);
+    },
+  );
 });
 
-test('the search for another chain accepts no weak signature or key', () => {
+test('findChain accepts no weak signature or key', () => {
   const ca = issue('ca', { extensions: [extensions.ca()] });
   const anchors = [readFacts(new X509Certificate(ca.cert))!];
   const chainOf = (spec: Partial<CertificateSpec>) => {

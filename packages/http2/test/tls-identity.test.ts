@@ -129,7 +129,7 @@ describe('server names', () => {
     expect(await dial(host, chain)).toMatch(/name constraints of the CA "CN=limited" do not permit/);
   });
 
-  test('the constraints of a trust anchor count', async () => {
+  test('the name constraints of a trust anchor are enforced', async () => {
     const anchor = permitting('else.test', {});
     expect(await dial('pd0', common('pd0', anchor).slice(0, 1), anchor.cert)).toMatch(/name constraints/);
   });

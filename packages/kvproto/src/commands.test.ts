@@ -37,7 +37,7 @@ describe('the command table', () => {
     expect(command.regionError).toBe(carriesRegionError);
   });
 
-  test('has the number of every member of both oneofs of BatchCommands', () => {
+  test('has a batch tag for every member of the request and response oneofs of BatchCommands', () => {
     const requests = proto.messages.get('tikvpb.BatchCommandsRequest.Request')!;
     const responses = proto.messages.get('tikvpb.BatchCommandsResponse.Response')!;
     expect(requests.map((field) => field.number)).toEqual(responses.map((field) => field.number));
@@ -52,7 +52,7 @@ describe('the command table', () => {
     expect(numbered.length + 1).toBe(requests.length);
   });
 
-  test('unknown paths and numbers are undefined', () => {
+  test('lookups of unknown paths and batch tags return undefined', () => {
     expect(commandByPath('/tikvpb.Tikv/Raft')).toBeUndefined();
     expect(commandByBatchTag(0)).toBeUndefined();
     expect(commandByBatchTag(27)).toBeUndefined();

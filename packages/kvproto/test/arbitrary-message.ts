@@ -147,7 +147,7 @@ export const hotRequests = {
     useAsyncCommit: flag,
     isTxnFile: flag,
   }),
-  // One without a hand-written codec.
+  // For comparison, a command without a hand-written codec.
   RawBatchDelete: fc.record({ context: maybe(context), keys: fc.array(bytes, { maxLength: 5 }), cf: text }),
 };
 

@@ -73,7 +73,7 @@ describe('generated messages', () => {
     expect(() => metapb.Region.decode(bytes(hex))).toThrow(expect.objectContaining({ name: 'WireError' }));
   });
 
-  test('a lock nested a thousand levels deep is rejected without a stack overflow', () => {
+  test('a lock nested 200 levels deep is rejected by the nesting limit', () => {
     let wire = bytes('');
     const number = 12 * 8 + 2;
     for (let depth = 0; depth < 200; depth++) {

@@ -121,7 +121,7 @@ describe('latches', () => {
     expect(() => new Latches({ slots })).toThrow(RangeError);
   });
 
-  test('no two locks hold a key, none is forgotten, and stale means committed since', () => {
+  test('no two locks hold the same key, every waiter is woken, and a lock is stale only if one of its keys was committed after its startTs', () => {
     const transactions = fc.array(
       fc.record({
         keys: fc.array(fc.constantFrom('a', 'b', 'c', 'd'), { minLength: 1, maxLength: 4 }),

@@ -26,7 +26,7 @@ export class FakePd {
   tsoDelayMs = 0;
   /** Tso requests are swallowed. */
   tsoSilent = false;
-  /** Paths whose next call fails with this. */
+  /** Errors by method name. Every call of the method fails until its entry is removed. */
   readonly failures = new Map<string, StatusError>();
   readonly headerErrors = new Map<string, Partial<pdpb.Error>>();
   /** The service with the lowest safe point. By default it is the calling service. */

@@ -6,7 +6,7 @@ import { createWorld } from './harness.js';
 const { KeyspaceState } = keyspacepb;
 
 describe('loadKeyspace', () => {
-  test('id, state and config; the id of DEFAULT is left out on the wire', async () => {
+  test('returns id, state and config, reads the omitted id of DEFAULT as 0, and returns undefined for an unknown name', async () => {
     const { connect, pd, run } = await createWorld();
     pd.keyspaces.set('shop', {
       keyspace: { $case: 'id', id: 4242 },

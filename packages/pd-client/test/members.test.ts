@@ -59,7 +59,7 @@ describe('connecting', () => {
     },
   );
 
-  test.each(['pd-0:2379', 'http://pd-0:2379, pd-1:2379'])('%j is fine as a text', async (endpoints) => {
+  test.each(['pd-0:2379', 'http://pd-0:2379, pd-1:2379'])('accepts the string %j as endpoints', async (endpoints) => {
     const { connect } = await createWorld();
     const client = await connect({ endpoints });
     expect(client.health).toBe('ready');
@@ -148,7 +148,7 @@ describe('connecting', () => {
     client.close();
   });
 
-  test('an aborted signal cancels it with its reason', async () => {
+  test('an aborted signal rejects createPdClient with its reason', async () => {
     const world = await createWorld();
     const controller = new AbortController();
     world.blackHoles.add('pd-0:2379');

@@ -106,7 +106,7 @@ describe('regions', () => {
 });
 
 describe('stores', () => {
-  test('known, unknown and removed', async () => {
+  test('a known store is returned, and unknown, tombstone and removed stores are not', async () => {
     const { pd, connect, run } = await createWorld();
     const client = await connect();
     pd.stores.set(2n, { id: 2n, state: metapb.StoreState.Tombstone });
@@ -147,7 +147,7 @@ describe('garbage collection', () => {
     pd.leastService = { serviceId: 'backup', safePoint: least };
     pd.failures.set('AdvanceTxnSafePoint', new StatusError(StatusCode.UNIMPLEMENTED, 'unknown method'));
     expect(await run(client.advanceTxnSafePoint(9n))).toEqual(told);
-    // It does not support keyspace-level garbage collection.
+    // Such a PD does not support keyspace-level garbage collection.
     await expect(run(client.advanceTxnSafePoint(9n, 3))).rejects.toMatchObject({ kind: 'unimplemented' });
     client.close();
   });
@@ -197,7 +197,7 @@ test('a lookup that could not be sent does not block later ones', async () => {
   const made = createPdClient({ endpoints: pd.addresses, regionBreaker }, { transport, clock });
   const client = await run(made);
   pd.failures.set('GetRegion', new StatusError(StatusCode.UNAVAILABLE, 'overloaded'));
-  // Channels that have failed are replaced.
+  // A failed channel is replaced, so a later lookup calls `transport.open` again.
   await run(Promise.allSettled(Array.from({ length: 20 }, () => client.getRegion(key('e'), { timeoutMs: 2000 }))));
   isBroken = true;
   await run(client.getRegion(key('e'), { timeoutMs: 20_000 }).catch(() => undefined));

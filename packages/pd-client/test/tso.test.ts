@@ -203,7 +203,7 @@ describe('strictly increasing', () => {
 });
 
 describe('recovery', () => {
-  test('a leader change in the middle is not noticed by callers', async () => {
+  test('a leader change between two calls is not noticed by callers', async () => {
     const { pd, clock, connect, run } = await createWorld();
     const client = await connect();
     const first = await run(client.getTimestamp());
@@ -216,7 +216,7 @@ describe('recovery', () => {
     client.close();
   });
 
-  test('an error in a response header moves the stream to the new leader', async () => {
+  test('a "not leader" error in a response header is retried', async () => {
     const { pd, connect, run } = await createWorld();
     const client = await connect();
     const header = pdpb.ResponseHeader.fromPartial({ clusterId: 7n, error: { type: 1, message: 'is not leader' } });
@@ -240,7 +240,7 @@ describe('recovery', () => {
     const { pd, clock, connect, run } = await createWorld();
     const client = await connect();
     pd.leader = undefined;
-    // A growing backoff would be long by the end of this.
+    // A growing backoff would be long after these 30 s of retries.
     const lost = Promise.allSettled([client.getTimestamp({ timeoutMs: 30_000 })]);
     await clock.advance(31_000);
     await lost;

@@ -236,7 +236,7 @@ describe('reads agree with a linear search', () => {
     ['newer records', 'put', 5n, ['a=a@1', 'b=b@1']],
     ['rollbacks', 'rollback', largest, ['a=a@1', 'b=b@1']],
     ['older records', 'put', largest, ['a=a@99', 'b=b@1']],
-  ])('behind many %s of one key', (_, kind, version, expected) => {
+  ])('a scan skips many %s of one key', (_, kind, version, expected) => {
     const many = Array.from({ length: 90 }, (__, i): Version => ({
       key: 'a',
       kind,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LedgerCluster } from './ledger-cluster.js';
 
-test('a service adds a member with the main entry alone, as the guide describes', async () => {
+test('a learner joins with the result of addMember and is promoted, as the guide describes', async () => {
   const cluster = new LedgerCluster(3, { strictReconfigCheck: true });
   await cluster.start();
   const node = cluster.members[0]!.node!;

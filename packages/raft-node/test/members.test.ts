@@ -61,7 +61,7 @@ test('a member that is added after the log was truncated gets a snapshot that in
   await cluster.close();
 });
 
-test('a member that was down while another one joined follows it as its leader', async () => {
+test('a member that was down while another one joined accepts the new member as its leader', async () => {
   const cluster = new LedgerCluster(3, { snapshotCount: 10, snapshotCatchUpEntries: 1 });
   await cluster.start();
   const [first, , away] = cluster.members;
@@ -231,7 +231,7 @@ test('members of a new cluster have their names before they start, and may still
   await cluster.close();
 });
 
-// etcd-io/etcd#21178, etcd-io/raft#25: the others rely on what it has acknowledged.
+// etcd-io/etcd#21178, etcd-io/raft#25: the other members rely on the entries that a member has acknowledged.
 test('a member that has lost its data cannot rejoin with its old identity', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
@@ -262,7 +262,7 @@ test('the survivor of a lost quorum continues alone with forceNewCluster', async
   await cluster.close();
 });
 
-// etcd-io/etcd#21694: an update of a learner's address made it a voter in the list.
+// etcd-io/etcd#21694: an update of a learner's address made it a voter in the member list.
 test('a learner that moves before it starts stays a learner, and can be promoted', async () => {
   const cluster = new LedgerCluster(1);
   await cluster.start();

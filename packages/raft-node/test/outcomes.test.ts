@@ -68,7 +68,7 @@ test('a disk failure leaves the write in progress undetermined, and rejects late
   await cluster.close();
 });
 
-test('an error without an explicit outcome has the worst one that its code allows', () => {
+test('an error without an explicit outcome is not-applied only if its code guarantees that', () => {
   const codes = ['timeout', 'stopped', 'peer-unreachable', 'too-large', 'timeout-not-proposed'] as const;
   expect(codes.filter((code) => new ReplicationError(code, '').outcome === 'not-applied')).toEqual([
     'too-large',

@@ -17,7 +17,7 @@ async function start(options: Partial<RaftNodeOptions> = {}, seed = 1) {
   return { cluster, leader, followers, changes };
 }
 
-/** It takes 2.5 s at `slow`, which is longer than any election timeout. */
+/** Sending this takes 2.5 s at `slow` bytes per second, which is longer than any election timeout. */
 const large = new Uint8Array(250_000);
 const slow = 100_000;
 

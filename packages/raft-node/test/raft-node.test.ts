@@ -45,7 +45,7 @@ test('three members agree, whichever member receives the writes', async () => {
   await cluster.close();
 });
 
-test('members that have just started elect a leader at once, or after a whole election timeout', async () => {
+test('members that have just started elect a leader early with initialElectionTickAdvance, and otherwise after a whole election timeout', async () => {
   const firstElections = async (initialElectionTickAdvance: boolean): Promise<number[]> => {
     const times: number[] = [];
     for (let seed = 1; seed <= 5; seed += 1) {
@@ -160,7 +160,7 @@ test("writes during a leader's crash and immediate restart go to the next leader
   };
   write();
   await cluster.run(cluster.startMember(old));
-  // The follower still considers it the leader, and has not reconnected yet.
+  // The follower still considers the restarted member its leader, and has not reconnected yet.
   for (let at = 0; at < 20; at += 1) {
     write();
     await cluster.clock.advance(20);
@@ -202,7 +202,7 @@ test('during repeated leadership transfers under load, no write fails, is duplic
   await cluster.close();
 });
 
-// In that case etcd returns Go's context error, from which clients infer that nothing was written.
+// If no leader had the proposal, etcd returns Go's context error, from which clients infer that nothing was written.
 test('a timeout reports whether a leader had the proposal', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
@@ -239,7 +239,7 @@ test('a proposal waits for a leader instead of failing', async () => {
   await cluster.close();
 });
 
-test('the log is truncated after snapshots, and a member behind it gets one and survives a restart', async () => {
+test('a member that is behind the truncated log gets a snapshot, and survives a restart', async () => {
   const cluster = new LedgerCluster(3, { snapshotCount: 20, snapshotCatchUpEntries: 5 });
   await cluster.start();
   const leader = await leaderOf(cluster);

@@ -72,25 +72,28 @@ describe('RawNode', () => {
   it.each([
     { earlySingletonReads: false, indexes: [[], [3n]] },
     { earlySingletonReads: true, indexes: [[2n], []] },
-  ])('as a restarted single voter, serves reads before its first commit: $earlySingletonReads', (given) => {
-    const group = new Group([1n]);
-    group.nodes.get(1n)!.campaign();
-    group.settle();
-    const storage = group.storages.get(1n)!;
-    const { earlySingletonReads } = given;
-    const node = new RawNode({ id: 1n, storage, random: { below: () => 0 }, applied: 2n, earlySingletonReads });
-    node.campaign();
-    const vote = node.ready();
-    storage.setHardState(vote.hardState!);
-    node.advance(vote);
-    expect(node.status().raftState).toBe('StateLeader');
-    node.readIndex(encode('a'));
-    const before = node.ready();
-    storage.append(before.entries);
-    node.advance(before);
-    const after = node.ready();
-    expect([before, after].map(({ readStates }) => readStates.map(({ index }) => index))).toEqual(given.indexes);
-  });
+  ])(
+    'as a restarted single voter, serves reads before its first commit only with earlySingletonReads: $earlySingletonReads',
+    (given) => {
+      const group = new Group([1n]);
+      group.nodes.get(1n)!.campaign();
+      group.settle();
+      const storage = group.storages.get(1n)!;
+      const { earlySingletonReads } = given;
+      const node = new RawNode({ id: 1n, storage, random: { below: () => 0 }, applied: 2n, earlySingletonReads });
+      node.campaign();
+      const vote = node.ready();
+      storage.setHardState(vote.hardState!);
+      node.advance(vote);
+      expect(node.status().raftState).toBe('StateLeader');
+      node.readIndex(encode('a'));
+      const before = node.ready();
+      storage.append(before.entries);
+      node.advance(before);
+      const after = node.ready();
+      expect([before, after].map(({ readStates }) => readStates.map(({ index }) => index))).toEqual(given.indexes);
+    },
+  );
 
   it("replicates a follower's proposal to three members", () => {
     const group = new Group([1n, 2n, 3n]);

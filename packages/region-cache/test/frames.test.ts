@@ -15,7 +15,7 @@ function received(id: bigint, start: string, end: string): RegionInfo {
   return { meta, leader: meta.peers[0], downPeers: [], pendingPeers: [], buckets };
 }
 
-/** The memory behind every array that can be reached. */
+/** The buffers behind every `Uint8Array` that is reachable from `value`. */
 function memoryOf(value: unknown, seen = new Set<unknown>()): Set<ArrayBufferLike> {
   const found = new Set<ArrayBufferLike>();
   const visit = (one: unknown): void => {

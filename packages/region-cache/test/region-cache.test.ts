@@ -76,7 +76,7 @@ describe('coalesced lookups', () => {
     expect(lookups).toEqual(['get k0']);
   });
 
-  test('an old lookup is no longer joined', async () => {
+  test('a miss does not join a lookup that has been pending for 500 ms', async () => {
     const { clock, cache, lookups, world } = setUp();
     world.stuck = 1;
     const key = Buffer.from('k');
@@ -92,7 +92,7 @@ describe('coalesced lookups', () => {
     for (const one of [early, joined]) expect(await clock.runUntil(one)).toBeInstanceOf(DeadlineExceededError);
   });
 
-  test('a lookup elsewhere does not wait', async () => {
+  test('lookups in different unknown ranges run concurrently', async () => {
     const { clock, locate, lookups } = setUp(many());
     await clock.runUntil(locate('h'));
     const start = clock.monotonic();
@@ -101,7 +101,7 @@ describe('coalesced lookups', () => {
     expect(lookups).toHaveLength(3);
   });
 
-  test('a failed lookup fails every waiter, each by its own rules', async () => {
+  test('after a failed lookup, a waiter with a retry callback retries, and one without it fails', async () => {
     const { clock, cache, world } = setUp();
     world.failures = [new Error('pd is away')];
     const key = Buffer.from('k');
@@ -138,7 +138,7 @@ describe('coalesced lookups', () => {
     expect((await clock.runUntil(patient))?.id).toBe(1n);
   });
 
-  test('close fails waiting lookups', async () => {
+  test('a lookup after close fails with ClosedError', async () => {
     const { clock, cache, locate } = setUp();
     cache.close();
     expect(await clock.runUntil(locate('k').catch((error: unknown) => error))).toBeInstanceOf(ClosedError);
@@ -146,7 +146,7 @@ describe('coalesced lookups', () => {
 });
 
 describe('lookups', () => {
-  test('by the key before, by id, over ranges', async () => {
+  test('by end key, by id, and over ranges', async () => {
     const { clock, cache, options, lookups } = setUp(many());
     expect((await clock.runUntil(cache.locateEndKey(Buffer.from('c'), options)))?.start).toBe('b');
     expect((await clock.runUntil(cache.locateEndKey(Buffer.from('cc'), options)))?.start).toBe('c');
@@ -275,7 +275,7 @@ describe('epochs, leaders and buckets', () => {
     expect(cache.tryLocate(Buffer.from('k'))).toMatchObject({ id, version, confVer: confVer + 1n });
   });
 
-  test('a leader that the region does not have invalidates it', () => {
+  test('a leader hint that names an unknown peer invalidates the region', () => {
     const { cache } = setUp();
     const one = region({ id: 1n });
     cache.index.insert(one, 0);

@@ -73,7 +73,7 @@ describe('RegionIndex', () => {
     expect(regions.locate('k', ttlMs + 60_000)).toBeUndefined();
   });
 
-  test('flags make the next access a miss', () => {
+  test('reloadOnAccess and reloadReady make the next access a miss', () => {
     for (const flag of ['reloadOnAccess', 'reloadReady'] as const) {
       const regions = index();
       const one = region({ id: 1n });
@@ -83,7 +83,7 @@ describe('RegionIndex', () => {
     }
   });
 
-  test('the collector drops expired and invalid entries, marks failing stores, and readies delayed reloads', () => {
+  test('the collector drops expired and invalid entries, sets expireAfterTtl on regions of failed stores, and readies delayed reloads', () => {
     const regions = index();
     const stores = new Stores();
     const all = Array.from({ length: 100 }, (_, i) => {

@@ -19,7 +19,7 @@ describe('replicas that are never selected', () => {
     expect([pick(), pick()]).toEqual([0, undefined]);
   });
 
-  test('a follower, where only the leader will do', () => {
+  test('a follower, with leaderOnly', () => {
     const { pick } = setUp({ replicaRead: 'mixed', leaderOnly: true });
     expect([pick(), pick()]).toEqual([0, undefined]);
   });
@@ -71,7 +71,7 @@ describe('forwarded requests', () => {
     expect(selector.proxiesFailed).toBe(true);
   });
 
-  test('the leader itself once it can be reached', () => {
+  test('go directly to the leader once it is reachable', () => {
     const { region: target, selector } = setUp({ forwarding: true });
     target.proxy = target.replicas[1];
     expect(selector.next(0)).toMatchObject({ index: 0, replicaRead: false });
@@ -79,7 +79,7 @@ describe('forwarded requests', () => {
   });
 });
 
-test('if all stores exceed the busy threshold, the leader is used without one', () => {
+test('if all stores exceed the busy threshold, the request goes to the leader without a threshold', () => {
   const { stores, selector } = setUp({ busyThresholdMs: 50 });
   for (const id of [1n, 2n, 3n]) stores.get(id).recordLoad(100, 0);
   expect(selector.next(0)).toMatchObject({ index: 0, replicaRead: false });

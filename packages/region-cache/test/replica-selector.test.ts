@@ -35,7 +35,7 @@ describe('leader strategy', () => {
     expect(new Set([pick(), pick()])).toEqual(new Set([1, 2]));
   });
 
-  test('a leader whose store has failed since is skipped, and the region is marked for a reload', () => {
+  test('a leader whose store has failed since the region was loaded is skipped, and the region is marked for a reload', () => {
     const { stores, region: target, pick } = setUp();
     stores.get(1n).failEpoch += 1;
     expect(pick()).not.toBe(0);
@@ -82,7 +82,7 @@ describe('leader strategy', () => {
     expect([pick(), pick()]).toEqual([0, undefined]);
   });
 
-  test('client-go: internal/locate/replica_selector_test.go > TestPendingBackoff: pending backoffs are due on return to their store, or the largest at the end', () => {
+  test('client-go: internal/locate/replica_selector_test.go > TestPendingBackoff: a pending backoff is due on return to its store, and the largest when no candidate is left', () => {
     const { selector } = setUp();
     const reason = new Error('busy');
     selector.owe(1n, { kind: 'tikvServerBusy', reason });
@@ -102,7 +102,7 @@ describe('leader strategy', () => {
   });
 });
 
-test('client-go: internal/locate/replica_selector_test.go > TestCanFastRetry: unless the leader must be retried anyway', () => {
+test('client-go: internal/locate/replica_selector_test.go > TestCanFastRetry: a retry skips the backoff unless it would go to the leader again', () => {
   const { selector, pick } = setUp({ read: true });
   const fast = Array.from({ length: 11 }, () => {
     const at = pick();
@@ -225,7 +225,7 @@ describe('stale reads', () => {
     expect(busy.selector.next(0)).toMatchObject({ index: 2, staleRead: true });
   });
 
-  test('writes ignore the option', () => {
+  test('writes ignore staleRead', () => {
     const { selector } = setUp({ read: false, staleRead: true });
     expect(selector.next(0)).toEqual({ index: 0, replica: selector.region.replicas[0], replicaRead: false });
   });

@@ -29,7 +29,7 @@ describe('client-go: internal/locate/region_cache_test.go', () => {
     expect([health.reported, health.isTroubled]).toEqual([1, false]);
   });
 
-  test('TestStoreHealthStatus: either score makes it slow', () => {
+  test('TestStoreHealthStatus: a store is slow if its measured or its reported score is high', () => {
     const health = new StoreHealth();
     health.record(1);
     health.record(minute);

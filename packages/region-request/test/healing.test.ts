@@ -39,7 +39,7 @@ describe('while PD lags behind the stores', () => {
     expect(cluster.lookups.length).toBeLessThan(40);
   });
 
-  test('the same applies to the batches of a job', async () => {
+  test('the lookups of sendShards for such a gap also back off', async () => {
     const { cluster, requester, outcome } = setUp();
     cluster.respond = halfTheNews(cluster);
     const job = requester.sendShards({
@@ -72,7 +72,7 @@ describe('while PD lags behind the stores', () => {
 });
 
 describe('a store that has timed out an attempt', () => {
-  test('gets no longer timeout from a read that another replica can serve', async () => {
+  test('does not get a raised timeout for a read that another replica can serve', async () => {
     const { cluster, cache, get, outcome } = setUp();
     await outcome(get('a'));
     cache.stores.get(2n).patience.gaveUp(15_000);

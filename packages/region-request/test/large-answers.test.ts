@@ -59,21 +59,24 @@ test('a single value too large for both connections fails without a third attemp
 test.each([
   ['its own response is too large: it fails', 2, /^.*too large; request less data or raise channel\.maxReceiveBytes/],
   ['another response ended the shared stream: it succeeds', 1, /^read$/],
-])('any other request is tried once more, alone; if %s', async (_name, refusals, outcome) => {
-  const cluster = new ScriptedCluster();
-  const { requester, cache } = cluster.create();
-  cluster.respond = () =>
-    cluster.seen.length > refusals ? { response: {} } : { status: 8, sent: true, message: 'larger than max' };
-  const scan = requester.send(
-    commands.KvScanLock,
-    kvrpcpb.ScanLockRequest.fromPartial({}),
-    { key: Buffer.from('a'), deadline: 60_000 },
-    () => 'read',
-  );
-  expect(await cluster.clock.runUntil(scan.catch((error: Error) => error.message))).toMatch(outcome);
-  expect(cluster.seen).toHaveLength(2);
-  cache.close();
-});
+])(
+  'a request that cannot be split is retried once on the separate connection; if %s',
+  async (_name, refusals, outcome) => {
+    const cluster = new ScriptedCluster();
+    const { requester, cache } = cluster.create();
+    cluster.respond = () =>
+      cluster.seen.length > refusals ? { response: {} } : { status: 8, sent: true, message: 'larger than max' };
+    const scan = requester.send(
+      commands.KvScanLock,
+      kvrpcpb.ScanLockRequest.fromPartial({}),
+      { key: Buffer.from('a'), deadline: 60_000 },
+      () => 'read',
+    );
+    expect(await cluster.clock.runUntil(scan.catch((error: Error) => error.message))).toMatch(outcome);
+    expect(cluster.seen).toHaveLength(2);
+    cache.close();
+  },
+);
 
 function keyOf(index: number): Buffer {
   const key = Buffer.alloc(2);

@@ -54,7 +54,7 @@ describe('a write that must not be applied twice', () => {
     { FlashbackInProgress: {} },
     { FlashbackNotPrepared: {} },
     { message: 'invalid max_ts update' },
-  ])('fails for certain after %j', async (regionError) => {
+  ])('fails with a RegionError, not as undetermined, after %j', async (regionError) => {
     expect(await swap({ regionError })).toMatchObject({ outcome: { name: 'RegionError' }, attempts: 1 });
   });
 

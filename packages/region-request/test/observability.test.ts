@@ -150,7 +150,7 @@ describe('a meter', () => {
   });
 });
 
-test('client-go: internal/locate/region_request3_test.go > TestStaleReadMetrics: hits and misses; states of stores, when they are collected', async () => {
+test('client-go: internal/locate/region_request3_test.go > TestStaleReadMetrics: stale read hits and misses are counted, and gauges report store states on collection', async () => {
   const records: string[] = [];
   const collectors: (() => void)[] = [];
   const cluster = new ScriptedCluster();

@@ -32,7 +32,7 @@ function setUp(splits: readonly string[] = [], options: RegionCacheOptions = {})
 
 const letters = 'bcdefghij'.split('');
 
-describe('client-go: internal/locate/region_cache_test.go, what a region is made of', () => {
+describe('client-go: internal/locate/region_cache_test.go, boundaries, replicas and buckets of a region', () => {
   test('TestSimple, TestReconnect: an invalid region is looked up again, once', async () => {
     const { cluster, cache, locate } = setUp();
     const first = await locate('a');
@@ -44,7 +44,7 @@ describe('client-go: internal/locate/region_cache_test.go, what a region is made
     expect(cluster.lookups).toHaveLength(2);
   });
 
-  test('TestFilterDownPeersOrPeersOnTombstoneOrDroppedStores: they are not replicas', async () => {
+  test('TestFilterDownPeersOrPeersOnTombstoneOrDroppedStores: down peers and peers on removed stores are not replicas', async () => {
     const { cluster, locate, cache } = setUp();
     cluster.addresses.delete(3n);
     cluster.decorate = (info) => ({ ...info, downPeers: info.meta.peers.slice(1, 2) });
@@ -223,7 +223,7 @@ describe('client-go: internal/locate/region_cache_test.go, many regions at once'
     expect(await list('b1', '')).toEqual([2n, 3n, 4n]);
   });
 
-  test('TestBatchScanRegions, TestBatchScanRegionsMerger, TestSplitKeyRanges, TestRangesAreCoveredCheck: whatever is cached', async () => {
+  test('TestBatchScanRegions, TestBatchScanRegionsMerger, TestSplitKeyRanges, TestRangesAreCoveredCheck: batchLocate returns the regions of all ranges, whichever of them are cached', async () => {
     const borders = ['', ...letters, ''];
     const edge = fc.integer({ min: 0, max: letters.length + 1 });
     await fc.assert(
@@ -284,7 +284,7 @@ describe('client-go: internal/locate/region_cache_test.go, many regions at once'
     expect([region.valid, cache.tryLocate(bytes('b'))]).toEqual([true, region]);
   });
 
-  test('TestRefreshCache, TestRefreshCacheConcurrency, TestRegionCacheStartNonEmpty: all regions, from the start on', async () => {
+  test('TestRefreshCache, TestRefreshCacheConcurrency, TestRegionCacheStartNonEmpty: with refreshIntervalMs, all regions are loaded at startup and then periodically', async () => {
     const { cluster, cache, locate } = setUp(letters, { refreshIntervalMs: 5000 });
     await cluster.clock.advance(100);
     expect(cache.index.size).toBe(10);
@@ -393,7 +393,7 @@ describe('client-go: internal/locate/region_cache_test.go, stores', () => {
     expect(await read('a')).toMatch(/ 1$/);
   });
 
-  test('TestSendFailInvalidateRegionsInSameStore: its other regions do not wait for it to fail again', async () => {
+  test('TestSendFailInvalidateRegionsInSameStore: after a store fails for one region, requests to its other regions skip it', async () => {
     const { cluster, locate, read } = setUp(['m']);
     await locate('a');
     await locate('x');

@@ -30,7 +30,7 @@ function setUp(script: Reply[] = [], splits: string[] = []) {
 }
 
 describe('the fast path', () => {
-  test('one lookup, one attempt, and the context of the region', async () => {
+  test('two gets share one region lookup, and each sends the context of the region', async () => {
     const { cluster, get, outcome } = setUp([{ response: { value: Buffer.from('v') } }]);
     expect(await outcome(get())).toBe('v');
     expect(await outcome(get())).toBe('');
@@ -82,7 +82,7 @@ describe('the fast path', () => {
 });
 
 describe('region errors', () => {
-  test('a hint moves the request and the cached leader', async () => {
+  test('a leader hint redirects the request and updates the cached leader', async () => {
     const { cluster, get, outcome, trail } = setUp();
     await outcome(get());
     for (const region of cluster.regions) region.leader = 3n;
@@ -128,7 +128,7 @@ describe('region errors', () => {
     expect(cache.tryLocate(Buffer.from('a'))?.id).toBe(2n);
   });
 
-  test('no leader for five seconds', async () => {
+  test('a call succeeds after its region had no leader for five seconds', async () => {
     const { cluster, get, outcome } = setUp();
     const start = cluster.clock.monotonic();
     cluster.respond = () => (cluster.clock.monotonic() - start < 5000 ? { regionError: { notLeader: {} } } : undefined);
@@ -170,14 +170,14 @@ describe('region errors', () => {
     expect(cluster.seen.at(-1)?.address).toBe('store-1:2');
   });
 
-  test('a region that never serves fails at the deadline, with the reasons', async () => {
+  test('a call that gets only region errors fails at its deadline, and the error lists the attempts', async () => {
     const { cluster, get, outcome } = setUp();
     cluster.respond = () => ({ regionError: { message: 'TiKV is Closing' } });
     const error = await outcome(get());
     expect(error).toBeInstanceOf(DeadlineExceededError);
     expect((error as DeadlineExceededError).attempts.length).toBeGreaterThan(0);
     expect(cluster.clock.monotonic()).toBeLessThanOrEqual(20_001);
-    // Pauses grow: it does not hammer the stores.
+    // The backoff grows, which limits the number of attempts.
     expect(cluster.seen.length).toBeLessThan(400);
   });
 });
@@ -203,7 +203,7 @@ describe('attempts without a response', () => {
     expect(trail()).toEqual(['store-2']);
   });
 
-  test('a silent connection is cut, closed, and the next attempt served within the deadline', async () => {
+  test('an attempt on a silent connection times out, the connection is closed, and the retry succeeds within the deadline', async () => {
     const { cluster, get, outcome } = setUp(['silent']);
     expect(await outcome(get('k', { deadline: 10_000 }))).toBe('');
     expect(cluster.closed).toEqual([{ address: 'store-1:1', version: 3 }]);
@@ -219,7 +219,7 @@ describe('attempts without a response', () => {
     expect(cluster.closed).toEqual([]);
   });
 
-  test('everything silent: the deadline holds', async () => {
+  test('a call fails at its deadline if no store responds', async () => {
     const { cluster, get, outcome } = setUp();
     cluster.respond = () => 'silent';
     const error = await outcome(get('k', { deadline: 3000 }));
@@ -240,7 +240,7 @@ describe('attempts without a response', () => {
     }
   });
 
-  test('errors that no retry can fix', async () => {
+  test('an unimplemented method or a response without a body fails the call', async () => {
     const { get, outcome, cluster } = setUp([{ status: 12, sent: true }]);
     expect(await outcome(get())).toBeInstanceOf(ServerError);
     expect(cluster.seen).toHaveLength(1);
@@ -284,7 +284,7 @@ describe('requests that must not be repeated', () => {
     ['a broken connection', { status: 14, sent: true }],
     ['a reply without body', 'noBody'],
     ['an undetermined result', { regionError: { undeterminedResult: {} } }],
-  ])('%s is undetermined, and nothing is sent again', async (_name, reply) => {
+  ])('after %s, the outcome is undetermined and the request is not sent again', async (_name, reply) => {
     const setup = setUp([reply]);
     const error = await swap(setup);
     expect(error).toBeInstanceOf(UndeterminedError);
@@ -296,14 +296,14 @@ describe('requests that must not be repeated', () => {
     ['an unsent request', { status: 14, sent: false }],
     ['a region error', { regionError: { notLeader: {} } }],
     ['another region error', { regionError: { epochNotMatch: {} } }],
-  ])('%s may be sent again', async (_name, reply) => {
+  ])('after %s, the request is sent again', async (_name, reply) => {
     const setup = setUp([reply, { response: { succeed: true } }]);
     expect(await swap(setup)).toBe(true);
   });
 });
 
 describe('interceptors', () => {
-  test('see every attempt, outermost first, and may replace it', async () => {
+  test('see every attempt, outermost first', async () => {
     const cluster = new ScriptedCluster();
     cluster.script = [{ regionError: { staleCommand: {} } }];
     const calls: string[] = [];

@@ -156,7 +156,7 @@ describe(`${file} > TestReplicaReadAccessPathByMixedAndPreferLeaderCase, TestRep
     expect(await journey.send('preferLeader', 'busy busy busy')).toBe('2r 3r 1 | tikvServerBusy*1 | regroup!');
   });
 
-  test('so are slow followers, which are no alternative to a slow leader', async () => {
+  test('a follower on a store that was busy is skipped, even if the leader was busy too', async () => {
     const journey = new Journey();
     expect(await journey.send('preferLeader', 'busy busy')).toBe('1 2r 3r | served');
     expect(await journey.send('preferLeader', 'busy busy busy')).toBe('3r 1 | tikvServerBusy*1 | regroup!');
@@ -269,7 +269,7 @@ describe(`${file} > TestReplicaReadAvoidSlowStore`, () => {
 });
 
 describe(`${file} > TestTiKVClientReadTimeout`, () => {
-  test('each replica gets the timeout of the caller, and then the default timeout applies', async () => {
+  test('each replica gets the timeout of the caller, and the request is regrouped after all have timed out', async () => {
     const journey = new Journey();
     const { cluster } = journey;
     const replies = [...Array<'silent'>(3).fill('silent')];

@@ -32,7 +32,7 @@ describe('client-go: internal/locate/region_request_test.go', () => {
     expect(await get()).toBe('served');
   });
 
-  test('TestOnSendFailedWithCloseKnownStoreThenUseNewOne, TestOnSendFailedWithCloseKnownStoreThenUseNewOneUsingAsyncAPI: peers on stores that were never seen', async () => {
+  test('TestOnSendFailedWithCloseKnownStoreThenUseNewOne, TestOnSendFailedWithCloseKnownStoreThenUseNewOneUsingAsyncAPI: a call reaches a region that has moved to a new store', async () => {
     const { cluster, get } = setUp();
     await get();
     cluster.addresses.set(4n, 'store-4:1');
@@ -71,7 +71,7 @@ describe('client-go: internal/locate/region_request_test.go', () => {
     expect(cluster.seen.map(({ address }) => address)).toEqual(Array(4).fill('store-1:1'));
   });
 
-  test('TestGetRegionByIDFromCache: an id is known as long as its region is', async () => {
+  test('TestGetRegionByIDFromCache: a lookup by id uses the cache until the region is invalidated', async () => {
     const { cluster, cache, get } = setUp();
     await get();
     const bounds = { deadline: 60_000 };
@@ -117,7 +117,7 @@ describe('client-go: internal/locate/region_request_test.go', () => {
   });
 });
 
-test('client-go: internal/locate/region_cache_test.go > TestShouldNotRetryFlashback: it fails the call', async () => {
+test('client-go: internal/locate/region_cache_test.go > TestShouldNotRetryFlashback: a flashback error fails the call', async () => {
   const journey = new Journey();
   expect(await journey.send('leader', 'flashback')).toBe('1 | flashbackInProgress');
   expect(await journey.send('write', 'notPrepared')).toBe('1 | flashbackNotPrepared');
@@ -135,7 +135,7 @@ describe('client-go: internal/locate/region_request3_test.go', () => {
     expect(await new Journey().send('leader', 'notLeader notLeader notLeader')).toMatch(/regroup!$/);
   });
 
-  test('TestForwarding: through another store, until the leader is back', async () => {
+  test('TestForwarding: requests go through another store until the leader is reachable again', async () => {
     const journey = new Journey({ forwarding: true });
     expect(await journey.send('write', 'silent')).toBe('1 2>1 | tikvRPC*1 | served');
     journey.cluster.liveness.clear();
@@ -152,7 +152,7 @@ describe('client-go: internal/locate/region_request3_test.go', () => {
     expect(outcome).toBe(`${'1 '.repeat(10)}2 | maxTsNotSynced*10 | served`);
   });
 
-  test('TestLoadBasedReplicaRead: the estimated wait decides, for later reads too', async () => {
+  test('TestLoadBasedReplicaRead: reads avoid replicas whose estimated wait exceeds the busy threshold', async () => {
     const journey = new Journey();
     expect(await journey.send('leader busy=5', 'busy10ms busy10ms busy10ms')).toMatch(/^1 2r 3r 1 /);
     const { replicas } = await journey.region();
@@ -182,7 +182,7 @@ describe('client-go: internal/locate/region_request3_test.go', () => {
     },
   );
 
-  test('TestReplicaReadFallbackToLeaderRegionError: the error of the leader applies', async () => {
+  test('TestReplicaReadFallbackToLeaderRegionError: after a fallback to the leader, its region error invalidates the cached region', async () => {
     expect(await new Journey().send('stale at=2', 'notReady otherPeer')).toBe('2s 1 | regroup!');
   });
 
@@ -201,7 +201,7 @@ describe('client-go: internal/locate/region_request3_test.go', () => {
     expect(await sources('stale at=1', 'notReady')).toEqual(['leader_test', 'retry_leader_follower_test']);
   });
 
-  test('TestDoNotTryUnreachableLeader, TestPreferLeader: the leader as long as it can be reached', async () => {
+  test('TestDoNotTryUnreachableLeader, TestPreferLeader: a preferLeader read uses a follower once the leader is unreachable', async () => {
     const journey = new Journey();
     expect(await journey.send('preferLeader')).toBe('1 | served');
     const { replicas } = await journey.region();

@@ -35,7 +35,7 @@ function setUp(splits: string[], keys: string[], over: Partial<ShardJob> = {}) {
 const keys = Array.from({ length: 95 }, (_, i) => `k${String((i * 37) % 95).padStart(2, '0')}`);
 
 describe('sendShards', () => {
-  test('every item once, in batches of one region, of bounded count, within the window', async () => {
+  test('sends every item once, in single-region batches, within maxItems and the concurrency limit', async () => {
     const { batches, run, most } = setUp(['k20', 'k50'], keys);
     expect(await run()).toBeUndefined();
     expect(batches.flatMap((batch) => batch.keys).sort()).toEqual(keys.toSorted());
@@ -128,7 +128,7 @@ describe('sendShards', () => {
     expect(sent).toBe(100);
   });
 
-  test('independent batches continue after a failure, which is thrown after the last', async () => {
+  test('independent batches continue after a failure, which is thrown once all have completed', async () => {
     const setup = setUp(['k20', 'k50'], keys);
     const failure = new Error('no');
     let started = 0;
@@ -165,7 +165,7 @@ describe('sendShards', () => {
     expect(started).toBeLessThanOrEqual(3);
   });
 
-  test("the caller's abort comes back as its reason", async () => {
+  test("the caller's abort rejects the job with the abort reason", async () => {
     const abort = new AbortController();
     const reason = new Error('stop');
     const setup = setUp([], keys);

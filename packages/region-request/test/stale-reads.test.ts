@@ -22,7 +22,7 @@ interface Path {
   /** `2 stale`, `1 leader`, `3 replica`: where each attempt goes and how. */
   readonly path: readonly string[];
   readonly backoffs?: readonly string[];
-  /** The region is looked up again. */
+  /** Whether the read returns `regroup`, so that the caller must locate the region again. */
   readonly handedUp?: boolean;
 }
 
@@ -146,7 +146,7 @@ describe('a stale read at the leader', () => {
     expect((await walk({ label: 1n, replies: [], path: [] })).path).toEqual(['1 leader']);
   });
 
-  test('goes on as a stale read when the leader has stepped down, in the end at that replica too', async () => {
+  test('is retried as a stale read if the leader has stepped down, on every replica including the former leader', async () => {
     const { path, handedUp } = await walk({ label: 1n, replies: [notLeader, busy, busy], path: [] });
     expect(path.toSorted()).toEqual(['1 leader', '1 stale', '2 stale', '3 stale']);
     expect(handedUp).toBe(false);

@@ -18,7 +18,7 @@ function setUp() {
   return { cluster, put };
 }
 
-describe('stores that change places', () => {
+describe('stores that change addresses', () => {
   test('client-go: rawkv/rawkv_test.go TestReplaceAddrWithNewStore', async () => {
     const { cluster, put } = setUp();
     expect(await put()).toBe('store-1:1');
@@ -33,7 +33,7 @@ describe('stores that change places', () => {
   test('client-go: rawkv/rawkv_test.go TestReplaceNewAddrAndOldOfflineImmediately', async () => {
     const { cluster, put } = setUp();
     expect(await put()).toBe('store-1:1');
-    // Store 2 gets a new address, and store 1 with its own goes at the same moment.
+    // Store 2 gets a new address, and store 1 goes offline at the same moment.
     cluster.addresses.set(2n, 'store-2:2');
     cluster.addresses.delete(1n);
     for (const region of cluster.regions) region.leader = 2n;

@@ -14,7 +14,7 @@ const granted = (count: number, overMs = 0): { units: number; overMs: number; is
 });
 
 describe('TokenBucket', () => {
-  test('missing tokens take time to come, and a debt takes longer', () => {
+  test('the wait for tokens follows from the fill rate, and includes any debt', () => {
     const bucket = new TokenBucket(10, 0);
     expect(bucket.waitMs(11, 0)).toBe(Infinity);
     bucket.fill({ tokens: 0, tokensPerMs: 0.1 }, 0);
@@ -108,7 +108,7 @@ describe('GroupAccount', () => {
     expect(report()).toBe(15);
   });
 
-  test('a request far above the average is covered by its own size', () => {
+  test('requests enough tokens for a waiter that needs far more than the average use', () => {
     const account = new GroupAccount(settings, 0);
     account.startRequest(0);
     account.onGrant(granted(0), 0);

@@ -50,7 +50,7 @@ describe('every payload is metered', () => {
   const responseFields = { value, previousValue: value, values: [value], pairs, kvs: pairs, data: value };
   const all = Object.values<AnyCommand>(commands);
 
-  /** A message with the given fields, as far as it has them. */
+  /** Sets each of `fields` that exists in `empty`. Returns the message and the names of the fields that were set. */
   function filled(empty: object, fields: Record<string, unknown>): { message: object; names: string[] } {
     const names = Object.keys(fields).filter((name) => name in empty);
     return { message: { ...empty, ...Object.fromEntries(names.map((name) => [name, fields[name]])) }, names };
@@ -68,7 +68,7 @@ describe('every payload is metered', () => {
   });
 
   const reads = all
-    // Its data is not read from a region.
+    // GetTiFlashSystemTable does not read its data from a region.
     .filter(({ name }) => name !== 'GetTiFlashSystemTable')
     .map((command) => ({ command, ...filled(command.response.decode(new Uint8Array(0)), responseFields) }))
     .filter(({ names }) => names.length > 0);

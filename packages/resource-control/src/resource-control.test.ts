@@ -75,7 +75,7 @@ test('close fails waiting requests, and leaves no timer', async () => {
   expect(clock.pendingTimers).toBe(0);
 });
 
-test('a silent PD causes no rejection below the rate', async () => {
+test('requests within the rate of the group are not rejected while PD is unresponsive', async () => {
   const state = { silent: false };
   const { clock, control, send } = metered(100, async ([request], _client, { timeoutMs }) => {
     if (state.silent) {
@@ -168,7 +168,7 @@ test('the queue is bounded, and a cancelled request frees its place', async () =
   control.close();
 });
 
-test('a late grant for less than what has queued up since throttles nothing', async () => {
+test('no request is rejected when a late grant does not cover the requests that queued up in the meantime', async () => {
   const { clock, control, send } = metered(17, async ([request]) => {
     await clock.sleep(1000);
     return [{ group: 'web', units: request?.units ?? 0, overMs: 0, isLimited: true }];

@@ -118,7 +118,7 @@ describe('responses', () => {
     world.rpc.close();
   });
 
-  test('and requests are counted in bytes, in frames and alone', async () => {
+  test('and requests are counted in bytes, for batched and unary calls', async () => {
     const world = await createWorld();
     const request = commands.RawGet.request.encode(kvrpcpb.RawGetRequest.fromPartial({ key: Buffer.from('key') }));
     const response = commands.RawGet.response.encode(kvrpcpb.RawGetResponse.fromPartial({ value: Buffer.from('key') }));
@@ -138,7 +138,7 @@ describe('responses', () => {
     const traffic = { sent: 0, received: 0 };
     const options = { deadline: world.clock.monotonic() + 30_000 };
     const failures: unknown[] = [];
-    // Frames are written from the back.
+    // A frame is encoded back to front, so the valid request is already encoded when this one fails.
     world.rpc.send(world.store.address, commands.RawGet, { ...request, key: null as never }, options, (error) =>
       failures.push(error),
     );
@@ -265,7 +265,7 @@ describe('a store that reports overload', () => {
     world.rpc.close();
   });
 
-  test('gets them immediately when enough are queued, and when it has recovered', async () => {
+  test('gets requests immediately when batchWaitSize of them are queued, and when it has recovered', async () => {
     const world = await createWorld(options);
     await notify(world, 151n);
     const full = [world.get('a')];
@@ -280,7 +280,7 @@ describe('a store that reports overload', () => {
     world.rpc.close();
   });
 
-  test('gets the next ones after a separate wait', async () => {
+  test('gets a request that follows a full batch after a new, full wait', async () => {
     const world = await createWorld(options);
     await notify(world, 151n);
     world.store.echo = false;
@@ -297,7 +297,7 @@ describe('a store that reports overload', () => {
     world.rpc.close();
   });
 
-  test('gets each immediately unless maxBatchWaitMs is set', async () => {
+  test('gets each request immediately unless maxBatchWaitMs is set', async () => {
     const world = await createWorld({ ...options, maxBatchWaitMs: 0 });
     await notify(world, 10_000n);
     const alone = world.get('a');
@@ -331,7 +331,7 @@ describe('deadlines and signals', () => {
     world.rpc.close();
   });
 
-  test('one that was still queued at its deadline was certainly not sent', async () => {
+  test('a request that is still queued at its deadline fails with sent: false', async () => {
     const world = await createWorld();
     const outcome = world.get('late', { deadline: 0 });
     const other = world.get('other');
@@ -363,7 +363,7 @@ describe('deadlines and signals', () => {
     world.rpc.close();
   });
 
-  test('one very old request costs its neighbours nothing', async () => {
+  test('one very old request does not block later ones, and still gets its response', async () => {
     const world = await createWorld();
     world.store.echo = false;
     const old = world.get('old', { deadline: 1e9 });
@@ -415,7 +415,7 @@ describe('failing over', () => {
     world.rpc.close();
   });
 
-  test('a store that is down fails requests unsent, and serves them after its restart with no help', async () => {
+  test('requests to a store that is down fail with sent: false, and the client reconnects after the store restarts', async () => {
     const world = await createWorld();
     const before = world.get('before');
     await world.clock.settle();
@@ -572,7 +572,7 @@ describe('unary', () => {
 });
 
 describe('a transport that fails to open a channel', () => {
-  test('its error is the outcome, batched, unary and probing', async () => {
+  test('fails batched and unary requests with its error, and makes a probe report unreachable', async () => {
     const clock = new SimulatedClock();
     const refusal = new ConfigError('tls.ca', 'cannot be read');
     const transport = {

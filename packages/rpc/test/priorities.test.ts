@@ -76,7 +76,7 @@ describe('requests that have to wait', () => {
     world.rpc.close();
   });
 
-  test('a cancelled request frees capacity for the next one', async () => {
+  test('a request that reaches its deadline frees capacity for the next one', async () => {
     const world = await createWorld({ maxInFlightPerConnection: 1 });
     world.store.echo = false;
     put(world, 'first', {}, { deadline: world.clock.monotonic() + 100 });

@@ -139,7 +139,7 @@ describe('under random interleavings', () => {
       ),
       { seed: 20260102, numRuns: 60 },
     );
-    // The interleavings must reach both sides to mean anything.
+    // The test is meaningful only if the interleavings produce overload waits, successes and failures.
     expect(requests).toBeGreaterThan(2_000);
     expect(runsWithWaits).toBeGreaterThan(2);
     expect(answered).toBeGreaterThan(requests / 10);

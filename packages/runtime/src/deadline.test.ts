@@ -18,17 +18,20 @@ describe('deadlines', () => {
     expect(resolveCall(clock, { timeoutMs: Infinity }, 70).deadline).toBe(Infinity);
   });
 
-  test.each([0, -1, Number.NaN, '5', null])('the timeout %j is rejected', (timeoutMs) => {
-    const clock = new SimulatedClock();
-    const options = { timeoutMs } as { timeoutMs: number };
-    if (timeoutMs === null) expect(resolveCall(clock, options, 70).deadline).toBe(70);
-    else {
-      expect(() => resolveCall(clock, options, 70)).toThrow(RangeError);
-      expect(() =>
-        resolveCall(clock, options, 70, (field, limit, got) => new Error(`${field} ${limit} ${String(got)}`)),
-      ).toThrow(`timeoutMs a number above 0 ${String(timeoutMs)}`);
-    }
-  });
+  test.each([0, -1, Number.NaN, '5', null])(
+    'the timeout %j is rejected, unless it is null, which selects the default',
+    (timeoutMs) => {
+      const clock = new SimulatedClock();
+      const options = { timeoutMs } as { timeoutMs: number };
+      if (timeoutMs === null) expect(resolveCall(clock, options, 70).deadline).toBe(70);
+      else {
+        expect(() => resolveCall(clock, options, 70)).toThrow(RangeError);
+        expect(() =>
+          resolveCall(clock, options, 70, (field, limit, got) => new Error(`${field} ${limit} ${String(got)}`)),
+        ).toThrow(`timeoutMs a number above 0 ${String(timeoutMs)}`);
+      }
+    },
+  );
 
   test.each([{}, null, 5, new EventTarget()])('the signal %j is rejected', (signal) => {
     const options = { signal } as unknown as { signal: AbortSignal };

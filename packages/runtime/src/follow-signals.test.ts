@@ -30,7 +30,7 @@ describe('a signal that follows others', () => {
     one.abort();
     expect(signal.aborted).toBe(false);
     expect(getEventListeners(one.signal, 'abort')).toEqual([]);
-    // What `AbortSignal.any` would have added: the set of its dependants.
+    // `AbortSignal.any` would have added a set of dependent signals to the source signal.
     expect(
       Reflect.ownKeys(one.signal).filter((name) => !before.includes(name) && /depend/i.test(String(name))),
     ).toEqual([]);

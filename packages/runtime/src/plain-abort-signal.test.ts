@@ -46,7 +46,7 @@ test('property: notifies its listeners as a native signal does', () => {
   );
 });
 
-test('ends a sleep', async () => {
+test('an abort rejects a pending sleep with its reason', async () => {
   const clock = new SimulatedClock();
   const signal = new PlainAbortSignal();
   const sleeping = clock.sleep(1000, signal);

@@ -49,7 +49,7 @@ test("Node still follows a package's symbolic link after a killed owner's lock i
   await symlink('real', join(top, 'link'));
   for (const name of ['a.js', 'b.js', 'c.js']) await writeFile(join(top, 'real', name), '');
   const { resolve } = createRequire(join(top, 'main.js'));
-  // The fault shows only below a folder that Node has already resolved.
+  // The Node 20 bug (see `removeSocket`) occurs only under a directory that Node has already resolved.
   resolve('./real/a.js');
   const child = await owner(top);
   child.kill('SIGKILL');

@@ -58,7 +58,7 @@ describe.each(disks)('the %s disk', (_name, make) => {
     await again.close();
   });
 
-  test('preallocated zeros are visible only if the file is opened before it was closed', async () => {
+  test('preallocated zeros are visible only when a file is reopened without having been closed', async () => {
     const disk = await make();
     const file = await disk.open('log', { durable: true, zerosAhead: 64 });
     let written = '';

@@ -31,13 +31,13 @@ describe('latency', () => {
 });
 
 describe('link faults', () => {
-  test('a calm link delivers everything after a millisecond', () => {
+  test('a link without faults delivers everything after a millisecond', () => {
     const faults = new LinkFaults(new SeededRandom(1));
     for (let i = 0; i < 100; i++) expect(faults.decide('a', 'b')).toEqual({ kind: 'deliver', delayMs: 1 });
     expect(faults.counts()).toEqual({ packets: 100, dropped: 0, broken: 0 });
   });
 
-  test('packets are lost at the drop rate, and a loss either stalls or breaks', () => {
+  test('packets are dropped at the drop rate, and a drop either delays the packet or breaks the connection', () => {
     const faults = new LinkFaults(new SeededRandom(1), { dropRate: 0.1 });
     const late = Array.from({ length: 10_000 }, () => faults.decide('a', 'b')).filter(
       (fate) => fate.kind === 'deliver' && fate.delayMs === 201,

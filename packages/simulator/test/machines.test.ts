@@ -89,7 +89,7 @@ describe('machines', () => {
       expect(() => world.start('server')).toThrow('server is already running');
     }));
 
-  test('a client that dies gets no response, and the server drops its call', () =>
+  test('a client that dies gets no response, and can call again after a restart', () =>
     inWorld(async (world) => {
       await serve(world.start('server'));
       const client = world.start('client');

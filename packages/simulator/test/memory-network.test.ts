@@ -26,7 +26,7 @@ function say({ network, clock }: World, from = 'a', deadlineMs = 60_000): Promis
 }
 
 describe('packets of the memory network', () => {
-  test('latency is paid per packet, and two runs of a seed agree on every one', async () => {
+  test('latency delays every call, and two runs with the same seed have the same hash', async () => {
     const scenario = {
       name: 'latency',
       run: async (world: World) => {
@@ -63,7 +63,7 @@ describe('packets of the memory network', () => {
     expect(result.error).toBeUndefined();
   });
 
-  test('a one-way partition loses replies: the call ends at its deadline', async () => {
+  test('a one-way partition blocks responses, so the call fails', async () => {
     const result = await runSeed(1, {
       name: 'one-way',
       async run(world) {
@@ -76,7 +76,7 @@ describe('packets of the memory network', () => {
     expect(result.error).toBeUndefined();
   });
 
-  test('a loss that breaks ends the call with UNAVAILABLE', async () => {
+  test('a dropped packet that breaks the connection fails the call, and calls succeed after healing', async () => {
     const result = await runSeed(1, {
       name: 'break',
       async run(world) {

@@ -84,7 +84,7 @@ describe('TCP proxy', () => {
     expect(systemClock.monotonic() - begin).toBeGreaterThan(55);
   });
 
-  test('silence accepts and does nothing, and lets the bytes through once it passes again', async () => {
+  test('silence mode accepts a connection, and holds its bytes until the mode is pass again', async () => {
     const { target, received } = await echoServer();
     const proxy = await proxyTo(target);
     await proxy.setMode({ kind: 'silence' });
@@ -142,7 +142,7 @@ describe('TCP proxy', () => {
     socket.write('COMMIT');
     await closed;
     expect([heard, received()]).toEqual(['', 'BEGINUPDATECOMMIT'.length]);
-    // Later connections are not affected, and neither are pending ones once the fault is cancelled.
+    // The fault does not affect a later connection, and cancelling a fault clears it from the open connections.
     const later = dial(proxy.address);
     expect(await echoed(later, 'COMMIT')).toBe('COMMIT');
     keep();
@@ -162,7 +162,7 @@ describe('TCP proxy', () => {
     expect(await echoed(dial(proxy.address), 'moved')).toBe('moved');
   });
 
-  test('an invalid address is rejected by name', async () => {
+  test('an invalid address is rejected, and the error names it', async () => {
     await expect(createTcpProxy({ target: 'x', listen: 'nowhere' })).rejects.toThrow('host:port, got nowhere');
   });
 });

@@ -80,7 +80,7 @@ test('recorded schema names are mapped to those of the current run', async () =>
   });
 });
 
-test('a response that waited for another session waits again, and appears in lockWaits', async () => {
+test('a statement that waited for another session also waits on replay, and appears in lockWaits', async () => {
   const server = new ScriptedServer((statement) => (statement === 'wants' ? released : undefined));
   let release = (): void => {};
   const released = new Promise<void>((resolve) => {
@@ -105,7 +105,7 @@ test('a response that waited for another session waits again, and appears in loc
   expect(order).toEqual(['COMMIT', 'wants']);
 });
 
-test('a wait that timed out lasts until lockWaits has reported it', async () => {
+test('on replay, a wait that timed out lasts until lockWaits has reported it', async () => {
   const late = new SqlError({ errno: 1205, sqlState: 'HY000', serverMessage: 'Lock wait timeout', statement: 'wants' });
   const server = new ScriptedServer(async () => {
     await observed;

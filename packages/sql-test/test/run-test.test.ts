@@ -50,7 +50,7 @@ test('a failed assertion stops the test, and reports the values and the step', a
   });
 });
 
-test('a rejection passes only with the expected error number or class', async () => {
+test('expect.refused passes for an expected error number or class, and fails if the statement succeeds', async () => {
   const server = new ScriptedServer((statement) => (statement === 'bad' ? sqlError(1062) : undefined));
   const result = await run(
     async (t) => {

@@ -14,7 +14,7 @@ import * as harness from '../src/index.js';
 const exported: Readonly<Record<string, unknown>> = harness;
 
 test.each(Object.entries({ sqlSchedule, sqlSession, sqlTest, suites, importMock, workflow, workloads }))(
-  'the harness re-exports the very objects of %s',
+  'the harness re-exports every export of %s as the same object',
   (_, entry) => {
     expect(Object.keys(entry)).not.toEqual([]);
     expect(Object.entries(entry).filter(([name, value]) => exported[name] !== value)).toEqual([]);

@@ -207,7 +207,7 @@ describe('plugins in Python', () => {
     expect(await run(file)).toMatchObject([{ outcome: 'passed', assertions: 2 }]);
   });
 
-  test('they replay from a recording, and fail on a statement that it lacks', async () => {
+  test('handlers run on a recording, and fail on a statement that it lacks', async () => {
     const file = join(import.meta.dirname, 'plugins/transfers.py');
     // Recorded with `python transfers.py --target … --record …` in the file's directory. Session names contain the path
     // as it was given.

@@ -218,7 +218,7 @@ describe('the demo', () => {
     expect(result.workloads[0]?.invariants[1]?.detail).toMatch(/a random \d+ of 100 keys \(\d+ of \d+ attempts\)/);
   });
 
-  test('an interruption returns the results so far', async () => {
+  test('a run that is interrupted before it starts returns an empty result, not a failure', async () => {
     const abort = new AbortController();
     abort.abort(new Error('interrupted'));
     const { result } = await run({}, 'none', abort.signal);
@@ -311,7 +311,7 @@ describe('transactions in the demo', () => {
     ...bankBugs.map(([bug, names]) => [bug, names, true] as const),
     ['drops an acknowledged commit', ['every acknowledged'], false] as const,
     ['runs a commit of unknown outcome again', ['every acknowledged'], false] as const,
-  ])('the bank detects a store that %s: %j, with ground truth: %s', async (bug, names, truth) => {
+  ])('the bank workload detects a store that %s: %j, with ground truth: %s', async (bug, names, truth) => {
     const { result } = await run({ ...small, workloads: ['bank'] }, 'none', undefined, bug, truth);
     expect(result.ok).toBe(false);
     const broken = result.workloads[0]?.invariants.filter((invariant) => invariant.result === 'violated') ?? [];
@@ -385,7 +385,7 @@ describe('transactions in the demo', () => {
 });
 
 describe('on a real cluster', () => {
-  test('stays below a random prefix, injects nothing, and leaves nothing behind', async () => {
+  test('the demo uses only keys with a random prefix, injects no faults, and leaves nothing behind', async () => {
     const clock = new SimulatedClock();
     const store = new MemoryTarget();
     const theirs = ['', 'harness-tikv-client', 'harness-tikv-client/', 'harness-tikv-client0', 't\u0001', '\u00ff'];

@@ -13,7 +13,7 @@ test('module lookups still follow symbolic links after a pipe has been read', ()
   writeFileSync(target, '');
   symlinkSync(target, join(folder, 'link.js'));
   const require = createRequire(target);
-  // Node takes the faulty path only for a folder that it has already looked up.
+  // The Node bug that this test guards against affects only a folder that Node has already looked up.
   require.resolve(target);
   execFileSync('mkfifo', [pipe]);
   const writer = spawn('sh', ['-c', 'printf text > "$0"', pipe]);

@@ -57,7 +57,7 @@ test.each([
   [Buffer.from('\ufeffa\nb\ud800c', 'utf16le'), 'f: line 2, column 2: invalid UTF-16'],
   [Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0]), 'f: line 1, column 1: UTF-32 is not supported'],
   [Buffer.concat([Buffer.from('first line\n'), Buffer.from('b\n', 'utf16le')]), 'f: line 2, column 2: a NUL character'],
-])('rejects other bytes with line and cause: %#', (bytes, message) => {
+])('rejects bytes that are not valid text, and reports the position and the cause: %#', (bytes, message) => {
   expect(() => decodeText(bytes, 'f')).toThrow(message);
 });
 

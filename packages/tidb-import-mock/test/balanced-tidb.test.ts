@@ -15,8 +15,8 @@ import { ServerError } from '../src/server-error.js';
 const version = '5.7.25-TiDB-v6.5.0';
 
 /**
- * A mock of two TiDB 6.5 nodes behind a round-robin load balancer. Connection ids have 64 bits, and the low 32 bits, which
- * the handshake carries, repeat between the nodes. Views without the CLUSTER_ prefix cover one node.
+ * A mock of two TiDB 6.5 nodes behind a round-robin load balancer. Connection ids have 64 bits, and the low 32 bits,
+ * which the handshake carries, repeat between the nodes. Views without the CLUSTER_ prefix cover one node.
  */
 class BalancedTidb {
   #connections = 0n;
@@ -107,7 +107,7 @@ test('a wait across nodes is found, and KILL gets the whole 64-bit id', async ()
   }
 });
 
-test('DDL waits only if a transaction blocks its job, however long it has run', async () => {
+test('DDL is reported as waiting only if a transaction blocks its job, however long the DDL has run', async () => {
   await using server = await openBalancedTidb();
   await using s = await openSessions(server, ['A', 'B', 'C']);
   await s.A.query('BEGIN');

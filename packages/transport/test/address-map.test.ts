@@ -85,7 +85,7 @@ describe('MappedTransport', () => {
     expect(await say('local:1')).toBe('connection refused');
   });
 
-  test('a function that fails fails the calls of that channel, and is called again for the next', async () => {
+  test('if the mapping function fails, the calls of that channel fail, and the next channel calls it again', async () => {
     const results: (() => unknown)[] = [
       () => {
         throw new Error('no forward yet');

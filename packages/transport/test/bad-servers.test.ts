@@ -204,7 +204,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       expect(tookMs).toBeLessThan(3000);
     });
 
-    test('GOAWAY in the middle of a call: it finishes there, the next goes to a new connection', async () => {
+    test('after GOAWAY, a call in flight finishes on the old connection, and the next call uses a new one', async () => {
       const sessions: ServerHttp2Session[] = [];
       const goingAway = signalled();
       const mayAnswer = signalled();
@@ -326,7 +326,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       }
     });
 
-    test('a value that is not PEM is rejected by name when it is read, at either end', async () => {
+    test('client and server reject a value that is not PEM, and the error names the option', async () => {
       const { ca, server } = certificates;
       const der = Buffer.from(ca.replace(/-----.*?-----|\s/g, ''), 'base64');
       const encodings = [der, der.toString('base64'), Buffer.from(`\ufeff${ca}`, 'utf16le'), '', 'no pem'];

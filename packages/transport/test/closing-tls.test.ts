@@ -43,7 +43,7 @@ test('a client that has sent nothing does not delay a closing server', async () 
   const closing = await createGrpcListener().listen({}, { address: '127.0.0.1:0', tls: certificates.server });
   const client = connectPlain(portOf(closing), '127.0.0.1');
   await once(client, 'connect');
-  // A later connection being served shows that it has been accepted.
+  // Once a later connection is served, the server must have accepted the silent one.
   const later = connect({ port: portOf(closing), host: '127.0.0.1', rejectUnauthorized: false });
   await once(later, 'secureConnect');
   later.destroy();

@@ -100,7 +100,7 @@ describe('endpoints', () => {
     expect(kept.state).toBe('closed');
   });
 
-  test('an address that is only called by name is not used for other calls until it is a member', () => {
+  test('an address that is only passed to channel() is not used for other calls until it is a member', () => {
     const { endpoints } = setUp(['a:1']);
     const guest = endpoints.channel('elsewhere:1');
     expect(endpoints.channel('elsewhere:1')).toBe(guest);
@@ -180,6 +180,6 @@ test.each([
   ['https://[::1]:2379', '[::1]:2379'],
   ['unix:///run/etcd.sock', 'unix:/run/etcd.sock'],
   ['unixs://etcd.sock:1', 'unix:etcd.sock:1'],
-])('%s is at %s', (endpoint, address) => {
+])('the endpoint %s has the address %s', (endpoint, address) => {
   expect(parseEndpoint(endpoint, 'endpoint')).toBe(address);
 });

@@ -51,7 +51,7 @@ test.each(implementations)('%s pings a connection while calls run, and never wit
   expect((await callUnary(idle, '/x/Call', new Uint8Array(0), within(systemClock, 5000))).failure).toBeUndefined();
   let ended: unknown;
   busy.stream('/x/Open', { deadline: Infinity }, { ...nothing, onEnd: (status) => void (ended = status) });
-  // A connection attempt that was repeated leaves an extra session, so the busy one is the last and not always the second.
+  // A repeated connection attempt leaves an extra session, so the busy session is the last, not always the second.
   const pinged = async (count: number): Promise<void> => {
     const isReached = (): boolean => open.length > 0 && (pings.at(-1) ?? 0) >= count;
     while (!isReached()) {
@@ -60,7 +60,7 @@ test.each(implementations)('%s pings a connection while calls run, and never wit
     }
   };
   await pinged(1);
-  // The one call may have lasted long enough for a ping.
+  // The only call of the idle channel may have lasted long enough for a ping.
   const before = pings.slice(0, -1);
   expect(before).not.toEqual([]);
   await pinged(5);

@@ -89,7 +89,7 @@ describe.each<GrpcImplementation>(['http2', 'grpc-js'])('certificates are renewe
   });
 });
 
-describe.each<GrpcImplementation>(['http2', 'grpc-js'])('what a %s port with TLS looks at', (implementation) => {
+describe.each<GrpcImplementation>(['http2', 'grpc-js'])('the TLS options of a %s server', (implementation) => {
   const serve = async (tls: ServerTls, logger?: Logger): Promise<string> => {
     const handlers = {
       unary: { [path]: (request: Uint8Array) => request },
@@ -181,7 +181,7 @@ describe.each<GrpcImplementation>(['http2', 'grpc-js'])('what a %s port with TLS
     expect(await call(secure)).toBeDefined();
   });
 
-  test('a channel can check its server too, or skip verification', async () => {
+  test('a channel can reject a server with checkServer, or skip verification', async () => {
     const { ca, server } = await makeCertificates();
     const address = await serve(server);
     const checkServer: ChannelTls['checkServer'] = ({ subject }) => new Error(`not ${subject}`);

@@ -38,7 +38,7 @@ test.each<SecureVersion>(['TLSv1.2', 'TLSv1.3'])(
       return answer.split('\r\n', 1)[0];
     };
     expect([await ask(), await ask()]).toEqual(['HTTP/1.1 200 OK', 'HTTP/1.1 200 OK']);
-    // Any of them may have been revoked since.
+    // checkClient gets the whole chain again, because any certificate in it may have been revoked meanwhile.
     expect(chains[1]).toEqual(['CN=a client', 'CN=test authority']);
     await vi.waitUntil(() => systemClock.now() > expires + 500, { timeout: 10_000 });
     expect(await ask()).toBe('');

@@ -44,7 +44,7 @@ const optionsOf = (way: string) => {
   return { host, port, ca: certificates.ca, servername: 'localhost' };
 };
 
-test.each(['plain', 'secure'])('a connection is handed over with all bytes received so far: %s', async (way) => {
+test.each(['plain', 'secure'])('an upgraded connection is handed over to the handler: %s', async (way) => {
   const asked = (way === 'plain' ? ask : askSecurely)({
     ...optionsOf(way),
     path: '/echo',

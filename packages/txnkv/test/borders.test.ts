@@ -10,7 +10,8 @@ import { PercolatorModel } from './percolator-model.js';
 import type { Answer, Seen } from './scripted-stores.js';
 import { ScriptedStores, text, utf8 } from './scripted-stores.js';
 
-/** Each boundary is tested one below, at, and one above its value. */
+// Each boundary is tested one below, at, and one above its value.
+
 let made: ScriptedStores | undefined;
 afterEach(async () => {
   await made?.background.close();
@@ -45,7 +46,7 @@ describe('ranges of keys', () => {
     ['b', 'b\0', false],
     ['b', '', false],
     ['', '', false],
-  ])('from %j to %j', (start, end, isEmpty) => {
+  ])('whether the range from %j to %j is empty', (start, end, isEmpty) => {
     expect(isEmptyBounds({ start: utf8(start), end: utf8(end) })).toBe(isEmpty);
   });
 
@@ -62,7 +63,7 @@ describe('ranges of keys', () => {
     ['m', '', undefined],
     ['', 'z', 'z'],
     ['', '', undefined],
-  ])('to %j, after a region up to %j', (end, endKey, next) => {
+  ])('the next cursor of a scan that ends at %j, after a region that ends at %j', (end, endKey, next) => {
     expect(text(afterRegion(utf8(end), { endKey: utf8(endKey) }))).toBe(next);
     expect(text(earlierEnd(utf8(end), utf8(endKey)))).toBe(next ?? end);
   });
@@ -74,7 +75,7 @@ describe('ranges of keys', () => {
     ['m', 'l', undefined],
     ['', 'a', 'a'],
     ['', '', undefined],
-  ])('down to %j, below a region from %j', (start, startKey, next) => {
+  ])('the next cursor of a reverse scan down to %j, after a region that starts at %j', (start, startKey, next) => {
     expect(text(belowRegion(utf8(start), { startKey: utf8(startKey) }))).toBe(next);
     expect(text(laterStart(utf8(start), utf8(startKey)))).toBe(next ?? start);
   });
@@ -92,7 +93,7 @@ describe('timestamps of snapshots', () => {
     expect(await open(next() + 1n)).toBe('FUTURE_TIMESTAMP');
   });
 
-  test('the safe point itself can be read at', async () => {
+  test('a snapshot can be opened at the safe point, but not below it', async () => {
     const { on } = client();
     on.safePoint = 1000n;
     const open = async (timestamp: bigint): Promise<unknown> =>
@@ -102,7 +103,7 @@ describe('timestamps of snapshots', () => {
 });
 
 describe('timestamps of commits', () => {
-  test('are above the one that is waited for, not at it', async () => {
+  test('are strictly greater than waitUntilTs', async () => {
     for (const [more, asked] of [
       [-1n, 1],
       [0n, 2],
@@ -120,7 +121,7 @@ describe('timestamps of commits', () => {
     }
   });
 
-  test('a min_commit_ts up to an hour ahead may come from a reader, and a later one is an error', async () => {
+  test('a min_commit_ts an hour ahead fails with COMMIT_TS_LAG, and a later one with INVALID_ARGUMENT', async () => {
     const hour = composeTimestamp(3_600_000, 0);
     const commit = async (ahead: bigint): Promise<unknown> => {
       const { on, client: txns } = client(({ command, request }) => {
@@ -133,7 +134,7 @@ describe('timestamps of commits', () => {
       txn.put('a', '1');
       return codeOf(on.run(txn.commit()));
     };
-    // The commit does not wait for an hour either, and reports the lag.
+    // A reader may push min_commit_ts up to an hour ahead. The commit does not wait that long, and reports the lag.
     expect(await commit(hour)).toBe('COMMIT_TS_LAG');
     expect(await commit(hour + 1n)).toBe('INVALID_ARGUMENT');
   });

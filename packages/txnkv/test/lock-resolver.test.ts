@@ -114,7 +114,7 @@ describe('writers', () => {
     expect(await statuses([call(), call(), call()])).toEqual(['rejected', 'fulfilled', 'fulfilled']);
     expect(passes).toBe(2);
     const slow = call();
-    // The transaction is known by now: a request takes one millisecond.
+    // The status is cached by now, so the call waits only for the shared pass, which takes one millisecond.
     await expect(on.run(call({ deadline: on.clock.monotonic() + 0.5 }))).rejects.toThrow(DeadlineExceededError);
     await on.run(slow);
     expect(passes).toBe(3);
@@ -133,7 +133,7 @@ describe('writers', () => {
     expect(on.commands().at(-1)).toBe('KvResolveLock');
   });
 
-  test('client-go: integration_tests/lock_test.go TestCheckTxnStatusNoWait: an absent primary of a young lock is waited for, of an old one rolled back', async () => {
+  test('client-go: integration_tests/lock_test.go TestCheckTxnStatusNoWait: an absent primary is waited for while the lock is live, and rolled back once it has expired', async () => {
     const young = stores(({ rollbackIfNotExist }, times) =>
       times < 4 || rollbackIfNotExist ? { error: { txnNotFound: {} } } : { lockTtl: 3000n },
     );
@@ -314,7 +314,7 @@ describe('async commit', () => {
     expect(requests(on, 'KvResolveLock')).toMatchObject([{ commitVersion: 20n, keys: [utf8('b')] }]);
   });
 
-  test('a young one is waited for', async () => {
+  test('an unexpired lock is waited for, and its secondaries are not checked', async () => {
     const on = stores(({ lockTs }) => primary(lockTs));
     const lock = lockInfo({ at: 'a', of: 'p', lockVersion: on.now(), useAsyncCommit: true });
     expect((await write(on, [lock])).ttlMs).toBeGreaterThan(2000);
@@ -351,7 +351,7 @@ describe('async commit', () => {
 });
 
 describe('readers', () => {
-  test('client-go: integration_tests/lock_test.go TestResolveLocksForRead: learn what to ignore and what to read, and leave the clean-up to the background', async () => {
+  test('client-go: integration_tests/lock_test.go TestResolveLocksForRead: learn which locks to ignore and which to read as committed, and leave the clean-up to the background', async () => {
     const outcomes: Record<string, object> = {
       '1': { commitVersion: 50n },
       '2': { commitVersion: 51n },

@@ -2,7 +2,7 @@ import type { kvrpcpb } from '@tikv-client/kvproto';
 import type { Answer, Seen } from './scripted-stores.js';
 import { text, utf8 } from './scripted-stores.js';
 
-/** A lock: the status of its transaction, and the key's value before and after it. */
+/** A lock, and the write that it protects. */
 export interface ModelLock {
   readonly info: kvrpcpb.LockInfo;
   /** The value that the transaction writes, or `undefined` for a delete. */

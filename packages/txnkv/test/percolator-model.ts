@@ -139,7 +139,7 @@ export class PercolatorModel {
   }
 
   #unlock({ startVersion, forUpdateTs, keys }: kvrpcpb.PessimisticRollbackRequest): Answer {
-    // No keys: all that the transaction has locked.
+    // An empty key list means every key that the transaction has locked.
     for (const key of keys.length === 0 ? [...this.locks.keys()] : keys.map(name)) {
       const lock = this.locks.get(key);
       const isMeant = lock?.startTs === startVersion && lock.isPessimistic && lock.forUpdateTs <= forUpdateTs;

@@ -59,7 +59,7 @@ export class ScriptedStores {
   readonly background = new BackgroundWork(100, silentLogger);
   serve: (seen: Seen) => Answer;
   regions: Region[];
-  /** Physical time that the oracle adds to that of the clock, ms. */
+  /** How many timestamps have been requested from the oracle. */
   timestamps = 0;
   safePoint: bigint | undefined = 0n;
   readonly components: ReadComponents;

@@ -116,7 +116,7 @@ describe('get', () => {
     await expect(on.run(new Snapshot(on.components, 1n).get('a'))).rejects.toMatchObject({ code: 'KEY_TXN_ABORTED' });
   });
 
-  test('client-go: integration_tests/snapshot_test.go TestPointGetSkipTxnLock: the newest value waits for the first lock met, not for later ones', async () => {
+  test('client-go: integration_tests/snapshot_test.go TestPointGetSkipTxnLock: a read of the latest value resolves the first lock that it meets, and bypasses later ones', async () => {
     const first = lockInfo({ at: 'a', of: 'p', lockVersion: 7n });
     const second = lockInfo({ at: 'a', of: 'p', lockVersion: 8n });
     const gets: Answer[] = [{ error: { locked: first } }, { error: { locked: second } }, { value: utf8('v') }];
@@ -269,7 +269,7 @@ describe('scans', () => {
     expect(shown(await on.run(new Snapshot(on.components, 100n).scan({})))).toBe('a=1');
   });
 
-  test('leaving the loop cancels the page ahead', async () => {
+  test('leaving the loop cancels the prefetch of the next page', async () => {
     const { on } = model(words, [], { scanPagePairs: 1 });
     const first = async (): Promise<string | undefined> => {
       for await (const pair of new Snapshot(on.components, 100n).scanIterator({})) return text(pair.key);
@@ -360,7 +360,7 @@ describe('client-go: txnkv/transaction/batch_getter_test.go', () => {
 });
 
 describe('options', () => {
-  test('client-go: integration_tests/store_test.go TestRequestPriority, snapshot_test.go TestRCRead: they are sent in the context', async () => {
+  test('client-go: integration_tests/store_test.go TestRequestPriority, snapshot_test.go TestRCRead: snapshot options are sent in the request context', async () => {
     const { on } = model('a=1');
     const snapshot = new Snapshot(on.components, 100n, {
       isolation: 'RC',

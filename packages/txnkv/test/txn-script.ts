@@ -30,7 +30,7 @@ export class TxnScript {
   #client: TxnClient;
   /** The events of the lifecycle hooks since the last command. */
   readonly #background: string[] = [];
-  /** Requests that were printed. */
+  /** How many requests have been printed. */
   #printed = 0;
 
   constructor() {

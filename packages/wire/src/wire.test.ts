@@ -252,7 +252,7 @@ describe('limits', () => {
   });
 });
 
-test('numberFields reads the leading numbers and skips other fields', () => {
+test('numberFields returns the varints of the first n fields, and 0 for a field that is absent or not a varint', () => {
   const message = written((writer) => {
     writer.uint32(10).bytes(Buffer.from('passed over'));
     writer.uint32(16).uint64(7n);

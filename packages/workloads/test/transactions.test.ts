@@ -8,7 +8,7 @@ import type { TxnBug } from '../src/testing/memory-txn-target.js';
 
 const keys = ['a', 'b', 'c', 'd'];
 
-/** Runs four concurrent clients on a store with a seeded bug, and returns the names of the invariants that did not hold. */
+/** Runs four concurrent clients on a store with a seeded bug. Returns the names of invariants that did not hold. */
 async function violations(workload: TransactionWorkload, bug: TxnBug): Promise<string[]> {
   const clock = new SimulatedClock();
   const random = new SeededRandom(1);

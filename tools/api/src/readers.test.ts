@@ -59,7 +59,7 @@ test('flags are read from each program, with deprecated values', async () => {
   );
 });
 
-test('routes are read from each server, and a word that is not served is no route', async () => {
+test('routes are read from each server, and a path that is not served is not listed', async () => {
   const lines = linesOf(await routeRows());
   expect(lines).toEqual(
     expect.arrayContaining([

@@ -72,7 +72,7 @@ describe('docstrings', () => {
     );
   });
 
-  it('names each export without one, where it is declared', () => {
+  it('that are missing are reported with the name and location of the export', () => {
     expect(docstrings.undocumented(['sample'])).toEqual([expect.stringMatching(/options\.ts:18 bare$/)]);
   });
 

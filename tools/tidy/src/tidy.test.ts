@@ -196,7 +196,7 @@ describe('layering', () => {
     ]);
   });
 
-  test('a dependency that the table forbids, where it is declared and where it is imported', () => {
+  test('a dependency that the table forbids is reported where it is declared and where it is imported', () => {
     const found = findings({
       ...sound,
       'packages/codec/package.json': manifest('@tikv-client/codec', {
@@ -211,7 +211,7 @@ describe('layering', () => {
     ]);
   });
 
-  test('client and server never meet, in tests neither', () => {
+  test('a client package may not import a server package, even in tests', () => {
     const found = findings({
       ...sound,
       'packages/pd-client/package.json': manifest('@tikv-client/pd-client', {
@@ -342,7 +342,7 @@ describe('bans in sources', () => {
     ['a type', 'export const encode = (date: Date, timer: ReturnType<typeof setTimeout>) => [date, timer];'],
     ['an own clock', 'export const encode = (clock: { now(): number }) => clock.now();'],
     ['the word any', 'export const encode = { any: 1, some: Promise.any };'],
-  ])('%s are no findings', (_what, text) => {
+  ])('not reported: %s', (_what, text) => {
     expect(findings({ ...sound, [codecFile]: `${text}\n` })).toEqual([]);
   });
 });
@@ -394,7 +394,7 @@ describe('bans in tests', () => {
     ],
     ['a type test', '// @ts-expect-error wrong on purpose\nencode(1);'],
     ['skip of something else', 'const list = { skip: 1, only: 2 };\nencode() + list.skip + list.only;'],
-  ])('%s is no finding', (_what, body) => {
+  ])('%s is not reported', (_what, body) => {
     expect(findings({ ...sound, [codecTest]: withTest(body) })).toEqual([]);
   });
 });
@@ -414,7 +414,7 @@ describe('places where the ban does not hold', () => {
   });
 
   test.each(['packages/runtime/src/other.ts', 'packages/pd-client/src/client.ts', 'packages/pd-client/src/main.ts'])(
-    'but not %s',
+    'the ban does hold in %s',
     (file) => {
       expect(findings({ ...sound, [file]: text })).toHaveLength(5);
     },
@@ -422,7 +422,7 @@ describe('places where the ban does not hold', () => {
 });
 
 describe('cycles', () => {
-  test('files in a loop are reported once, with the way around', () => {
+  test('a cycle of files is reported once, with its path', () => {
     const found = findings({
       ...sound,
       'packages/codec/src/a.ts': "import './b.js';\n",
@@ -451,7 +451,7 @@ describe('cycles', () => {
     );
   });
 
-  test('a graph without a loop has none, and two loops are two', () => {
+  test('cyclesOf finds no cycle in an acyclic graph, and both cycles in a graph with two', () => {
     expect(
       cyclesOf(
         new Map([
@@ -495,7 +495,7 @@ describe('floors', () => {
     'packages/runtime/src/wheel/wheel.test.ts': "import '../call/send.js';\n",
   };
 
-  test('arrows that point down are no findings, nor are those of tests', () => {
+  test('imports from a lower level are not reported, nor are imports in tests', () => {
     expect(findings(floors)).toEqual([]);
   });
 
@@ -537,7 +537,7 @@ describe('floors', () => {
     expect(findings({ ...floors, [file]: text }).join('\n')).toContain(finding);
   });
 
-  test('what the imports allow is suggested, and a loop is named', () => {
+  test('suggestFloors derives the levels from the imports, or names a cycle', () => {
     const suggest = (more: Readonly<Record<string, string>>): string => {
       const files = Object.entries({ ...clean, ...floors, ...more });
       const repository = repositoryOf(
@@ -575,7 +575,7 @@ describe('a package that is loaded by name', () => {
     expect(findings({ ...loading, [file]: 'export const open = (name: string) => import(name);\n' })).toEqual([]);
   });
 
-  test('is neither imported at once nor depended upon', () => {
+  test('may not be imported statically or listed in dependencies', () => {
     const imported = findings({ ...loading, [file]: "import '@tikv-client/engine-rocksdb';\n" });
     expect(imported.join('\n')).toContain('engine-rocksdb is an optional peer of etcd-raft, loaded by `await import`');
     const manifestOf = manifest('@tikv-client/etcd-raft', { dependencies: peer });
@@ -603,7 +603,7 @@ describe('structure', () => {
   ]);
 });
 
-test('sections of the list of what TiKV does are cited only if they are there', () => {
+test('a citation of a section that tikv-rules.md does not have is reported', () => {
   const list = '# Rules\n\n## 4. Ends\n\n### 4.1 Commit\n\n## 9. Points\n\n1. One.\n2. Two.\n';
   const cited = (line: string) =>
     findings({
@@ -637,7 +637,7 @@ describe('text', () => {
   ]);
 
   test.each(['a/work/b', 'https://example.com/home/x', 'https://www.npmjs.com/package/x', '~/work/x', '$HOME/work/x'])(
-    '%s is no finding',
+    '%s is not reported',
     (text) => {
       expect(findings({ ...sound, 'docs/x.md': text })).toEqual([]);
     },

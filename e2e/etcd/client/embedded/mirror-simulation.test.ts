@@ -109,7 +109,8 @@ class Simulation {
     };
     return [
       disconnect,
-      // Each member in turn, which includes the leader and the mirror's member. The mirror catches up before the partition ends.
+      // Isolate each member in turn, which includes the leader and the mirror's member. The mirror catches up before
+      // the partition ends.
       async () => {
         for (const endpoint of this.#cluster.endpoints) {
           this.#isolated = endpoint.split(':')[0];
@@ -126,10 +127,10 @@ class Simulation {
       },
       restore({ bump: 1_000 }, 1),
       restore({ newClusterId: true }, 6),
-      // The same cluster ID: once behind the mirror's revision, and once past it.
+      // Restores that keep the cluster ID. The store ends up behind the mirror's revision, and then past it.
       restore({}, 0),
       restore({}, 6),
-      // The same, right after the mirror has read its listing.
+      // A restore that keeps the cluster ID, right after the mirror has read its listing.
       async (backup) => {
         await disconnect();
         await new Promise<void>((resolve) => {

@@ -118,7 +118,7 @@ test('a write without a response does not delay later calls, and fails before it
   expect(etcd.clock.monotonic() - startedAt).toBeLessThan(9_000);
 });
 
-test('a member that was only addressed by name gets no other calls', async () => {
+test('a member that was only given as the endpoint option of one call gets no other calls', async () => {
   const [own, , other] = etcd.cluster.endpoints as [string, string, string];
   const narrow = etcd.client({ endpoints: own }, 'narrow');
   await run(narrow.maintenance.status({ endpoint: other }));

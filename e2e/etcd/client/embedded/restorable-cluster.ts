@@ -51,7 +51,7 @@ export class RestorableCluster {
     return { chunks, revision };
   }
 
-  /** `bump` also marks the new revision as compacted. */
+  /** Restores all members from a backup. `bump` raises the revision, and marks the new revision as compacted. */
   async restore(backup: Backup, how: { readonly bump?: number; readonly newClusterId?: boolean }): Promise<void> {
     await this.stop();
     if (how.newClusterId === true) this.#token += '+';

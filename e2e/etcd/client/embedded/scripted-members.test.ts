@@ -103,7 +103,7 @@ describe.each([StatusCode.UNAVAILABLE, StatusCode.FAILED_PRECONDITION])(
         },
       }));
 
-    test('costs no write', async () => {
+    test('does not fail a write if there is another endpoint', async () => {
       const { client, run } = await withLearner(2);
       expect((await run(client.put('a', 'b'))).revision).toBe(2n);
     });
@@ -172,7 +172,7 @@ describe('a cluster that is replaced by another one', () => {
     ['clusterChanged', { header: { clusterId: 2n, revision: 50n }, isProxied: true }],
     ['futureRevision', { header: { clusterId: 2n, revision: 3n } }],
     ['compacted', { header: { clusterId: 2n, revision: 50n }, compacted: 50n }],
-  ])('ends a watch with %s, before any of its events', async (kind, restored) => {
+  ])('fails a watch with %s, before any event of the new cluster is delivered', async (kind, restored) => {
     const { client, run, reconnect, state } = await replaceable();
     const watch = await run(client.watch('a'));
     expect(watch.clusterId).toBe(1n);
@@ -198,13 +198,16 @@ describe('a cluster that is replaced by another one', () => {
     expect((await run(watch.next())).value?.revision).toBe(50n);
   });
 
-  test.each([undefined, 0n])('is known to a proxied watch from its first event, given the id %s', async (clusterId) => {
-    const { client, run, state } = await replaceable();
-    state.isProxied = true;
-    const watch = await run(client.watch('a', { from: 4n, clusterId }));
-    await run(watch.next());
-    expect(watch.clusterId).toBe(1n);
-  });
+  test.each([undefined, 0n])(
+    'can be detected by a proxied watch, which takes the cluster id from its first event if clusterId is %s',
+    async (clusterId) => {
+      const { client, run, state } = await replaceable();
+      state.isProxied = true;
+      const watch = await run(client.watch('a', { from: 4n, clusterId }));
+      await run(watch.next());
+      expect(watch.clusterId).toBe(1n);
+    },
+  );
 
   test('is detected for a thousand watches with a few reads', async () => {
     const { client, run, reconnect, state } = await replaceable();
@@ -216,7 +219,7 @@ describe('a cluster that is replaced by another one', () => {
     expect(state.reads).toBeLessThan(10);
   });
 
-  test('loses a lease, even if it still has one with that id', async () => {
+  test('makes a lease count as lost, even if the new cluster has a lease with the same id', async () => {
     const { client, clock, run, state } = await replaceable();
     const lease = await run(client.leases.grant(30));
     await run(clock.sleep(45_000));

@@ -9,7 +9,7 @@ test.each(['notLeader', 'epochNotMatch', 'regionNotFound', 'serverIsBusy', 'cong
   },
 );
 
-test('an error of a newer store is retried', () => {
+test('an unknown error, as from a newer store, is retried', () => {
   expect(errorVerdict(cdcpb.Error.fromPartial({}), 'store:1')).toBe('regionNotFound');
 });
 

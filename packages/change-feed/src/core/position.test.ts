@@ -44,7 +44,7 @@ describe('a position', () => {
     }
   });
 
-  test('of a newer format is rejected by name', () => {
+  test('of a newer format is rejected as written by a newer release', () => {
     expect(() => positions.read('after', 'tikv2.x')).toThrow('a newer release wrote it');
   });
 });

@@ -61,7 +61,7 @@ describe('recorder', () => {
     ]);
   });
 
-  test('a mark places an attempt where its scan was sent', () => {
+  test('an attempt that is given a mark counts as invoked at that mark', () => {
     const { recorder } = recorderAt();
     const mark = recorder.mark();
     recorder.invoke('a', 'put', 'k', { value: '1' }).ok();

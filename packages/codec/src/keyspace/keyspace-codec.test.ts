@@ -23,7 +23,7 @@ const bytes = (...values: (number | string)[]): Uint8Array =>
     ...values.map((value) => (typeof value === 'number' ? Uint8Array.of(value) : new TextEncoder().encode(value))),
   );
 
-/** Keyspace 4242 and its neighbours, in the order of the keys. */
+/** Keys in and around keyspace 4242. */
 const previous = bytes(r, 0, 16, 145);
 const before = bytes(r, 0, 0, 1);
 const prefix = bytes(r, 0, 16, 146);

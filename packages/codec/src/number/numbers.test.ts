@@ -56,7 +56,7 @@ describe.each(codings)('%s', (_name, encode, decode, values, order) => {
     );
   });
 
-  test(`orders: ${order}`, () => {
+  test(`sort order of the encoded bytes: ${order}`, () => {
     fc.assert(
       fc.property(values, values, (a, b) => {
         const compared = Buffer.compare(encode(a), encode(b));

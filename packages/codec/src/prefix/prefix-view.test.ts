@@ -13,7 +13,7 @@ interface Pair {
   readonly value: Uint8Array;
 }
 
-/** Pairs in a list, read as a store reads them. */
+/** A `PairSource` that is backed by a list of pairs. */
 function sourceOf(pairs: readonly Pair[]): PairSource<object> {
   const sorted = pairs.toSorted((a, b) => Buffer.compare(a.key, b.key));
   type Range = Parameters<PairSource<object>['scan']>[0];
@@ -141,13 +141,13 @@ describe('how a view reads', () => {
     [{ start: '2', after: '0' }, 'scanIterator', {}, ['2', '3', '4']],
     [{ end: '2', after: '4', reverse: true }, 'reverseScanIterator', {}, ['1', '0']],
     [{ reverse: true }, 'reverseScanIterator', {}, ['4', '3', '2', '1', '0']],
-  ])('entries by %j come from %s', async (options, name, passed, keys) => {
+  ])('a scan with the options %j calls %s on the source', async (options, name, passed, keys) => {
     const { view, calls } = watched();
     expect((await view.scan(options)).map(({ key }) => key)).toEqual(keys);
     expect(calls).toEqual([[name, passed]]);
   });
 
-  test('a scan with a prefix option is directed to a nested view', async () => {
+  test('a scan with a prefix option is rejected, and the error suggests view.prefix()', async () => {
     await expect(watched().view.scan({ prefix: 'a' } as never)).rejects.toThrow('call view.prefix()');
   });
 
@@ -178,13 +178,13 @@ describe('how a view reads', () => {
     expect([await view.count({ after: '#2' }), await view.count({ start: '#1', end: '#4' })]).toEqual([2, 3]);
   });
 
-  test('the caller owns the bytes of its range', () => {
+  test('overwriting the bytes of view.range does not change the view', () => {
     const { view } = watched();
     view.range.start.fill(0);
     expect(view.range).toEqual({ start: bytes('p/'), end: bytes('p0') });
   });
 
-  test('an invalid argument is rejected by name', async () => {
+  test('an invalid argument is rejected with an error that names it', async () => {
     const { view } = watched();
     const source = sourceOf([]);
     expect(() => new PrefixView(source, new Uint8Array(0), text(), refuse)).toThrow('prefix must be');
@@ -277,7 +277,7 @@ describe('values', () => {
     [json(), '{', 'not JSON'],
     [bigint(), '1.5', 'not an integer'],
     [bigint(), '', 'not an integer'],
-  ])('of another type are rejected without being quoted', (codec, stored, problem) => {
+  ])('of another type are rejected when they are decoded', (codec, stored, problem) => {
     expect(() => codec.decode(bytes(stored))).toThrow(problem);
     expect(() => codec.decode(Uint8Array.of(0xff))).toThrow(/JSON|UTF-8/);
   });

@@ -17,7 +17,7 @@ test.each<[Uint8Array, Uint8Array, readonly number[], boolean]>([
   [low, high, [2, 2, 1], true],
   [low, high, [2, 2, 2], false],
 ])(
-  'client-go: internal/mockstore/mocktikv/mvcc_test.go TestRegionContains: from %s to %s, %s: %s',
+  'client-go: internal/mockstore/mocktikv/mvcc_test.go TestRegionContains: the range from %s to %s contains %s: %s',
   (startKey, endKey, key, contained) => {
     const at = Uint8Array.from(key);
     expect(containsKey({ startKey, endKey }, at)).toBe(contained);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { AppliedReads } from './applied-reads.js';
 import { SafeTs } from './safe-ts.js';
 
-test('a claim takes effect once the replica has applied its index, and the value never decreases', () => {
+test('a timestamp that the leader announces (a claim) becomes the safe timestamp once its log index is applied, and never lowers it', () => {
   const safe = new SafeTs();
   safe.learn(10n, 5, 5);
   expect(safe.value).toBe(10n);
@@ -31,7 +31,7 @@ test('a replica that is far behind keeps only the oldest claims and the newest o
   expect(safe.value).toBe(100n);
 });
 
-test('reads run in order once their index is applied, and not after a stop', () => {
+test('reads run in order once their index is applied, and not after clear()', () => {
   const reads = new AppliedReads();
   const ran: string[] = [];
   reads.wait(3, () => ran.push('c'));

@@ -6,7 +6,7 @@ import type { EmbeddedClusterOptions } from '../../src/index.js';
 import { TxnClient, utf8 } from '../txn/txn-client.js';
 import { FeedProbe } from './feed-probe.js';
 
-/** A raw key in keyspace 1, and the prefix of those in keyspace 0. */
+/** `own` builds a raw key in keyspace 1. `foreign` is the prefix of the raw keys in keyspace 0. */
 const own = (key: string): string => `r\0\0\u0001${key}`;
 const foreign = 'r\0\0\0';
 const second = 1000n << 18n;

@@ -54,14 +54,17 @@ describe('the checks of a registration', () => {
   test.each([
     ['7.5', ['duplicateRequest', 'INITIALIZED'], [1n, 2n]],
     ['7.1', ['duplicateRequest', 'duplicateRequest'], [1n]],
-  ] as const)('on %s, the same request id and then another get %j', async (version, expected, receivers) => {
-    const feed = await start({ version });
-    await feed.send().take();
-    expect(await feed.send().send({ requestId: 2n }).take()).toEqual(expected);
-    await txn.prewrite({ a: '1' }, 20n);
-    await feed.take();
-    expect(feed.messages.at(-1)?.events.map(({ requestId }) => requestId)).toEqual(receivers);
-  });
+  ] as const)(
+    'on %s, registering a region again with the same request id and then with a new one gets %j',
+    async (version, expected, receivers) => {
+      const feed = await start({ version });
+      await feed.send().take();
+      expect(await feed.send().send({ requestId: 2n }).take()).toEqual(expected);
+      await txn.prewrite({ a: '1' }, 20n);
+      await feed.take();
+      expect(feed.messages.at(-1)?.events.map(({ requestId }) => requestId)).toEqual(receivers);
+    },
+  );
 
   test('6.5 requires the same version in every request', async () => {
     const feed = await start({ version: '6.5' });
@@ -130,7 +133,7 @@ describe('streams', () => {
 });
 
 describe('errors that end a registration', () => {
-  test('a split names both parts, and the stream accepts new registrations', async () => {
+  test('a split sends epoch_not_match with both parts, and the stream accepts new registrations', async () => {
     const feed = await start();
     await feed.send().take();
     await splitAt('k');
@@ -141,7 +144,7 @@ describe('errors that end a registration', () => {
     expect(await feed.take()).toEqual(['INITIALIZED', 'INITIALIZED']);
   });
 
-  test('a merge names no region, and the source is not found afterwards', async () => {
+  test('a merge sends epoch_not_match without regions, and registering the source region then gets region_not_found', async () => {
     const feed = await start({ stores: 1 });
     await splitAt('k');
     const [left, right] = [txn.sim.region('a'), txn.sim.region('z')];
@@ -152,7 +155,7 @@ describe('errors that end a registration', () => {
     expect(await feed.send({}, left).take()).toEqual(['regionNotFound']);
   });
 
-  test('a leader transfer names the new leader, whose scan sends the missed changes', async () => {
+  test('a leader transfer sends not_leader with the new leader, whose incremental scan sends the missed changes', async () => {
     const feed = await start();
     await feed.send().take();
     const storeId = follower();
@@ -174,23 +177,26 @@ describe('errors that end a registration', () => {
   test.each([
     ['8.5', 'congested'],
     ['8.1', 'regionNotFound'],
-  ] as const)('on %s, a consumer that does not read fails the region for all with %s', async (version, error) => {
-    const stalled = await start({ version, stores: 1, cdcMemoryQuotaBytes: 2 ** 20 });
-    const reading = new FeedProbe(txn.sim);
-    await stalled.send().take();
-    await reading.send().take();
-    const resume = stalled.pause();
-    const value = 'x'.repeat(2 ** 18);
-    for (let i = 0n; i < 200n && reading.errors.length === 0; i += 1n) {
-      await txn.prewrite({ [`k${i}`]: value }, 20n + i, { tryOnePc: true });
-    }
-    expect((await reading.take()).at(-1)).toBe(error);
-    resume();
-    expect((await stalled.take()).at(-1)).toBe(error);
+  ] as const)(
+    'on %s, a consumer that does not read exhausts the memory quota, and every consumer of the region gets %s',
+    async (version, error) => {
+      const stalled = await start({ version, stores: 1, cdcMemoryQuotaBytes: 2 ** 20 });
+      const reading = new FeedProbe(txn.sim);
+      await stalled.send().take();
+      await reading.send().take();
+      const resume = stalled.pause();
+      const value = 'x'.repeat(2 ** 18);
+      for (let i = 0n; i < 200n && reading.errors.length === 0; i += 1n) {
+        await txn.prewrite({ [`k${i}`]: value }, 20n + i, { tryOnePc: true });
+      }
+      expect((await reading.take()).at(-1)).toBe(error);
+      resume();
+      expect((await stalled.take()).at(-1)).toBe(error);
 
-    // The quota is free again.
-    await reading.send({ checkpointTs: await txn.issuedTs(100) }).take();
-    await txn.prewrite({ z: value }, 500n, { tryOnePc: true });
-    expect(await reading.take()).toEqual([`COMMITTED PUT z=(${value.length} bytes)`]);
-  });
+      // The quota is free again.
+      await reading.send({ checkpointTs: await txn.issuedTs(100) }).take();
+      await txn.prewrite({ z: value }, 500n, { tryOnePc: true });
+      expect(await reading.take()).toEqual([`COMMITTED PUT z=(${value.length} bytes)`]);
+    },
+  );
 });

@@ -30,7 +30,7 @@ test('no resolved timestamp comes before INITIALIZED', async () => {
   expect(feed.resolved.length).toBeGreaterThan(5);
 });
 
-test('an expired put lock holds the value at its start, below the checkpoint; other kinds of lock do not', async () => {
+test('an expired put lock holds the resolved timestamp at its start timestamp, even below the checkpoint; pessimistic and Op.Lock locks do not', async () => {
   const feed = await start({ maxMemoryLockBytes: 0 });
   await txn.lock(['b'], 10n);
   await txn.prewrite({ c: '' }, 15n, { mutations: [{ op: kvrpcpb.Op.Lock, key: utf8('c') }] });
@@ -45,14 +45,17 @@ test('an expired put lock holds the value at its start, below the checkpoint; ot
 test.each([
   ['8.5', false],
   ['8.1', true],
-] as const)('on %s, a lock outside the range holds the value back: %s', async (version, isHeld) => {
-  const feed = await start({ version });
-  await txn.prewrite({ z: '1' }, 20n);
-  await feed.send({ startKey: encodeBytes(utf8('a')), endKey: encodeBytes(utf8('b')) }).take();
-  expect((await feed.nextResolved()) === 20n).toBe(isHeld);
-});
+] as const)(
+  'on %s, a lock outside the registered range holds the resolved timestamp back: %s',
+  async (version, isHeld) => {
+    const feed = await start({ version });
+    await txn.prewrite({ z: '1' }, 20n);
+    await feed.send({ startKey: encodeBytes(utf8('a')), endKey: encodeBytes(utf8('b')) }).take();
+    expect((await feed.nextResolved()) === 20n).toBe(isHeld);
+  },
+);
 
-test('a one-phase commit that is not applied yet holds the value back', async () => {
+test('a one-phase commit that is not applied yet holds the resolved timestamp back', async () => {
   const feed = await start({ cdcResolvedTsIntervalMs: 5, replicationDelay: { minMs: 20, maxMs: 20 } });
   await txn.sim.clock.advance(200);
   await feed.send().take();
@@ -64,7 +67,7 @@ test('a one-phase commit that is not applied yet holds the value back', async ()
   expect(passedAt).toBeGreaterThan(committedAt);
 });
 
-test('a leader without a quorum sends none', async () => {
+test('a leader without a quorum sends no resolved timestamp', async () => {
   const feed = await start({ electionTimeoutMs: 5000 });
   await feed.send().take();
   const { leaderStoreId, storeIds } = txn.sim.region('a');
@@ -72,7 +75,7 @@ test('a leader without a quorum sends none', async () => {
   expect(await feed.nextResolved()).toBeUndefined();
 });
 
-test('regions are reported in groups with their lowest value, which can step back', async () => {
+test('regions are reported in groups with the lowest resolved timestamp of each group, so the timestamp for a region can decrease', async () => {
   const feed = await start({ stores: 1 });
   const keys = Array.from('bcdefghij', (key) => encodeBytes(utf8(key)));
   await txn.sim.run(txn.sim.cluster.splitRegion({ regionId: txn.sim.region('a').id, keys }));

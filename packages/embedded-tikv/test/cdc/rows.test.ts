@@ -133,7 +133,7 @@ describe('live rows', () => {
     expect(await feed.take()).toEqual(rows);
   });
 
-  test('a rollback is sent with or without a prewrite, and carries a mark if it is protected', async () => {
+  test('a rollback is sent with or without a prewrite, and has the value "p" if it is protected', async () => {
     const feed = await start();
     await txn.prewrite({ g: 'g1', h: 'h1' }, 20n);
     await feed.take();
@@ -178,7 +178,7 @@ describe('live rows', () => {
     expect(await feed.take()).toEqual([]);
   });
 
-  test('rows of an import are dropped, and replicated rows with filter_loop', async () => {
+  test('rows of an import are always dropped, and replicated rows are dropped if filter_loop is set', async () => {
     const all = await start();
     const filtered = new FeedProbe(txn.sim).send({ checkpointTs: 11n, filterLoop: true });
     await filtered.take();

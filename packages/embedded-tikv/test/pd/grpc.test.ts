@@ -336,7 +336,7 @@ describe('a PD of one member', () => {
     expect(txn.responses[0]?.response?.$case).toBe(succeeded ? 'responsePut' : 'responseRange');
   });
 
-  test('global config keeps its prefix', async () => {
+  test('global config items are stored under /global/config/, and loading from /elsewhere/ is rejected', async () => {
     const changes = [
       { name: 'a', value: 'text' },
       { name: 'b', payload: bytes('bytes') },

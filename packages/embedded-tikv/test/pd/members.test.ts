@@ -51,7 +51,7 @@ describe('a PD of three members', () => {
       code: StatusCode.UNAVAILABLE,
       message: 'not leader and follower handling not allowed',
     });
-    // Go clients send it without a value.
+    // Go clients send this metadata key with an empty value.
     const allowed = [['pd-allow-follower-handle', '']] as const;
     expect((await running.call(pdMethods.GetRegion, fields, { member, metadata: allowed })).region?.id).toBe(4n);
     const unknown = await running.call(
@@ -123,7 +123,7 @@ describe('a PD of three members', () => {
 });
 
 describe('addresses', () => {
-  test('an address in use fails the start, and nothing stays open', async () => {
+  test('starting PD on an address in use fails with EADDRINUSE', async () => {
     const running = await startPd();
     try {
       const { createPlacementDriver } = await import('../../src/pd/placement-driver.js');

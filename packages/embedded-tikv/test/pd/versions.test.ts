@@ -87,7 +87,7 @@ describe.each(tikvVersions)('PD %s', (version) => {
 });
 
 describe('safe points', () => {
-  test('a released PD responds with the minimum of all services, and ignores a lower value', async () => {
+  test('PD 8.5 responds with the lowest safe point of all services, and ignores an update below it', async () => {
     const { call } = await pdOf('8.5');
     const update = async (service: string, safePoint: bigint, TTL: bigint) => {
       const serviceId = Buffer.from(service);
@@ -101,7 +101,7 @@ describe('safe points', () => {
     expect(await update('backup', 0n, 0n)).toEqual(['gc_worker', 30n]);
   });
 
-  test('a released PD lists no keyspace whose safe point was never set', async () => {
+  test('PD 8.5 lists no keyspace whose safe point was never set', async () => {
     const { call } = await pdOf('8.5');
     expect((await call(pdMethods.GetAllGCSafePointV2, { header })).gcSafePoints).toEqual([]);
   });

@@ -141,7 +141,7 @@ describe('late requests of committed transactions', () => {
     expect(await txn.read('a', onePcCommitTs + 90n)).toBe('2');
   });
 
-  test('a late prewrite after a commit on this store leaves no lock', async () => {
+  test('a late prewrite leaves no lock right after a commit on this store, but does 31 s later', async () => {
     const prewrite = (): Promise<kvrpcpb.PrewriteResponse> =>
       txn.prewrite({ a: '1' }, 10n, { forUpdateTs: 10n, pessimisticActions: [SKIP_PESSIMISTIC_CHECK] });
     await prewrite();
@@ -215,7 +215,7 @@ describe('inspecting keys and locks', () => {
     expect(kvs).toHaveLength(strangers.length + 1);
   });
 
-  test('a non-numeric txn safe point in etcd fails only the calls that read it', async () => {
+  test('a non-numeric txn safe point in etcd does not fail writes and reads on the stores', async () => {
     const { path, request } = kvMethods.Put;
     const channel = txn.sim.network.open(txn.sim.cluster.pdEndpoints[0] ?? '');
     const key = utf8('/tidb/store/gcworker/saved_safe_point');

@@ -47,7 +47,7 @@ async function advance(keyspaceId: number | undefined, target: bigint): Promise<
 
 const context = { apiVersion: kvrpcpb.APIVersion.V2 };
 
-/** Two versions of one key of a keyspace, and of the first and last keys that it can have. */
+/** Commits two versions of each of three keys: at the start, in the middle and at the end of a keyspace. */
 async function fill(keyspaceId: number): Promise<void> {
   for (const key of keysOf(keyspaceId)) {
     for (const startVersion of [10n, 30n]) {

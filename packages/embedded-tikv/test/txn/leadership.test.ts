@@ -27,7 +27,7 @@ async function transfer(txn: TxnClient, key: string): Promise<void> {
   expect(txn.sim.region(key).leaderStoreId).toBe(to);
 }
 
-/** Stops the leader's store until another replica is the leader. */
+/** Stops the leader's store, waits for a new leader, and returns the id of the stopped store. */
 async function crash(txn: TxnClient, key: string): Promise<bigint> {
   const old = txn.sim.region(key).leaderStoreId ?? 0n;
   await txn.sim.run(txn.sim.cluster.stopStore(old));
@@ -73,7 +73,7 @@ describe('max_ts (§2.5, §3.6, §4.8.2)', () => {
       (txn, ts) =>
         txn.prewrite({}, ts, { mutations: [{ op: kvrpcpb.Op.Insert, key: utf8('x') }], primaryLock: utf8('x') }),
     ],
-  ])('%s raises it', (_name, read) =>
+  ])('%s raises max_ts', (_name, read) =>
     withCluster(async (txn) => {
       const [now, later] = [txn.ts(), await txn.issuedTs(100)];
       await read(txn, later);
@@ -90,7 +90,7 @@ describe('max_ts (§2.5, §3.6, §4.8.2)', () => {
       (txn, ts) => txn.call(commands.KvTxnHeartBeat, 'x', { primaryLock: utf8('x'), startVersion: ts }),
     ],
     ['KvBatchRollback', (txn, ts) => txn.call(commands.KvBatchRollback, 'x', { keys: [utf8('x')], startVersion: ts })],
-  ])('%s does not', (_name, command) =>
+  ])('%s does not raise max_ts', (_name, command) =>
     withCluster(async (txn) => {
       const [now, later] = [txn.ts(), txn.ts(50)];
       await command(txn, later);
@@ -126,7 +126,7 @@ describe('max_ts (§2.5, §3.6, §4.8.2)', () => {
       expect(onePcCommitTs).toBeGreaterThan(read);
     }));
 
-  test('a split leaves the region that keeps its id synced', () =>
+  test('after a split, the region that keeps its id accepts a one-phase commit without syncing max_ts with PD again', () =>
     withCluster(async (txn) => {
       txn.sim.cluster.setPdLeaderless(true);
       const split = txn.sim.cluster.splitRegion('m').catch(() => []);
@@ -163,7 +163,7 @@ describe('locks of in-flight async and one-phase commits (§2.5)', () => {
       ];
       expect(blocked.map((lock) => lock?.useAsyncCommit ?? 'not blocked')).not.toContain('not blocked');
       expect((await txn.get('b', version)).notFound).toBe(true);
-      // Reads pass if they are earlier, or list the transaction as resolved.
+      // A read with an earlier timestamp is not blocked.
       expect((await txn.get('a', version - (1n << 30n))).error).toBeUndefined();
       await txn.sim.run(reply);
       expect(await txn.read('a', txn.ts(100))).toBe('1');

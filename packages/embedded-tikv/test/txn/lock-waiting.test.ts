@@ -54,7 +54,7 @@ describe('waiting for a lock (§5.3)', () => {
     expect(waiting.value?.errors[0]?.locked?.durationToLastUpdateMs).toBe(0n);
   });
 
-  test('the oldest transaction is woken first, with the outcome of the lock, and the others 20 ms later', async () => {
+  test('the oldest transaction is woken first and the others 20 ms later, each with a write conflict that names the former holder', async () => {
     await txn.lock(['a'], 10n);
     const [late, early] = [txn.sendLock(['a'], 30n), txn.sendLock(['a'], 20n)];
     await txn.sim.clock.advance(5);
@@ -105,7 +105,7 @@ describe('waiting for a lock (§5.3)', () => {
     expect(outcome(waiting)).toBe('conflict with 10');
   });
 
-  test('a request that arrived after the wake-up stops the delayed sweep and keeps waiting', async () => {
+  test('the delayed wake-up of the remaining waiters stops at a request that arrived after the lock was released', async () => {
     await txn.lock(['a'], 10n);
     const [first, second] = [txn.sendLock(['a'], 20n), txn.sendLock(['a'], 40n)];
     await txn.sim.clock.advance(5);
@@ -204,7 +204,7 @@ describe('waiting with force-lock', () => {
     expect(outcome(second)).toBe('locked by 20');
   });
 
-  test("after the holder's rollback it gets an ordinary lock; after a timeout its result is LockResultFailed", async () => {
+  test("a waiter gets LockResultNormal after the holder's rollback, and LockResultFailed after a timeout", async () => {
     await txn.lock(['a'], 10n);
     const [first, second] = [txn.sendLock(['a'], 20n, force), txn.sendLock(['a'], 30n, force)];
     await txn.sim.clock.advance(5);
@@ -215,7 +215,7 @@ describe('waiting with force-lock', () => {
     expect([outcome(second), second.value?.results[0]?.type]).toEqual(['locked by 20', Failed]);
   });
 
-  test('behind a normal waiter it is resumed by the delayed sweep, which stops there', async () => {
+  test('a force-lock waiter behind a normal waiter gets the lock in the delayed wake-up, and later waiters keep waiting', async () => {
     await txn.lock(['a'], 10n);
     const waiting = [
       txn.sendLock(['a'], 20n),
@@ -265,7 +265,7 @@ describe('deadlocks (§5.4)', () => {
     expect((await txn.lock(['a'], 20n, { ...later, waitTimeout: 0n })).errors[0]?.deadlock).toBeDefined();
   });
 
-  test('a first lock is not checked, a finished wait leaves no edge, and a moved detector starts empty', async () => {
+  test('a request with is_first_lock is not checked, a finished wait leaves no edge, and the detector starts empty on a new leader', async () => {
     await txn.lock(['a'], 10n);
     await txn.lock(['b'], 20n);
     txn.sendLock(['b'], 10n, { isFirstLock: true });
@@ -287,7 +287,7 @@ describe('deadlocks (§5.4)', () => {
   test.each([
     ['a force-lock request', force, 'deadlock'],
     ['a normal request, which will retry the key anyway,', {}, 'waits'],
-  ])('that a new holder closes: %s', async (_name, mode, expected) => {
+  ])('a cycle that a new lock holder closes fails only a force-lock waiter: %s', async (_name, mode, expected) => {
     await txn.lock(['a'], 10n);
     await txn.lock(['b'], 20n);
     const waiting = txn.sendLock(['a'], 20n, { ...later, ...mode });
@@ -303,7 +303,7 @@ describe('deadlocks (§5.4)', () => {
     const { deadlock } = waiting.value?.errors[0] ?? {};
     expect(deadlock).toMatchObject({ lockTs: 15n, deadlockKeyHash: fingerprint64(utf8('b')) });
     expect(waiting.value?.results[0]?.type).toBe(Failed);
-    // It has left the queue, and has no wait-for edge any more.
+    // The failed request has left the queue, and has no wait-for edge any more.
     await rollBack('b', 20n);
     const again = txn.sendLock(['a'], 20n, later);
     await txn.sim.clock.advance(5);

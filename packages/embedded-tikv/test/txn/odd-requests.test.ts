@@ -114,7 +114,7 @@ class OddRequests {
   }
 }
 
-describe('every request gets a response, and nothing stays held afterwards', () => {
+describe('every request gets a response, and no latch, lock waiter or in-flight commit lock remains', () => {
   for (const seed of [1, 2, 3]) {
     test(`seed ${seed}`, async () => {
       txn = await TxnClient.start({ stores: 1 });

@@ -171,7 +171,7 @@ test('requests that TiKV survives are served', async () => {
     await txn.call(commands.RawDeleteRange, 'a', { startKey: key, endKey: utf8('c'), cf: 'lock' }),
   ];
   expect(responses.map(({ error }) => error).join('')).toBe('');
-  // A forced lock request that arrives after its transaction's commit is marked, and TiKV expects that one.
+  // A force-lock request after its transaction's commit marks its lock as conflicting. TiKV tolerates such a lock.
   await lockOverCommit({ ...force, forUpdateTs: 10n });
   expect((await txn.call(commands.KvCheckSecondaryLocks, 'a', { keys: [key], startVersion: 10n })).commitTs).toBe(20n);
   expect(txn.sim.cluster.violations()).toEqual([]);

@@ -138,7 +138,7 @@ describe('stale reads (§2.6)', () => {
     expect(onePcCommitTs).toBeLessThan(version);
   });
 
-  test('the oldest lock holds back the safe timestamp of its region and store only; a blocking lock still blocks', async () => {
+  test('the oldest lock holds back the safe timestamp of its region and store, but not of other regions; a lock below the safe timestamp still blocks reads', async () => {
     await start({ safeTsIntervalMs: 1000, regions: 2 });
     await txn.sim.clock.advance(100);
     const locked = txn.ts();
@@ -242,7 +242,7 @@ describe('stale reads (§2.6)', () => {
   );
 });
 
-test('PD reports the resolved timestamps of the cluster and of stores, and unknown for other stores', async () => {
+test('PD reports the resolved timestamps of the cluster and of stores, and 2^64 - 1 for an unknown store', async () => {
   await start({ safeTsIntervalMs: 1000 });
   await txn.sim.clock.advance(100);
   const call = async (rest = ''): Promise<bigint> => {

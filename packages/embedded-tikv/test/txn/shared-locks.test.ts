@@ -135,7 +135,7 @@ describe('shared locks (§1.6)', () => {
     expect(exclusive.value?.errors[0]?.locked?.lockVersion).toBe(0n);
   });
 
-  test('GetLockWaitInfo reports one entry for all of them, with holder 0', async () => {
+  test('GetLockWaitInfo reports one entry with wait_for_txn 0 for a waiter, however many holders there are', async () => {
     await share(['k'], 10n);
     await share(['k'], 20n);
     await txn.lock(['k'], 30n);
@@ -145,7 +145,7 @@ describe('shared locks (§1.6)', () => {
     expect(entries.map((entry) => [entry.txn, entry.waitForTxn])).toEqual([[30n, 0n]]);
   });
 
-  test('a resumed force-lock request that finds the key shared gets an error and leaves it open', async () => {
+  test('a resumed force-lock request that finds the key shared gets an error and leaves the key open to new holders', async () => {
     await txn.lock(['k'], 10n);
     const shared = sendShare(['k'], 20n);
     const forced = txn.sendLock(['k'], 30n, force);
@@ -215,7 +215,7 @@ describe('deadlocks over shared locks', () => {
     expect(outcome(waiting)).toBe('waits');
   });
 
-  test('an upgrade waits for its own lock until it times out, but a cycle with other holders is detected', async () => {
+  test('an upgrade to an exclusive lock waits for its own shared lock until it times out, and is not reported as a deadlock', async () => {
     await share(['k'], 10n);
     await txn.lock(['k'], 10n, later);
     expect(outcomeOf(await txn.lock(['k'], 10n, { ...later, waitTimeout: 50n }))).toBe('locked by 10');

@@ -24,7 +24,10 @@ export class TxnClient {
     return BigInt(Math.floor(this.sim.clock.now()) + ms) << 18n;
   }
 
-  /** A timestamp from PD, taken after the clock has moved by `afterMs`. Unlike `ts`, it may raise `max_ts`. */
+  /**
+   * A timestamp from PD, taken after the clock has moved by `afterMs`. Unlike one from `ts`, it is never recorded as a
+   * violation when it raises `max_ts`.
+   */
   async issuedTs(afterMs = 0): Promise<bigint> {
     if (afterMs > 0) await this.sim.clock.advance(afterMs);
     const ts = this.sim.cluster.reports.timestampFor(1n);

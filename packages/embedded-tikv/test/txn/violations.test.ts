@@ -66,13 +66,13 @@ describe('a timestamp that PD has not issued', () => {
     expect(await onePhaseCommitTs()).toBeLessThan(txn.ts(1));
   });
 
-  test.each(exact)('is a panic without any allowance in %s (%#)', async (command, send) => {
+  test.each(exact)('is a panic in %s, which has no 60 s allowance (%#)', async (command, send) => {
     await start({ version: 'main' });
     expect((await send(txn.ts(1))).regionError?.message).toMatch('would panic a real TiKV: invalid max_ts update');
     expect(recorded()).toEqual([`timestampAhead ${command}`, `panic ${command}`]);
   });
 
-  test('gets the allowance in every command when TiDB sends it', async () => {
+  test('gets the 60 s allowance even in KvCheckTxnStatus when TiDB sends it', async () => {
     await start();
     const context = { requestOrigin: kvrpcpb.RequestOrigin.RequestOriginTiDB };
     expect((await checkStatus({ currentTs: txn.ts(30_000), context })).regionError).toBeUndefined();
@@ -101,7 +101,7 @@ describe('a timestamp that PD has not issued', () => {
     expect(recorded()).toEqual(['timestampAhead KvCheckTxnStatus']);
   });
 
-  test('is recorded when it is just the commit timestamp that a store has computed', async () => {
+  test('is recorded even if it is a commit timestamp that a store has computed', async () => {
     await start({ stores: 1 });
     const commitTs = await onePhaseCommitTs();
     await txn.get('a', commitTs - 1n);
@@ -123,7 +123,7 @@ describe('a timestamp that PD has not issued', () => {
   });
 });
 
-test('the record keeps the first 100 violations of each kind until it is cleared', async () => {
+test('the cluster keeps the first 100 violations of each kind until clearViolations()', async () => {
   await start({ stores: 1 });
   for (let i = 0; i < 101; i += 1) await txn.get('a', txn.ts(30_000));
   await txn.sim.call(commands.UnsafeDestroyRange, 1n, { startKey: key });

@@ -26,7 +26,7 @@ test.each([
 test.each([
   [UNAUTHENTICATED, 'etcdserver: invalid auth token', 'refuse'],
   [INVALID_ARGUMENT, 'etcdserver: user name is empty', 'refuse'],
-  // A certificate needs no renewal, and a retry sees the new permissions.
+  // A client that authenticates by certificate has no token to renew, and its retry sees the new permissions.
   [INVALID_ARGUMENT, 'etcdserver: revision of auth store is old', 'again'],
 ])('%i %s: a client with a user renews its token, and one without gets the verdict %s', (code, message, kind) => {
   const kinds = [true, false].map((hasUser) => judgeStatus({ code, message }, 'etcd:2379', hasUser).kind);

@@ -22,7 +22,7 @@ test('resumeFrom moves past a batch only when the consumer has finished it', asy
   expect([queue.resumeFrom, queue.position]).toEqual([9n, 10n]);
 });
 
-test('tiny events and progress notifications count with their object overhead', async () => {
+test('queue.bytes includes the object overhead of tiny events and progress notifications', async () => {
   const queue = queueFrom(1n);
   queue.push({ revision: 1n, events: [] });
   expect(queue.bytes).toBeGreaterThan(100);

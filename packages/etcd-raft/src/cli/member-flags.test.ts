@@ -47,7 +47,7 @@ describe('a configuration file', () => {
     expect([values.name, warnings]).toEqual(['a', [expect.stringContaining('ignored (ETCD_MAX_TXN_OPS)')]]);
   });
 
-  test('applies a key in upper case that selects a directory, unless data would be left behind', async () => {
+  test('applies the key Data-Dir, but is rejected if the directory that is used without that key has data', async () => {
     const [used, named] = [join(folder, 'm.etcd'), join(folder, 'named')];
     const file = `name: ${join(folder, 'm')}\nData-Dir: ${named}`;
     expect((await fromFile(file)).values['data-dir']).toBe(named);
@@ -58,7 +58,7 @@ describe('a configuration file', () => {
     expect((await fromFile(file.replace('Data-Dir', 'data-dir'))).values['data-dir']).toBe(named);
   });
 
-  test('does not leave a write-ahead log behind', async () => {
+  test('is rejected if the key WAL-dir would move the member away from an existing write-ahead log', async () => {
     mkdirSync(join(folder, 'data/log/segment'), { recursive: true });
     const read = fromFile(`data-dir: ${join(folder, 'data')}\nWAL-dir: ${join(folder, 'wal')}`);
     await expect(read).rejects.toThrow(
@@ -73,19 +73,22 @@ describe('a configuration file', () => {
     },
   );
 
-  test.each(['\ufeff', '\u200b'])('does not leave data behind for a key that follows an invisible %j', async (mark) => {
-    const file = `name: ${join(folder, 'm')}\n${mark}data-dir: ${join(folder, 'named')}`;
-    expect((await fromFile(file)).values['data-dir']).toBe(join(folder, 'named'));
-    mkdirSync(join(folder, 'm.etcd/log'), { recursive: true });
-    await expect(fromFile(file)).rejects.toThrow(`${join(folder, 'm.etcd')} has data`);
-  });
+  test.each(['\ufeff', '\u200b'])(
+    'applies data-dir after an invisible %j, unless the default directory has data',
+    async (mark) => {
+      const file = `name: ${join(folder, 'm')}\n${mark}data-dir: ${join(folder, 'named')}`;
+      expect((await fromFile(file)).values['data-dir']).toBe(join(folder, 'named'));
+      mkdirSync(join(folder, 'm.etcd/log'), { recursive: true });
+      await expect(fromFile(file)).rejects.toThrow(`${join(folder, 'm.etcd')} has data`);
+    },
+  );
 
   test('may be indented with non-breaking spaces', async () => {
     const { values, warnings } = await fromFile('socket-options:\n\u00a0\u00a0reuse-port: true\n');
     expect([values['socket-reuse-port'], warnings]).toEqual(['true', []]);
   });
 
-  test('still starts with a comment in a legacy encoding', async () => {
+  test('with a comment in a legacy encoding is accepted with a warning', async () => {
     const { values, warnings } = await fromFile(Buffer.from('# für alle\nname: a', 'latin1'));
     expect([values.name, warnings]).toEqual(['a', [expect.stringContaining('line 1, column 4: invalid UTF-8')]]);
   });
@@ -116,7 +119,7 @@ describe('a configuration file', () => {
   });
 
   test.each(['Election-Timeout: 5', 'Max-Txn-Ops: many', 'socket-options: { reuse-port: maybe }'])(
-    'still starts with %j, and says why it is ignored',
+    'with the invalid setting %j is accepted, with a warning that the setting is ignored',
     async (line) => {
       const { values, warnings } = await fromFile(line);
       expect(values).toMatchObject({ 'election-timeout': '1000', 'max-txn-ops': '128' });

@@ -67,7 +67,7 @@ describe('flags', () => {
     expect(() => read(args)).toThrow(message);
   });
 
-  test('an invalid environment variable is rejected by name', () => {
+  test('an invalid environment variable is rejected with an error that names it', () => {
     const message = 'invalid value "many" for ETCD_MAX_TXN_OPS: parse error';
     expect(() => read([], { ETCD_MAX_TXN_OPS: 'many' })).toThrow(new FlagError(message));
   });
@@ -80,7 +80,7 @@ describe('flags', () => {
     expect(names.filter((name) => !listed.includes(`--${name}`))).toEqual([]);
   });
 
-  test('every flag without effect is in the manual, with the reason', async () => {
+  test('every flag without effect is listed in the manual', async () => {
     const page = await readManual('reference/etcd-raft-cli.md');
     const listed = page.slice(page.indexOf('## Flags without effect'));
     expect(Object.keys(idleFlags).filter((name) => !listed.includes(`\`${name}\``))).toEqual([]);
@@ -182,7 +182,7 @@ describe('configuration', () => {
     [[], undefined],
     [['--set-member-localaddr'], '10.0.0.7'],
     [['--feature-gates=SetMemberLocalAddr=true'], '10.0.0.7'],
-  ])('%j connects members from %s', (args, address) => {
+  ])('%j sets the local address of peer connections to %s', (args, address) => {
     const urls = ['http://localhost:1', 'http://127.0.0.1:1', 'http://10.0.0.7:1'].join();
     expect(configure(`--initial-advertise-peer-urls=${urls}`, ...args).localAddress).toBe(address);
   });
@@ -206,7 +206,7 @@ describe('configuration', () => {
     [['--auto-compaction-retention=10m'], { mode: 'periodic', ms: 600_000 }],
     [['--auto-compaction-mode=revision', '--auto-compaction-retention=1000'], { mode: 'revision', count: 1_000 }],
     [['--auto-compaction-mode=revision', '--auto-compaction-retention=1h'], { mode: 'revision', count: 3.6e12 }],
-  ])('%j keeps %j', (args, retention) => {
+  ])('%j sets the compaction retention to %j', (args, retention) => {
     expect(configure(...args).member.retention).toEqual(retention);
   });
 

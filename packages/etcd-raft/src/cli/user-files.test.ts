@@ -28,7 +28,7 @@ describe('the password list of migrate', () => {
     ['ida:a\nmax,hunter2', 'line 2: expected NAME:PASSWORD'],
     ['ida : hunter2', 'line 1: remove the spaces around the user name'],
     ['ida:a\nida:hunter2', 'line 2: an earlier line gives this user a different password'],
-  ])('%j is rejected without its content', (text, message) => {
+  ])('%j is rejected with an error that does not quote the line', (text, message) => {
     const file = fileWith(text);
     expect(() => readPasswordList(file, expect.unreachable)).toThrow(new Error(`${file}: ${message}`));
   });

@@ -14,7 +14,7 @@ test.each<[unknown, string, string]>([
   [{ logger: {} }, 'logger', 'is not an option: pass it in the second argument'],
   [{ keyApi: 'yes' }, 'keyApi', 'must be true or false, got yes'],
   [null, 'options', 'must be an object, got null'],
-])('%j is rejected by name', (options, field, problem) => {
+])('%j is rejected with an error that names the option', (options, field, problem) => {
   const resolve = () => resolveClusterOptions(options as object);
   expect(resolve).toThrow(ConfigError);
   expect(resolve).toThrow(`${field}: ${problem}`);

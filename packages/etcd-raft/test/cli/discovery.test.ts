@@ -50,7 +50,7 @@ async function membersOf(server: Command): Promise<readonly string[]> {
   }
 }
 
-test('members discover each other through another etcd, which rejects a surplus member and a cluster without a size', async () => {
+test('members discover each other through another etcd, and discovery fails if the size key is missing or the cluster is full', async () => {
   const [port = 0, a = 0, b = 0, c = 0, closed = 0] = await freePorts(5);
   const registry = start('registry', port, []);
   const endpoint = await endpointOf(registry);

@@ -159,7 +159,7 @@ test('a server reports readiness, serves health checks, stops on a signal, and l
   expect(await restored.exitCode).toBe(0);
 });
 
-test('keys in RocksDB survive a restart, require that engine, and move to memory through a snapshot', async (context) => {
+test('keys in RocksDB survive a restart, require that engine, and are included in a saved snapshot', async (context) => {
   needEngine('rocksdb', context);
   const first = start('one', '--engine=rocksdb', '--snapshot-count=5');
   const endpoint = await endpointOf(first);
@@ -231,7 +231,7 @@ test('a snapshot is restored above all revisions that clients have seen (etcd-io
     return callMethod(channel, kvMethods.Range, request, { deadline });
   };
   expect(await read(0n)).toMatchObject({ header: { revision: 1002n }, kvs: [{ modRevision: 2n }] });
-  // A cache that watches from here gets a compaction error, and reads again.
+  // A client that resumes from a skipped revision gets a compaction error, which makes it reload its cache.
   await expect(read(500n)).rejects.toThrow('required revision has been compacted');
   channel.close();
   restored.stop();
@@ -380,7 +380,7 @@ test('members and clients use TLS, and a connection without a certificate is rej
 test('members and clients connect over Unix sockets, even if a killed member left one behind', async () => {
   const url = (name: string): string => `unix://${join(folder, name)}`;
   const place = (name: string): string => `unix:${join(folder, name)}`;
-  // Simulate the socket of a killed process. Closing a server does not remove a socket that has another name.
+  // Simulate the socket of a killed process. Closing a server does not remove a socket file that was renamed.
   const killed = createServer().listen(`${join(folder, 'a')}-`);
   await once(killed, 'listening');
   await rename(`${join(folder, 'a')}-`, join(folder, 'a'));
@@ -449,7 +449,7 @@ test('the command fails if the data directory cannot be created', async () => {
   expect(server.lines.at(-1)).toContain('mkdir /proc/nobody: no such file or directory');
 });
 
-test('--version and an unknown flag print the same as etcd', async () => {
+test('the output for --version and for an unknown flag has the same format as in etcd', async () => {
   const version = new Command(runServer, '--version');
   expect(await version.exitCode).toBe(0);
   expect(version.out).toMatch(/^etcd Version: 3\.\d+\.\d+\n/);

@@ -31,7 +31,7 @@ async function write({ ca, server }: Certificates): Promise<void> {
   await writeFile(path('key.pem'), server.key);
 }
 
-/** A member whose clients need certificates. Resolves with its address. */
+/** Starts a member that requires client certificates. Resolves with its address. */
 function serve(...flags: string[]): Promise<string> {
   return endpointOf(run(...flags));
 }

@@ -187,7 +187,7 @@ describe.each(everyEngine)('a cluster of 3 with a fault on %s', (engine) => {
     expect(await served.run(served.list(away, 'a'))).toEqual(['a=2']);
   });
 
-  test('an unconfirmed read fails with "leader changed" after an election, as in etcd', async () => {
+  test('a pending linearizable read fails with "leader changed" after an election, as in etcd', async () => {
     const old = leaderAt();
     served.cluster.partitionMember(served.cluster.members[old]!.name);
     const read = () => served.run(served.call((old + 1) % 3, kvMethods.Range, { key: bytes('a') }));
@@ -196,7 +196,7 @@ describe.each(everyEngine)('a cluster of 3 with a fault on %s', (engine) => {
   });
 
   // etcd-io/etcd#13822: such a watch stayed silent.
-  test('a member behind the log gets a snapshot, and its watch is cancelled as compacted', async () => {
+  test('a member that missed truncated log entries gets a snapshot, and its watch is cancelled as compacted', async () => {
     const away = (leaderAt() + 1) % 3;
     const { name } = served.cluster.members[away]!;
     const events: string[] = [];
@@ -283,7 +283,7 @@ describe.each(everyEngine)('a cluster of 3 with a fault on %s', (engine) => {
     await expect(createEtcdCluster({ member: 3 } as never)).rejects.toMatchObject({ code: 'CONFIG', field: 'member' });
   });
 
-  test('grows and shrinks', async () => {
+  test('adds a learner, which receives the existing keys', async () => {
     await served.run(served.put(0, 'a', '1'));
     const name = await served.run(served.cluster.addMember({ isLearner: true }));
     expect(served.cluster.members.at(-1)).toMatchObject({ name, isLearner: true, isRunning: true });

@@ -16,7 +16,7 @@ test.for(everyEngine)('space that was freed on %s is still free after a restart'
   served = await ServedCluster.start({ members: 1, engine, services: { quotaBytes: 81_920 } });
   const { cluster } = served;
   const alarms = async () => (await served!.run(served!.call(0, maintenanceMethods.Alarm, {}))).alarms;
-  // Each put fits by itself. All that arrive before the first is applied are admitted.
+  // Each put alone fits the quota, so all puts that arrive before the first one is applied are admitted.
   const keys = ['a', 'b', 'c', 'd', 'e'];
   await served.run(Promise.allSettled(keys.map((key) => served!.put(0, key, 'x'.repeat(20_000)))));
   const [raised] = await alarms();

@@ -38,17 +38,20 @@ describe('removeMember', () => {
 test.each([
   ['outbound', ['a=1']],
   ['inbound', []],
-] as const)('a follower with an %s cut receives %j, and catches up when it is healed', async (direction, received) => {
-  const served = await start();
-  await served.clock.advance(500);
-  served.cluster.partitionMember('etcd-3', { direction });
-  await served.run(served.put(0, 'a', '1'));
-  await served.clock.advance(200);
-  expect(await served.run(served.list(2, 'a', true))).toEqual(received);
-  await expect(served.run(served.put(2, 'b', '1'))).rejects.toThrow('timed out');
-  served.cluster.healMember('etcd-3');
-  expect(await served.run(served.list(2, 'a'))).toEqual(['a=1']);
-});
+] as const)(
+  'a follower whose %s traffic is blocked receives %j, and catches up when it is healed',
+  async (direction, received) => {
+    const served = await start();
+    await served.clock.advance(500);
+    served.cluster.partitionMember('etcd-3', { direction });
+    await served.run(served.put(0, 'a', '1'));
+    await served.clock.advance(200);
+    expect(await served.run(served.list(2, 'a', true))).toEqual(received);
+    await expect(served.run(served.put(2, 'b', '1'))).rejects.toThrow('timed out');
+    served.cluster.healMember('etcd-3');
+    expect(await served.run(served.list(2, 'a'))).toEqual(['a=1']);
+  },
+);
 
 test('limitBandwidth delays a write by its size, until the member is healed', async () => {
   const served = await start();

@@ -14,7 +14,7 @@ async function run(page: string, name: string, load: () => Promise<unknown>): Pr
   return printed;
 }
 
-test('the cluster of the README runs', async () => {
+test('the cluster example in the README runs', async () => {
   const [endpoints] = await run('../../README.md', 'cluster', () => import('./cluster.js'));
   expect(endpoints).toHaveLength(3);
 });

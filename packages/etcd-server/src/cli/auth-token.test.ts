@@ -38,7 +38,7 @@ describe('signed tokens', () => {
     ['PS256', 'rsa'],
     ['ES256', 'ec'],
     ['EdDSA', 'ed'],
-  ])('signed with %s verify only with the matching key and method', async (method, key) => {
+  ])('signed with %s verify only with an intact signature and the matching method', async (method, key) => {
     const mine = await tokens(`jwt,sign-method=${method},priv-key=KEYS/${key}.key`);
     const token = await mine!.sign(ann);
     expect(await mine!.verify(token)).toEqual(ann);

@@ -89,8 +89,11 @@ test.each([
   expect(() => logRotationOf(config)).toThrow(message);
 });
 
-test.each(['default', 'stderr,stdout', 'one,two'])('%s has no single file to rotate', (outputs) => {
-  const io = { writeOut: () => undefined, writeError: () => undefined };
-  const rotation = logRotationOf('{}');
-  expect(() => logOutputs(outputs, rotation, io, new SimulatedClock())).toThrow('requires a single file path');
-});
+test.each(['default', 'stderr,stdout', 'one,two'])(
+  'log rotation is rejected for the outputs %s, because it requires a single file',
+  (outputs) => {
+    const io = { writeOut: () => undefined, writeError: () => undefined };
+    const rotation = logRotationOf('{}');
+    expect(() => logOutputs(outputs, rotation, io, new SimulatedClock())).toThrow('requires a single file path');
+  },
+);

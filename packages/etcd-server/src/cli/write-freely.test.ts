@@ -2,7 +2,7 @@ import { Writable } from 'node:stream';
 import { expect, it } from 'vitest';
 import { writeFreely } from './write-freely.js';
 
-it('keeps writing after the reader has closed the pipe', async () => {
+it('does not throw on a write after the reader has closed the pipe', async () => {
   const read: string[] = [];
   let isGone = true;
   const output = new Writable({

@@ -23,7 +23,7 @@ async function keysOf(bytes: Buffer, bucket: string): Promise<Buffer[]> {
   return keys;
 }
 
-test('a bucket has its keys in order, whether it is large, small or missing', async () => {
+test('large and small buckets return their keys in order, and a missing bucket returns none', async () => {
   const keys = await keysOf(database, 'key');
   expect(keys.length).toBeGreaterThan(200);
   expect(keys).toEqual(keys.toSorted((one, other) => Buffer.compare(one, other)));

@@ -59,10 +59,13 @@ test.each([
   ['5', 400],
   ['5s', 400],
   ['S', 400],
-])('a Grpc-Timeout of %s', async (timeout, status) => {
-  const { result, clock } = startCall('/v3/kv/range', timeout);
-  let actualStatus: number | undefined;
-  void result.then((response) => (actualStatus = response.status));
-  await clock.advance(3_600_000);
-  expect(actualStatus).toBe(status);
-});
+])(
+  'a call with a Grpc-Timeout of %s times out, is rejected or has no deadline, as expected',
+  async (timeout, status) => {
+    const { result, clock } = startCall('/v3/kv/range', timeout);
+    let actualStatus: number | undefined;
+    void result.then((response) => (actualStatus = response.status));
+    await clock.advance(3_600_000);
+    expect(actualStatus).toBe(status);
+  },
+);

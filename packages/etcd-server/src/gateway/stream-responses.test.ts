@@ -40,7 +40,7 @@ test('a client that does not read its responses gets backpressure', async () => 
 test.each([
   ['tiny responses', () => new Uint8Array(10), 10_000],
   ['tiny views of large buffers', () => new Uint8Array(8_192).subarray(0, 10), 128],
-])('%s count with the memory that they hold', (_name, response, limit) => {
+])('%s count towards the backpressure limit by the memory that they retain', (_name, response, limit) => {
   const responses = new StreamResponses(
     'etcdserverpb.WatchResponse',
     new JsonResponseWriter(new ReadTurns(systemClock)),

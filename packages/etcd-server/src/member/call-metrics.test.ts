@@ -9,7 +9,7 @@ import { CallMetrics } from './call-metrics.js';
 
 const call = { metadata: [['client-api-version', '3.7']], peer: '' } as unknown as ServerCall;
 
-/** Handlers of one method, and their metrics. */
+/** Wraps the handler of one method in call metrics. Returns helpers to invoke it and to read the metrics. */
 function create(path: string, handler: UnaryHandler) {
   const registry = new Registry();
   const metrics = new CallMetrics({ registry, clock: new SimulatedClock(), logger: silentLogger });
@@ -33,7 +33,7 @@ test.each([
   ['members without a leader', new Refusal('no-leader'), 1],
   ['a write that timed out', new UndeterminedOutcome('timeout'), 1],
   ['a key that may not be written', new Refusal('permission-denied'), 0],
-])('%s: failed proposals and reads', async (_who, error, failed) => {
+])('the counters of failed proposals and failed reads are correct for %s', async (_who, error, failed) => {
   const put = create(kvMethods.Put.path, () => Promise.reject(error));
   await expect(put.invoke()).rejects.toBe(error);
   expect(await put.valueOf('etcd_server_proposals_failed_total')).toBe(failed);

@@ -24,7 +24,7 @@ test('keys are logged, and values only by their size', () => {
   });
 });
 
-test('only the count of a long response is read', () => {
+test('only the count of a range response is decoded, not its keys', () => {
   const path = Range.path;
   const keyThatIsNone = Uint8Array.of(0x12, 2, 0xff, 0xff);
   const count = Uint8Array.of(0x20, 9);
@@ -33,7 +33,7 @@ test('only the count of a long response is read', () => {
   });
 });
 
-test('a transaction counts the branch that was taken', () => {
+test('the request count of a transaction covers only the branch that was taken', () => {
   const put = { request: { $case: 'requestPut' as const, requestPut: { key, value } } };
   const range = { request: { $case: 'requestRange' as const, requestRange: { key } } };
   const txn = { compare: [{ key }], success: [put, put], failure: [range] };

@@ -11,7 +11,7 @@ test.each([
   ['timeout-connection-lost', 'request timed out, possibly due to connection lost'],
   ['peer-unreachable', 'request timed out'],
   ['stopped', 'server stopped'],
-] as const)('%s is a refusal only if nothing was applied, and has the same status either way', (code, text) => {
+] as const)('%s becomes a Refusal only if nothing was applied, and has the same status either way', (code, text) => {
   const undetermined = toEtcdError(new ReplicationError(code, 'failed'));
   const notApplied = toEtcdError(new ReplicationError(code, 'failed', { outcome: 'not-applied' }));
   expect(undetermined).toBeInstanceOf(UndeterminedOutcome);
@@ -21,12 +21,12 @@ test.each([
   expect([undetermined, notApplied]).toMatchObject([{ status }, { status }]);
 });
 
-test('a request that was never proposed is a refusal', () => {
+test('the error of a request that was never proposed becomes a Refusal', () => {
   expect(toEtcdError(new ReplicationError('no-leader', 'failed'))).toBeInstanceOf(Refusal);
   expect(toEtcdError(new ReplicationError('timeout-not-proposed', 'failed'))).toBeInstanceOf(Refusal);
 });
 
-test('the lock service reports an undetermined outcome as etcd does, without its code', async () => {
+test('the lock service reports an undetermined outcome with the status code UNKNOWN, as etcd does', async () => {
   await expect(withPlainErrors(Promise.reject(new UndeterminedOutcome('timeout')))).rejects.toMatchObject({
     status: { code: StatusCode.UNKNOWN, message: 'etcdserver: request timed out' },
   });

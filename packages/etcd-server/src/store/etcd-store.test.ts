@@ -218,7 +218,7 @@ test.each(['leaseRevoke', 'deleteRange'] as const)(
 
 test.each([
   { keysOnly: false, reads: 2 },
-  // A keys-only read has finished with the index by then, and needs no retry.
+  // A keys-only read has finished with the index before the compaction, and needs no retry.
   { keysOnly: true, reads: 1 },
 ])(
   'a range of very many keys yields, and survives a concurrent compaction (etcd-io/etcd#8114, keysOnly: $keysOnly)',

@@ -48,7 +48,7 @@ test('a restored store of format 1 has its keys, leases, users and alarms, and n
     ]);
   }));
 
-test('a newer format is rejected by name', () =>
+test('a newer format is rejected, and the error names its version', () =>
   World.run(async (world) => {
     await restore(world, 'default', (name, value) => (name === 'H' ? Buffer.from(value).fill(2, 9, 10) : value));
     await expect(world.open('a')).rejects.toMatchObject({

@@ -24,7 +24,7 @@ test.each([
   ['TLS: read ECONNRESET', 'this port may speak plain text, not TLS: TLS: read ECONNRESET'],
   ['the connection broke: read ECONNRESET', 'the connection broke: read ECONNRESET'],
   ['TLS: certificate has expired', 'TLS: certificate has expired'],
-])('over TLS: %j', (reason, description) => {
+])('over TLS, the reason %j gets a hint only if a likely cause is known', (reason, description) => {
   expect(explainBreak(true, reason, 2000).startsWith(description)).toBe(true);
 });
 

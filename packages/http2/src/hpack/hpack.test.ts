@@ -200,7 +200,7 @@ test.each([
   expect(() => whole(new HpackDecoder(4096, 65_536), hex(bytes))).toThrow(expect.objectContaining({ code: 9 }));
 });
 
-test('an oversized list loses its fields and keeps the table correct, and a far larger one fails the connection', () => {
+test('an oversized header list is discarded but still updates the table, and a far larger one fails the connection', () => {
   const decoder = new HpackDecoder(4096, 1000);
   const big = hex(`400161 7f81 02 ${'62'.repeat(384)}`);
   expect(whole(decoder, Buffer.concat([big, hex('be be')]))).toMatchObject({ isTooLarge: true, fields: [] });

@@ -28,11 +28,11 @@ test('existing connections wait while new ones arrive', async () => {
   expect(await connect(5, 0)).toEqual([5, 5, 5, 5, 5]);
 });
 
-test('they do not wait for connections that arrive later', async () => {
+test('existing connections do not wait for new ones that arrive after a pause', async () => {
   expect(await connect(3, 1)).toEqual([1, 2, 3]);
 });
 
-test('they do not wait forever', async () => {
+test('existing connections wait only for a limited time, even if new ones keep arriving', async () => {
   const clock = new SimulatedClock({ maxEventsPerInstant: Infinity });
   const arrivals = new Arrivals({ monotonic: () => clock.monotonic(), nextTurn: (act) => void clock.setTimer(1, act) });
   let heardAt: number | undefined;

@@ -195,7 +195,7 @@ describe('frames from other implementations', () => {
     }
   });
 
-  test('a part without a command is reported with tag 0', () => {
+  test('a batch entry without a command is reported with tag 0', () => {
     expect(collect((visit) => decodeBatchRequest(Uint8Array.of(0x0a, 0, 0x10, 5), visit))).toEqual([[5, 0, '']]);
   });
 
@@ -206,7 +206,7 @@ describe('frames from other implementations', () => {
     );
   });
 
-  test('the probe has tag 255', () => {
+  test('the Empty command has tag 255', () => {
     const bytes = encodeBatchRequest([{ id: 1, command: emptyCommand, request: { testId: 7n, delayTime: 0n } }]);
     expect(tikvpb.BatchCommandsRequest.decode(bytes).requests[0]?.cmd).toEqual({
       $case: 'Empty',

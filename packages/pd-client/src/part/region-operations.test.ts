@@ -25,7 +25,10 @@ test.each([
   [3, [2n]],
   [250, [170n]],
   [250, []],
-])('a scatter of %i regions names the rejected ones on a PD that does not', async (count, rejected) => {
-  const ids = Array.from({ length: count }, (_, index) => BigInt(index + 1));
-  expect(await olderPd(rejected).scatter(ids)).toEqual(rejected);
-});
+])(
+  'a scatter of %i regions returns the rejected ones, even if PD reports only a percentage',
+  async (count, rejected) => {
+    const ids = Array.from({ length: count }, (_, index) => BigInt(index + 1));
+    expect(await olderPd(rejected).scatter(ids)).toEqual(rejected);
+  },
+);

@@ -72,7 +72,7 @@ test('collecting in steps of any size changes no read at or above the safe point
           const left = engine.countKeys({ start: key.encoded, end: key.end() }, 'write');
           expect(left - above).toBeLessThanOrEqual(1);
         }
-        // No value without its record.
+        // There are no more values than write records.
         expect(engine.countKeys({}, 'default')).toBeLessThanOrEqual(engine.countKeys({}, 'write'));
       },
     ),

@@ -43,7 +43,7 @@ export function lockInfoText(info: kvrpcpb.LockInfo): string {
   return parts.join(' ');
 }
 
-/** Formats a key error on one line. If the error has a debug text, checks that it contains the variant's name. */
+/** Formats a key error on one line. Its `retryable` text is shown only if that lacks the expected variant name. */
 export function errorText(error: kvrpcpb.KeyError): string {
   const debug = error.debugInfo === undefined ? '' : ` +mvcc(${error.debugInfo.mvccInfo.map(mvccText).join(';')})`;
   return `${shapeText(error)}${debug}`;

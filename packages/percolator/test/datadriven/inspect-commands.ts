@@ -61,7 +61,7 @@ export const inspectCommands: CommandTable = {
       },
     ),
 
-  // gc safe=20 [limit=100]: steps until all is done
+  // gc safe=20 [limit=100]: runs GC steps until none remain, at most 100
   gc: (world, args) => {
     const lines: string[] = [];
     const limit = Number(args.uint('limit', 100n));

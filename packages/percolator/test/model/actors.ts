@@ -108,7 +108,7 @@ export function* transaction(store: Store, plan: TransactionPlan): Actor {
   else yield* commitAll(store, plan, startTs, prewritten);
 }
 
-/** Returns the for_update_ts at which the key is locked. */
+/** Returns the for_update_ts at which the key is locked, or `undefined` if locking failed. */
 function* lock(store: Store, plan: TransactionPlan, startTs: bigint, key: string): Part<bigint | undefined> {
   for (let left = attempts; left > 0; left -= 1) {
     const forUpdateTs = store.newTs();

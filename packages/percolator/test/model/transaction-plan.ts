@@ -4,7 +4,7 @@ export interface TransactionPlan {
   readonly pessimistic: boolean;
   readonly force: boolean;
   readonly ttlMs: bigint;
-  /** Readers can push the commit of a two-phase transaction. */
+  /** Sets min_commit_ts, so that readers can push it in a two-phase commit. */
   readonly large: boolean;
   /** Prewrites the primary last, so that a secondary lock can be seen before the primary exists. */
   readonly primaryLast: boolean;

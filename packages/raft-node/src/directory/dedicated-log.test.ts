@@ -76,7 +76,7 @@ describe('a log on a separate disk', () => {
     expect(Math.min(...Object.values(seen))).toBeGreaterThan(10);
   });
 
-  test('its name is durable before the data directory is committed, even without an ordering journal', async () => {
+  test('its folder name is synced before the data directory is committed, so it needs no ordering by the file system', async () => {
     const steps: string[] = [];
     const diskOf = (disk: string) =>
       new MemoryDisk({ before: (step, path) => void steps.push(`${disk}: ${step} ${path}`.trimEnd()) });
@@ -110,7 +110,7 @@ describe('a log on a separate disk', () => {
     expect((await openLog(directory, disks.data)).recovered.entries).toHaveLength(1);
   });
 
-  test('it can be moved there, and back', async () => {
+  test('it can be moved from the data directory to the separate disk, and back', async () => {
     const disks = { data: new MemoryDisk(), log: new MemoryDisk() };
     const first = await openDataDirectory(disks.data);
     await bootstrapMember({ kind: 'bootstrap', identity, members }, first, depsOf(disks.data));

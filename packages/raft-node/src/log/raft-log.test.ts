@@ -187,7 +187,7 @@ describe('write-ahead log', () => {
     expect((await RaftLog.open(depsOf(disk), options)).recovered.hardState).toEqual(hardState);
   });
 
-  test('a later format is rejected by name', async () => {
+  test('a later format is rejected, and the error gives its number', async () => {
     const disk = new MemoryDisk();
     await disk.makeFolder('log');
     const file = await disk.open('log/0000000000000000-0000000000000001.log');

@@ -49,7 +49,8 @@ const entries = [{ type: EntryType.EntryNormal, term: 0n, index: 0n, data: Uint8
 const proposal = createMessage({ type: MessageType.MsgProp, to: 2n, from: 1n, entries });
 const vote = createMessage({ type: MessageType.MsgVote, to: 2n, from: 1n, term: 3n });
 
-// Otherwise, if the peer's response were lost, they would be proposed again although they may have arrived.
+// If proposals were sent earlier and the peer's response were lost, they would be repeated although they may have
+// arrived.
 test('proposals are held back until the peer accepts the stream', () => {
   const { link, left, events, accept, breakOff } = openLink();
   expect(link.send([proposal, vote])).toBe(false);

@@ -72,7 +72,7 @@ test('a leader batches local and forwarded proposals while its previous batch is
   expect(given, 'nothing goes twice').toHaveLength(1);
 });
 
-test('a proposal waits for the previous batch no longer than the bound, however many follow it', async () => {
+test('a proposal waits for the previous batch no longer than maxBatchDelayMs, however many follow it', async () => {
   const { clock, given, propose } = create({ isLeader: true, isBatchInFlight: true });
   propose('a');
   await clock.advance(maxBatchDelayMs - 0.5);
@@ -178,7 +178,7 @@ test('a lost proposal fails instead of being repeated after a later one was appl
   expect(failed).toEqual(['a: timeout-leader-lost, not-applied']);
 });
 
-test('a tiny proposal counts with its bookkeeping', async () => {
+test('the pending bytes include the bookkeeping overhead of a tiny proposal', async () => {
   const { clock, proposals, propose } = create({ isLeader: false });
   propose('a');
   expect(proposals.bytes).toBeGreaterThan(500);

@@ -43,7 +43,7 @@ test('reads that arrive while a request is in flight share the next one', async 
   expect(resolved).toEqual(['a', 'b', 'c']);
 });
 
-test('a confirmed read waits for the applier, unless it may be behind', async () => {
+test('a confirmed read waits for the applier, unless it sets mayBeBehind', async () => {
   const { clock, reads, requests, read, resolved } = create();
   read('current');
   read('behind', { mayBeBehind: true });

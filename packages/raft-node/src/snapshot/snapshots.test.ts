@@ -83,14 +83,14 @@ test.each([
   },
 );
 
-test('tiny entries count with their overhead', async () => {
+test('entryOverheadBytes counts towards the byte limit of the retained log', async () => {
   const { storage, snapshots } = await prepare({ count: 10, catchUp: 30, bytes: 500, entryOverheadBytes: 99 }, 1);
   snapshots.take(30n, confState, new Membership());
   await snapshots.drain();
   expect(storage.firstIndex()).toBe(26n);
 });
 
-test('large entries count by their bytes, and a large state is not written for a few of them', async () => {
+test('large entries trigger a snapshot by their bytes, but a large state is rewritten only once they add up to its size', async () => {
   const { storage, snapshots } = await prepare({ count: 1_000, catchUp: 1_000, bytes: 500 }, 100, 1_000);
   const taken: number[] = [];
   for (let index = 1; index <= 30; index += 1) {
@@ -109,7 +109,7 @@ test.each([
   ['small', 100, [10, 20, 30]],
   ['large', 1_500, [10, 25]],
 ])(
-  'a %s state is written after the entry count, and after its own size in entries if it is large',
+  'a %s state is written every `count` entries, except that a large one waits until the entries add up to its size',
   async (_size, stateBytes, expected) => {
     const { snapshots } = await prepare({ count: 10, catchUp: 0, bytes: 16_000 }, 100, stateBytes);
     const taken: number[] = [];

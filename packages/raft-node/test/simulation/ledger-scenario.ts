@@ -154,7 +154,7 @@ class LedgerRun implements MachineProgram {
     }
   }
 
-  /** Writes in bursts. Each lasts until shortly after one of the moments, and ends with a read. */
+  /** Writes in bursts. Each lasts until shortly after one of the fault times in `moments`, and ends with a read. */
   async #bursts(moments: readonly number[]): Promise<void> {
     const { clock } = this.#world;
     const random = this.#random.fork('bursts');

@@ -15,7 +15,8 @@ export interface Surroundings {
 }
 
 /**
- * A storage that snapshots the current state on demand. A follower ignores an older snapshot whose membership lacks it.
+ * A storage that snapshots the current state on demand. A stored snapshot may predate a follower's joining, and a
+ * follower ignores a snapshot whose membership does not include it.
  */
 class SnapshotOnDemand extends MemoryStorage {
   readonly #make: () => Snapshot;

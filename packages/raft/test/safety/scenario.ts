@@ -264,8 +264,8 @@ class Group {
       }
       if (goal !== undefined && [...voters, ...learners].every((id) => this.#members.get(id)!.applied >= goal!)) return;
     }
-    // Raft does not guarantee liveness after a membership change. A member that has not learned of the commit may need
-    // the vote of a removed member, which rejects it if its own log is longer.
+    // Raft does not guarantee liveness after a membership change. A member that does not know that the change is
+    // committed may need the vote of a removed member, which denies the vote if its own log is longer.
     if (this.#faults.changes > 0) return;
     throw new Error('the group does not heal');
   }

@@ -18,7 +18,7 @@ test('each timeout doubles the next one, up to 30 s, until the store responds qu
   expect([patience.isRaised, patience.of(5000)]).toEqual([false, 5000]);
 });
 
-test('short timeouts of callers change nothing', () => {
+test('an attempt that hits a short timeout of its caller does not raise the default timeout', () => {
   const patience = new Patience();
   patience.gaveUp(500);
   expect(patience.of(5000)).toBe(5000);

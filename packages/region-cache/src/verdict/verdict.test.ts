@@ -18,7 +18,7 @@ const facts: VerdictFacts = {
   idempotent: true,
 };
 
-/** `backoff(kind) invalidate(reason) action +effects`, in short. */
+/** Formats a verdict as `backoff(kind) invalidate(reason) action +effects`. */
 function describeVerdict(kind: RegionErrorKind, over: Partial<VerdictFacts> = {}): string {
   const { action, backoff, invalidate, effects = [] } = regionErrorVerdict(kind, { ...facts, ...over });
   const words = [
@@ -30,7 +30,8 @@ function describeVerdict(kind: RegionErrorKind, over: Partial<VerdictFacts> = {}
   return words.filter((word) => word !== '').join(' ');
 }
 
-// Every variant of errorpb.Error and every error identified by its text: without a leader hint, first and repeated.
+// Every variant of errorpb.Error and every error identified by its text, with the verdicts for its first and for a
+// repeated occurrence, without a leader hint.
 const table: ReadonlyArray<readonly [partial: object, kind: RegionErrorKind, first: string, repeated: string]> = [
   [{ undeterminedResult: {} }, 'undeterminedResult', 'handUp', 'handUp'],
   [
@@ -131,7 +132,7 @@ describe('verdict table without a leader hint', () => {
     expect(fields.length).toBe(22);
   });
 
-  test('every kind in the table of rows can be reached', () => {
+  test('every kind in verdictTable is produced by one of the tested errors', () => {
     const kinds = new Set(table.map(([, kind]) => kind));
     expect(verdictTable.filter(({ kind }) => !kinds.has(kind))).toEqual([]);
   });
@@ -144,7 +145,7 @@ describe('verdict table with a leader hint', () => {
     unknownPeer: 'invalidate(storeNotFound) handUp',
   } as const;
 
-  test.each(table)('%j: only NotLeader looks at it', (_partial, kind, first, repeated) => {
+  test.each(table)('%j: the hint changes the verdict only for NotLeader', (_partial, kind, first, repeated) => {
     for (const hint of ['usable', 'unreachable', 'unknownPeer'] as const) {
       const expected = kind === 'notLeader' ? hints[hint] : first;
       expect(describeVerdict(kind, { hint })).toBe(expected);

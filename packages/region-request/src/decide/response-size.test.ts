@@ -7,10 +7,10 @@ const mebibyte = 1024 * kibibyte;
 
 describe('how many values to request at once', () => {
   test.each<[wanted: number, valueBytes: number, items: number, answer: string]>([
-    // Unknown size: a few, on a separate connection.
+    // Unknown size: at most 16 values. Unless only a few are wanted, they use the separate connection.
     [512, 0, 16, 'large'],
     [3, 0, 3, 'small'],
-    // Small values: all of them, and a few can share a connection.
+    // Small values are all requested at once. A request for a few of them can use the shared connection.
     [10, 100, 10, 'small'],
     [512, 100, 512, 'unsure'],
     [300, mebibyte, 4, 'large'],
@@ -18,7 +18,7 @@ describe('how many values to request at once', () => {
     [1, 100 * kibibyte, 1, 'small'],
     [1, mebibyte, 1, 'large'],
     [5, 8 * mebibyte, 1, 'large'],
-  ])('%i of values of %i bytes: %i', (wanted, valueBytes, items, answer) => {
+  ])('%i wanted values of %i bytes each are requested %i at a time', (wanted, valueBytes, items, answer) => {
     expect(itemsAtOnce(wanted, valueBytes)).toBe(items);
     expect(responseSizeOf(items, valueBytes)).toBe(answer);
   });

@@ -50,7 +50,7 @@ describe('client-go: util/execdetails_test.go', () => {
     expect(mergeWork(a, b).pool?.queueWaitNanos).toEqual({ total: 6n, most: 3n, least: 1n, samples: 3n });
   });
 
-  test('TestPoolTaskDetailsStringUsesAverageTimes, TestPoolTaskDetailsStringFormatsFractionalCountAverages: means, fractions too', () => {
+  test('TestPoolTaskDetailsStringUsesAverageTimes, TestPoolTaskDetailsStringFormatsFractionalCountAverages: means are computed, and may be fractional', () => {
     const { pool } = mergeWork(first, second);
     if (pool === undefined) throw new Error('no pool');
     expect([meanOf(pool.queueWaitNanos), meanOf(pool.turnsWaited), meanOf(pool.polls)]).toEqual([2, 3, 3.5]);

@@ -5,7 +5,7 @@ export function atPath(path: string, value: unknown): Record<string, unknown> {
   return head.endsWith('[]') ? { [head.slice(0, -2)]: [inner] } : { [head]: inner };
 }
 
-/** What is at a path; the first member of every list. */
+/** Returns the value at a path, taking the first element of every list. */
 export function getPath(message: unknown, path: string): unknown {
   let at = message;
   for (const part of path.split('.')) {

@@ -24,7 +24,7 @@ function response<Req, Res>(command: Command<Req, Res>, partial: DeepPartial<Res
   return codec.mapResponse(command, command.response.fromPartial(partial));
 }
 
-/** The message with its bytes as text, for comparing. */
+/** The message as JSON with its bytes in hex, for comparing. */
 function shown(message: unknown): string {
   return JSON.stringify(message, (_name, value: unknown) => {
     if (value instanceof Uint8Array) return hex(value);
@@ -189,7 +189,7 @@ describe('client-go: internal/apicodec/codec_v2_test.go', () => {
     ]);
   });
 
-  test('TestDecodeResponseHotPathCommands: pairs, locks and errors of the commands that matter', () => {
+  test('TestDecodeResponseHotPathCommands: pairs, locks and errors of the most frequent commands are decoded', () => {
     const lockInfo = { key: inside('k'), primaryLock: inside('p') };
     const locked = { locked: lockInfo };
     const expected = { key: utf8('k'), primaryLock: utf8('p') };
@@ -245,7 +245,7 @@ describe('client-go: internal/apicodec/codec_v2_test.go', () => {
     ]);
   });
 
-  test('TestDecodeBucketKeys: in a reply', () => {
+  test('TestDecodeBucketKeys: the bucket keys in a region error are decoded and clipped to the keyspace', () => {
     const keys = [Uint8Array.of(0x72, 0, 0, 1), inside('b'), end].map((key) => encodeBytes(key));
     const { regionError } = response(commands.RawGet, {
       regionError: { bucketVersionNotMatch: { version: 3n, keys } },
@@ -267,7 +267,7 @@ describe('undecodable keys', () => {
     expect(bad).toThrow(/^RawScan: the response has a key that cannot be decoded/);
   });
 
-  test('keyNotInRegion is never an error, as it only serves for routing', () => {
+  test('undecodable keys in keyNotInRegion are passed through, as it only serves for routing', () => {
     const keyNotInRegion = { key: utf8('strange'), startKey: utf8('x'), endKey: utf8('y') };
     const { regionError } = response(commands.RawGet, { regionError: { keyNotInRegion } });
     expect(regionError?.keyNotInRegion).toMatchObject(keyNotInRegion);

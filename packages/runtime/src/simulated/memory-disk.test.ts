@@ -71,7 +71,7 @@ describe('a crash of the memory disk', () => {
     expect(await outcomes(write, look)).toEqual(['later,old new', 'new,old old', 'old new']);
   });
 
-  test('of the process alone keeps all that was written', async () => {
+  test('keeps all written data if only the process crashes', async () => {
     const disk = new MemoryDisk();
     await (await disk.open('log')).append(bytes('abc'));
     expect(await contents(disk.crash(), 'log')).toBe('abc');

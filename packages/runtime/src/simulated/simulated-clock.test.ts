@@ -106,7 +106,7 @@ describe('the simulated clock', () => {
     expect([fired, clock.pendingTimers]).toEqual([1, 0]);
   });
 
-  test('negative delays are due at once, infinite ones never', async () => {
+  test('negative, zero and NaN delays are due at once, and an infinite one can be cancelled', async () => {
     const clock = new SimulatedClock();
     let fired = 0;
     for (const ms of [-5, 0, Number.NaN]) clock.setTimer(ms, () => (fired += 1));
@@ -115,7 +115,7 @@ describe('the simulated clock', () => {
     expect([fired, clock.pendingTimers, clock.monotonic()]).toEqual([3, 0, 0]);
   });
 
-  test('sleeps, and wakes with the signal’s own reason', async () => {
+  test('a sleep resolves on time, or rejects with the abort reason of its signal', async () => {
     const clock = new SimulatedClock();
     const controller = new AbortController();
     const seen: unknown[] = [];

@@ -1,7 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 
-// Node cannot open a pseudo-terminal. This closes one once the program has printed, and then ends the program's input.
+// Node cannot open a pseudo-terminal, so this Python script does. Once the program has printed, the script closes the
+// terminal and then the program's stdin.
 const hangUp = `
 import os, pty, subprocess, sys
 master, terminal = pty.openpty()

@@ -6,7 +6,7 @@ import { systemClock } from './system-clock.js';
 import { systemRandom } from './system-random.js';
 
 describe('the system clock', () => {
-  test('fires timers in order, never early, and not when cancelled', async () => {
+  test('fires a timer after its delay, unless it is cancelled', async () => {
     const start = systemClock.monotonic();
     const seen: string[] = [];
     const cancelled = systemClock.setTimer(1, () => seen.push('cancelled'));
@@ -69,7 +69,7 @@ describe('the system clock', () => {
     expect(seen).toEqual(['microtask', 'turn']);
   });
 
-  test('wall time is near the machine’s', () => {
+  test('wall time is in milliseconds since the Unix epoch', () => {
     expect(Math.abs(systemClock.now() - new Date(systemClock.now()).getTime())).toBe(0);
     expect(systemClock.now()).toBeGreaterThan(1_700_000_000_000);
   });

@@ -109,7 +109,7 @@ describe('rewriting', () => {
     await parseScript(right)[0]?.run(echo);
   });
 
-  test('a command of one line gains and loses its expectation', async () => {
+  test('adds or removes the expected output of a one-line command', async () => {
     const text = '== one\nsay a\nsay ok\n----\nwrong\n\n== two\nsay b\n';
     const right = '== one\nsay a\n----\na\n\nsay ok\n\n== two\nsay b\n----\nb\n\n';
     expect(await rewritten(text, echo, commandLines)).toBe(right);

@@ -154,7 +154,7 @@ describe('order', () => {
     ]);
   });
 
-  test('numbers that follow only queries are results', () => {
+  test('trailing numbers are not step numbers if only queries have them', () => {
     expect(read('s1> select 2; -- 2', 's2> select 1; -- 1')).toEqual(['1 s1: select 2', '2 s2: select 1']);
   });
 
@@ -290,7 +290,7 @@ describe('text that is not a step', () => {
     ]);
   });
 
-  test('settings that cannot reach the sessions are pointed out', () => {
+  test('a setting that does not affect the sessions causes a warning', () => {
     const { paste } = readScheduleFile('-- under READ COMMITTED\nset @a = 1;\ns1> select @a;');
     expect(paste?.warnings).toEqual([
       { line: 2, text: expect.stringContaining('does not affect the sessions') },

@@ -94,12 +94,12 @@ describe('schema names', () => {
     ['setup: CREATE TABLE t (n INT)\nsetup: CREATE DATABASE d\nsetup: USE d', 'd new', undefined],
     ['setup: CREATE TABLE a.t (n INT)\nsetup: USE b', 'a existing, b home', undefined],
     ['A: USE nowhere => error 1049', 'nowhere new', undefined],
-  ])('of %j are %s', (text, roles, start) => {
+  ])('in %j have the roles: %s', (text, roles, start) => {
     const { schemas, startSchema } = plan(text);
     expect([schemas.map(({ name, role }) => `${name} ${role}`).join(', '), startSchema]).toEqual([roles, start]);
   });
 
-  test("stay as they are if they name the test's schema, or with the permission", () => {
+  test("stay as they are if they name the test's schema, or with --allow schemas", () => {
     expect(plan('DROP TABLE mine.t', { database: 'mine' }).schemas).toEqual([]);
     expect(plan('DROP TABLE shop.t', { allow: ['schemas'] })).toMatchObject({ schemas: [], isExclusive: true });
   });

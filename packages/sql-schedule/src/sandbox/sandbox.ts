@@ -167,7 +167,7 @@ function describeCleanupFailure(statement: string, error: unknown): string {
 }
 
 /**
- * Reads a global variable as a SQL literal. Undefined if the server has no such variable, so that setting it fails too.
+ * Reads a global variable as a SQL literal. Returns undefined if the server has no such variable. Setting it then fails too, so there is nothing to restore.
  */
 async function readGlobal(
   connection: SqlConnection,

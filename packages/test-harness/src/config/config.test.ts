@@ -105,7 +105,7 @@ describe('configuration', () => {
       { login: { user: 'root', password: 'p' } },
     ],
     ['a recording', { flags: { target: 'replay:run.json' } }, { kind: 'replay', file: 'run.json' }],
-  ])('server of %s', (_, parts, server) => {
+  ])('chooses the server, given %s', (_, parts, server) => {
     expect(chooseServer(resolveConfig(serverSettings, given(parts)))).toMatchObject(server as object);
   });
 

@@ -34,7 +34,7 @@ describe('fault plan', () => {
     expect(words(4)).not.toEqual(words(5));
   });
 
-  test('a fault lasts two seconds, and a fifth of a short run', () => {
+  test('a fault lasts two seconds, or a fifth of the duration in a short run', () => {
     expect(plan(1, 30_000).map(({ action }) => action.durationMs)).toEqual(Array(8).fill(2000));
     expect(plan(1, 1000)[0]?.action.durationMs).toBe(200);
   });
@@ -48,7 +48,7 @@ describe('the limits of a workload', () => {
   });
 
   test.each([1, 3, 8, 16])(
-    'otherwise let %i workloads finish within a minute, despite the time for loading and checking',
+    'by default let %i workloads finish within a minute, despite the time for loading and checking',
     (count) => {
       for (const overheadMs of [100, 1000, 2500]) {
         const done: { seconds: number }[] = [];

@@ -30,7 +30,7 @@ function originalIn(written: string): string {
   return [...written.matchAll(/^#\| ?(.*)$/gm)].map(([, line]) => `${line}\n`).join('');
 }
 
-test('a dry run prints the reading, and needs no server', async () => {
+test('a dry run prints how the paste was parsed, and needs no server', async () => {
   write('dry.md', report(1));
   expect(await call('run @dry.md --dry-run --target replay:@missing.jsonl')).toEqual({
     code: 0,
@@ -61,32 +61,38 @@ test.each([
     'Not reproduced: this server differs from the report in 1 of 2 results.\n  line 9 of the report, session2: SELECT COUNT(*) FROM t\n    the report has 1; this server gives 2',
   ],
   [2, 'Reproduced: this server agrees with the report in 2 of 2 results.'],
-])('--write-answers keeps a paste that shows %i, and compares with it', async (count, comparison) => {
-  await using server = await startImportServer();
-  write('kept.md', report(count));
-  const { code, lines } = await call('run @kept.md --write-answers', { TIDB_URL: server.url });
-  expect([code, lines.join('\n')]).toEqual([0, expect.stringContaining(comparison)]);
-  const written = readFileSync(join(folder, 'kept.md'), 'utf8');
-  expect(written).toContain('\nsession2: SELECT COUNT(*) FROM t => 2\n');
-  expect(originalIn(written)).toBe(report(count));
-  expect(await call('run @kept.md --write-answers', { TIDB_URL: server.url })).toMatchObject({ code: 0 });
-  expect(readFileSync(join(folder, 'kept.md'), 'utf8')).toBe(written);
-});
+])(
+  '--write-answers keeps a paste that reports a count of %i, and compares the results with the reported ones',
+  async (count, comparison) => {
+    await using server = await startImportServer();
+    write('kept.md', report(count));
+    const { code, lines } = await call('run @kept.md --write-answers', { TIDB_URL: server.url });
+    expect([code, lines.join('\n')]).toEqual([0, expect.stringContaining(comparison)]);
+    const written = readFileSync(join(folder, 'kept.md'), 'utf8');
+    expect(written).toContain('\nsession2: SELECT COUNT(*) FROM t => 2\n');
+    expect(originalIn(written)).toBe(report(count));
+    expect(await call('run @kept.md --write-answers', { TIDB_URL: server.url })).toMatchObject({ code: 0 });
+    expect(readFileSync(join(folder, 'kept.md'), 'utf8')).toBe(written);
+  },
+);
 
 test.each([
   ['utf-8', (text: string) => Buffer.from(text)],
   ['utf-16le', (text: string) => Buffer.from(text, 'utf16le')],
   ['utf-16be', (text: string) => Buffer.from(text, 'utf16le').swap16()],
-])('a paste in %s with a byte order mark and CRLF keeps all three', async (encoding, encode) => {
-  await using server = await startImportServer();
-  const path = join(folder, 'WINDOWS.MD');
-  writeFileSync(path, encode(`\uFEFF${report(2).replaceAll('\n', '\r\n')}`));
-  expect(await call('run @WINDOWS.MD --write-answers', { TIDB_URL: server.url })).toMatchObject({ code: 0 });
-  const written = new TextDecoder(encoding, { ignoreBOM: true, fatal: true }).decode(readFileSync(path));
-  expect(written).toMatch(/^\uFEFF(?:.*\r\n)+$/);
-  expect(originalIn(written)).toBe(report(2));
-  expect(await call('run @WINDOWS.MD', { TIDB_URL: server.url })).toMatchObject({ code: 0 });
-});
+])(
+  '--write-answers keeps the encoding (%s), the byte order mark and the CRLF line endings of a paste',
+  async (encoding, encode) => {
+    await using server = await startImportServer();
+    const path = join(folder, 'WINDOWS.MD');
+    writeFileSync(path, encode(`\uFEFF${report(2).replaceAll('\n', '\r\n')}`));
+    expect(await call('run @WINDOWS.MD --write-answers', { TIDB_URL: server.url })).toMatchObject({ code: 0 });
+    const written = new TextDecoder(encoding, { ignoreBOM: true, fatal: true }).decode(readFileSync(path));
+    expect(written).toMatch(/^\uFEFF(?:.*\r\n)+$/);
+    expect(originalIn(written)).toBe(report(2));
+    expect(await call('run @WINDOWS.MD', { TIDB_URL: server.url })).toMatchObject({ code: 0 });
+  },
+);
 
 test('a failure names the line of the paste', async () => {
   await using server = await startImportServer();

@@ -81,7 +81,7 @@ finally: SELECT COUNT(*) FROM t => `;
       'finally: SELECT 1 => 1',
       '--write-answers: cannot be combined with --interleavings',
     ],
-  ])('%s is rejected if it could check nothing', async (flags, rule, why) => {
+  ])('%s is rejected, because a rule is missing or the flags conflict', async (flags, rule, why) => {
     write('orders.txt', `A: SELECT 1\nB: SELECT 1\n${rule}\n`);
     const { code, lines } = await call(`run @orders.txt ${flags}`);
     expect([code, lines]).toEqual([2, [expect.stringContaining(why)]]);

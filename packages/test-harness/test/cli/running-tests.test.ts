@@ -145,7 +145,7 @@ describe('running tests', () => {
     });
   });
 
-  test('a file in a directory that does not load fails, and the other files still run', async () => {
+  test('a Python file that cannot be loaded fails, and the other files in its directory still run', async () => {
     mkdirSync(join(folder, 'plugins'));
     write('plugins/test_broken.py', 'import nothing_of_this_name\n');
     const work = '    def execute(self, context):\n        return PyState.completed()\n';

@@ -82,7 +82,7 @@ test.each([
   'msql://root:a@Sesame@127.0.0.1:1',
   'root:Sesame@127.0.0.1:1',
   'etcd://root:Sesame',
-])('the invalid target %s is rejected without its password', async (url) => {
+])('the invalid target %s is rejected, and its password is not printed', async (url) => {
   const environment = { TIDB_URL: url };
   const ran = await call('run txn', environment);
   expect(ran).toEqual({ code: 2, lines: [expect.stringMatching(/^--target: /)] });
@@ -91,7 +91,7 @@ test.each([
   expect(JSON.stringify([ran, printed, generated])).not.toContain('Sesame');
 });
 
-test('a URL in place of the host is rejected without its password', async () => {
+test('a URL in place of the host is rejected, and its password is not printed', async () => {
   expect(await call('run txn', { TIDB_HOST: 'mysql://root:Sesame@127.0.0.1:1' })).toEqual({
     code: 2,
     lines: [expect.stringMatching(/^--host: (?!.*Sesame)/)],

@@ -39,11 +39,14 @@ test('the help of run lists the flags of a test module', async () => {
   expect((await call('run @own.mjs --help')).lines[0]).toMatch(/Flags of test modules:\n +--least/);
 });
 
-test.each(commands.map(({ name }) => name))('the help of %s has examples, and only built-in groups', async (name) => {
-  const { code, lines } = await call(`${name} --help`);
-  expect([code, lines[0]]).toEqual([0, expect.stringContaining('Examples:')]);
-  expect(lines[0]).not.toContain('Flags of test modules');
-});
+test.each(commands.map(({ name }) => name))(
+  'the help of %s has examples, and no section for the flags of test modules',
+  async (name) => {
+    const { code, lines } = await call(`${name} --help`);
+    expect([code, lines[0]]).toEqual([0, expect.stringContaining('Examples:')]);
+    expect(lines[0]).not.toContain('Flags of test modules');
+  },
+);
 
 test('the version, no command, and an unknown command', async () => {
   const options = { environment: {}, version: '1.2.3' };

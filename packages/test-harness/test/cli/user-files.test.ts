@@ -30,7 +30,7 @@ describe('arguments', () => {
     '--least @absent.js @own.mjs',
     '@own.mjs --least @absent.txt',
     '-- @own.mjs',
-  ])("nor is the value of a module's flag: list %s", async (words) => {
+  ])("the value of a module's flag is not loaded as a test file: list %s", async (words) => {
     write('own.mjs', testModule('own-1'));
     expect(await call(`list ${words}`)).toEqual({ code: 0, lines: [expect.stringMatching(/^own-1\t/)] });
   });

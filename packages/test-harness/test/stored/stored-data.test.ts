@@ -72,12 +72,12 @@ describe('files written by 0.2', () => {
     }
   });
 
-  test('a result of tests is a baseline that shows no change', async () => {
+  test('a test result file works as a baseline, and a replay does not differ from it', async () => {
     await call(`${replay} --json @replayed.json`);
     expect(await call('compare @tests.json @replayed.json')).toMatchObject({ code: 0 });
   });
 
-  test('a result of tests becomes reports with every test and failure', async () => {
+  test('a test result file yields JUnit and HTML reports with every test and failure', async () => {
     expect((await call('report @tests.json --junit @tests.xml --report @tests.html')).code).toBe(1);
     const { tests } = JSON.parse(read('tests.json')) as TestRunResult;
     for (const report of [read('tests.xml'), read('tests.html')]) {
@@ -88,7 +88,7 @@ describe('files written by 0.2', () => {
     expect(read('tests.xml').match(/<failure /g)).toHaveLength(1);
   });
 
-  test('a result of the demo becomes a report with its figures and invariants', async () => {
+  test('a demo result file yields a report with its figures and invariants', async () => {
     const { code, lines } = await call('report @demo.json --report @demo.html');
     expect(code).toBe(0);
     expect(lines.join('\n')).toMatch(/bank: transfers +20 +26 +45\.7 +382\.7 +116 /);

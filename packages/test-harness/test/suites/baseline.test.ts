@@ -18,7 +18,7 @@ function runReturning(value: string): Promise<TestResult> {
   return runTest(defineTest({ id: 'x-1', suite: 'x', title: 'x', run }), server);
 }
 
-test('a test with changed results is rerun four times, even if its first results all differ', async () => {
+test('a test with changed results is rerun four times, even if the first rerun returns a third value', async () => {
   const [before, now, ...later] = await Promise.all(['100', '90', '80', '100', '90', '100'].map(runReturning));
   const run: TestRunResult = {
     kind: 'tests',

@@ -60,7 +60,7 @@ test.each([
   expect(await tikv(args)).toEqual({ code: 2, stdout: '', stderr: expect.stringContaining(message) });
 });
 
-test('gc keeps ten minutes unless it is forced', async () => {
+test('gc rejects a --keep below ten minutes, and the error suggests --force', async () => {
   expect(await tikv(['gc', '--keep', '9m'])).toMatchObject({ code: 5, stderr: expect.stringContaining('--force') });
 });
 

@@ -93,7 +93,7 @@ test.each([
   await expect(read(...order.map((index) => lines[index]!))).rejects.toThrow(message);
 });
 
-test('a newer version is rejected by name, whatever follows it', async () => {
+test('a newer format version is rejected whatever follows it, and the error names the version', async () => {
   await expect(read('{"format":"tikv-dump","version":12,"cipher":"x"}\n')).rejects.toThrow('tikv-dump version 12');
 });
 
@@ -105,7 +105,7 @@ test.each([
   ['{"pairs":[["YQ==","MQ==","7"]]}', 'invalid "pairs"'],
   ['{"complete":true,"keys":1,"bytes":2}', 'totals'],
   ['{"pairs":[}', 'not valid JSON'],
-])('the correctly sealed line %s is rejected', async (body, message) => {
+])('the line %s is rejected although its checksum is correct', async (body, message) => {
   const headerBody = lines[0]!.toString().replace(/,"sha256".*\n/, '}');
   await expect(read(...sealed(headerBody, body))).rejects.toThrow(message);
 });
@@ -120,7 +120,7 @@ test('endless input without a line feed is rejected', async () => {
   await expect(readDump(zeros, 'f').next()).rejects.toThrow('longer than 1.0 MiB');
 });
 
-test('after a kill at any byte, a dump resumes behind its last whole line', async () => {
+test('a dump that was interrupted at any byte resumes after its last complete line', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'tikv-cli-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'f');

@@ -53,7 +53,7 @@ describe('keys and values', () => {
     );
   });
 
-  test('a long value prints in pieces, and the same wherever they are cut', () => {
+  test('a long value prints in pieces, and the output does not depend on where they are cut', () => {
     const tails = fc.oneof(
       keys,
       fc.constantFrom('é\\x41😀\\\\x4😀', '😀\u202e😀').map((text) => Buffer.from(text)),

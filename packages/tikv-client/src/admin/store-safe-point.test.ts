@@ -11,7 +11,7 @@ test.each([
   [0, true, 0],
   [9000, true, 10_000],
   [Infinity, false, 25_000],
-])('a store that polls the safe point after %d ms', async (polledAtMs, expected, maxMs) => {
+])('the wait for a store that polls the safe point after %d ms ends in time', async (polledAtMs, expected, maxMs) => {
   const clock = new SimulatedClock();
   const send = (...args: unknown[]): void => {
     const value = Number(clock.monotonic() >= polledAtMs ? safePoint : safePoint - (1n << 18n));

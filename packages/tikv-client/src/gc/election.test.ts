@@ -17,13 +17,13 @@ describe('the election record', () => {
   });
 
   test.each([undefined, '{', 'null', '{"version":1,"owner":"a","state":"other","atMs":1}'])(
-    '%s can be replaced',
+    'that is absent or invalid (%s) does not delay the next round',
     (text) => {
       expect(isRoundDue(decodeRecord(text), 'me', 0, 600_000)).toBe(true);
     },
   );
 
-  test('of a newer format is rejected by its version', () => {
+  test('of a newer format is rejected, and the error names the version', () => {
     expect(() => decodeRecord('{"version":2}')).toThrow('election format 2');
   });
 });

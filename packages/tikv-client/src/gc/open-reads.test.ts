@@ -21,7 +21,7 @@ describe('open reads', () => {
     expect(reads.oldestBetween(0n, limit)).toBe(limit);
   });
 
-  test('ignore reads below the floor, but not the rest of their second', () => {
+  test('ignore the reads of one second only if all of them are below the floor', () => {
     const reads = new OpenReads();
     const holds = [second + 1n, second + 5n].map((timestamp) => reads.hold(timestamp));
     expect(reads.oldestBetween(second + 3n, limit)).toBe(second + 3n);

@@ -92,7 +92,7 @@ describe('health', () => {
     ]);
   });
 
-  test('with PD alone nothing can be read', async () => {
+  test('the status is down if no store responds, whether or not PD does', async () => {
     expect(shown(await setUp({ stores: true }).check())).toEqual(['down', true, '1 read false', '2 probe false']);
     expect(shown(await setUp({ stores: true, pd: true }).check())).toEqual([
       'down',

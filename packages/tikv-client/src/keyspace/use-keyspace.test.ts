@@ -11,7 +11,7 @@ function pdWith(state: KeyspaceState | undefined) {
 }
 
 describe('useKeyspace', () => {
-  test('an enabled one is used', async () => {
+  test('returns an enabled keyspace', async () => {
     expect(await useKeyspace(pdWith('ENABLED'), 'shop', {})).toMatchObject({ id: 7, name: 'shop' });
   });
 
@@ -21,7 +21,7 @@ describe('useKeyspace', () => {
     ['ARCHIVED', "keyspace: 'shop' is ARCHIVED"],
     ['TOMBSTONE', "keyspace: 'shop' is TOMBSTONE"],
     ['UNKNOWN', "keyspace: 'shop' is UNKNOWN"],
-  ] as const)('%s is rejected by name', async (state, message) => {
+  ] as const)('rejects a keyspace whose state is %s, and the error names the keyspace', async (state, message) => {
     const failed = await useKeyspace(pdWith(state), 'shop', {}).catch((error: unknown) => error);
     expect(failed).toBeInstanceOf(ConfigError);
     expect((failed as ConfigError).message).toBe(message);

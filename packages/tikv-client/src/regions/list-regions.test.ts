@@ -42,7 +42,7 @@ test('thousands of regions are fetched in pages, and each is listed once', async
   expect([some.length, some[0]?.id, some.at(-1)?.id]).toEqual([1090, 11n, 1100n]);
 });
 
-test('no region is omitted: a lagging follower falls back to the leader, whose gap is an error', async () => {
+test('after a gap in the regions from a PD follower the leader is queried, and a gap there is an error', async () => {
   const splitKeys = ['', 'b', 'd', ''].map((border) => Buffer.from(border));
   const regions = splitKeys.slice(1).map((endKey, index) => ({
     meta: { id: BigInt(index + 1), startKey: splitKeys[index], endKey, peers: [] },

@@ -11,7 +11,7 @@ test.each<[string, bigint, [bigint, bigint][]]>([
       [99n, 2n ** 64n - 1n],
     ],
   ],
-])('every digit of %s', (body, minimum, stores) => {
+])('timestamps keep every digit when parsed from %s', (body, minimum, stores) => {
   expect(parseMinResolvedTs(body)).toEqual({ minimum, stores: new Map(stores) });
 });
 

@@ -23,7 +23,7 @@ describe('apiVersionOf', () => {
   });
 });
 
-describe('askApiVersion', () => {
+describe('fetchApiVersion', () => {
   const stores = [1n, 2n, 3n].map((id) => metapb.Store.fromPartial({ id, statusAddress: `store-${id}:20180` }));
   const ask = async (get: HttpGet, all = stores) => {
     const clock = new SimulatedClock();
@@ -39,7 +39,7 @@ describe('askApiVersion', () => {
     expect((await ask(get, [tiflash, ...stores])).version).toBe('v2');
   });
 
-  test('the first response applies to all stores', async () => {
+  test('the first store that responds determines the version', async () => {
     const asked: string[] = [];
     const answer = await ask(async (url) => {
       asked.push(url);

@@ -4,7 +4,7 @@ import { ClusterFeatures } from './cluster-features.js';
 
 const limits = { deadline: Infinity, signal: undefined };
 
-/** A cluster with one store of each version; a version also serves as the store's build. */
+/** A cluster with one store of each version; the version also serves as the store's git hash. */
 function clusterOf(...versions: string[]) {
   const clock = new SimulatedClock();
   const state = { versions, reads: 0, probes: 0, isRecent: true, isDown: false, warnings: [] as string[] };

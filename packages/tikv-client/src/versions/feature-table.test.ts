@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { featureTable, supportOf } from './feature-table.js';
 
-test('the manual shows the table', () => {
+test('supported-versions.md lists every row of featureTable', () => {
   const page = readFileSync(new URL('../../../../docs/reference/supported-versions.md', import.meta.url), 'utf8');
   const rows = Object.values(featureTable).map(
     ({ title, since, without }) => `| ${title} | ${since.join('.')} | ${without} |`,

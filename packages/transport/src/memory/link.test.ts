@@ -78,7 +78,7 @@ describe('MemoryNetwork under a link policy', () => {
       channel.unary('/a.B/C', new Uint8Array(5), { deadline }, (failure) => resolve(failure?.code ?? 0)),
     );
 
-  test("the policy sees each host's name, and one call has four kinds of packet", async () => {
+  test('the policy sees the sender, the receiver and the size of every packet of a call', async () => {
     const { clock, network, log } = setUp();
     await network.listen({ unary: { '/a.B/C': () => new Uint8Array(7) } }, { address: 'store-1:1' });
     const code = await clock.runUntil(call(network.from('tidb-0').open('store-1:1'), 1000));
@@ -112,7 +112,7 @@ describe('MemoryNetwork under a link policy', () => {
     expect(await clock.runUntil(call(channel, clock.monotonic() + 50))).toBe(StatusCode.OK);
   });
 
-  test('a dropped connection ends calls with UNAVAILABLE on one side and their signals on the other', async () => {
+  test('a dropped connection fails calls with UNAVAILABLE, and aborts the signal of their handler', async () => {
     const { clock, state, network } = setUp();
     let aborted = false;
     const handler = (_request: Uint8Array, { signal }: { signal: AbortSignal }) => {

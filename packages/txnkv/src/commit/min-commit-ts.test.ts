@@ -7,7 +7,7 @@ import { MemBuffer } from '../state/membuffer/mem-buffer.js';
 import { TransactionCore } from '../state/transaction-core.js';
 
 describe('client-go: integration_tests/prewrite_test.go', () => {
-  test('TestSetMinCommitTSInAsyncCommit: above the start, the locks, and the time before the commit', () => {
+  test('TestSetMinCommitTSInAsyncCommit: min_commit_ts is above start_ts and for_update_ts, and at least the minCommitTs of the commit mode', () => {
     const startTs = 1000n << 18n;
     const core = new TransactionCore({
       startTs,

@@ -9,7 +9,7 @@ type Components = Parameters<typeof splitFirst>[0];
 
 const utf8 = (value: string): Uint8Array => Buffer.from(value);
 
-/** Regions that end at `g` and at `p`, and a last one. */
+/** Runs `splitFirst` on one write per letter of `keys`, in three regions with boundaries at `g` and `p`. */
 async function splitKeys(
   keys: string,
   settings: { readonly splitFromKeys: number; readonly splitBytes?: number },
@@ -41,17 +41,17 @@ async function splitKeys(
 
 describe('splitting regions before a large commit', () => {
   test.each([
-    // Two bytes each. A part holds two keys, and starts at the key that fills it.
+    // Each write has two bytes and `splitBytes` is 4, so every second key is a split key.
     ['abcdef', 4, ['b', 'd', 'f']],
     ['abcdefg', 6, ['b', 'd', 'f']],
     ['abcdef', 7, []],
     ['abcdef', 0, []],
-    // Six in all, and too few in each region.
+    // Six keys in all, but fewer than `splitFromKeys` in each region.
     ['abchij', 4, []],
     ['abhijkqr', 4, ['i', 'k']],
     ['qrst', 4, ['r', 't']],
     ['', 1, []],
-  ])('%s, from %i keys on', async (keys, splitFromKeys, expected) => {
+  ])('the split keys for writes to %s, with splitFromKeys %i', async (keys, splitFromKeys, expected) => {
     const { asked, warnings } = await splitKeys(keys, { splitFromKeys });
     expect([asked, warnings]).toEqual([expected, []]);
   });

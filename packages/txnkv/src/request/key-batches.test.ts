@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { countInRegion, firstAtOrAfter } from './key-batches.js';
 
-test('keys of a region are counted as a filter counts them', () => {
+test('countInRegion and firstAtOrAfter match a linear search', () => {
   const key = fc.uint8Array({ minLength: 1, maxLength: 2 });
   const bound = fc.uint8Array({ maxLength: 2 });
   fc.assert(

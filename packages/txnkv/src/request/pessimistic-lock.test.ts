@@ -30,7 +30,7 @@ describe('responses to a lock request', () => {
     ]);
   });
 
-  test('an empty value of an existing key', () => {
+  test('with not_founds, an existing key can have an empty value', () => {
     expect(read({ values: [bytes(''), bytes('')], notFounds: [false, true] }, { returnValues: true })).toEqual([
       { exists: true, value: bytes('') },
       { exists: false, value: undefined },
@@ -59,7 +59,7 @@ describe('responses to a lock request', () => {
       false,
     ],
     ['a key that is not in the chain', { deadlockKeyHash: 7n, waitChain: [{ keyHash: 1n, key: bytes('a') }] }, false],
-  ])('a deadlock over %s is retryable by statement: %s', (_, deadlock, retryable) => {
+  ])('whether the statement can be retried after a deadlock over %s: %s', (_, deadlock, retryable) => {
     const failed = (): unknown => read({ errors: [{ deadlock }] });
     expect(failed).toThrow(DeadlockError);
     expect(failed).toThrow(expect.objectContaining({ retryable }) as Error);

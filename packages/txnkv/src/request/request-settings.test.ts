@@ -34,7 +34,7 @@ describe('settings of all requests of a transaction', () => {
     });
   });
 
-  test('interceptors, the first outermost, the request’s own innermost', async () => {
+  test('the first interceptor is the outermost, and the request’s own is the innermost', async () => {
     const order: string[] = [];
     const layer = (name: string): RpcInterceptor => ({
       name,
@@ -58,7 +58,7 @@ describe('settings of all requests of a transaction', () => {
     ['interceptors', [{}, null]],
     ['context', null],
     ['context', 'x'],
-  ])('%s: %o is rejected by name', (name, value) => {
+  ])('%s: %o is rejected, and the error names the setting', (name, value) => {
     expect(() => checkRequestSettings({ [name]: value })).toThrow(expect.objectContaining({ field: name }) as Error);
   });
 });

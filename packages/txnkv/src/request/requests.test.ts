@@ -97,7 +97,7 @@ test('a request for pessimistic locks', () => {
   );
 });
 
-test('a prewrite uses the latest of its timestamps, and includes every constraint', () => {
+test('a prewrite derives min_commit_ts from its latest timestamp, and includes the for_update_ts constraints', () => {
   const mutations = [
     kvrpcpb.Mutation.fromPartial({ op: Op.Put, key }),
     kvrpcpb.Mutation.fromPartial({ op: Op.Del, key: primary }),

@@ -43,7 +43,7 @@ class FakeCluster {
     return (await this.clock.runUntil(this.safe.min(zone, limits))) ?? -1n;
   }
 
-  /** After the next round. */
+  /** Returns `min` after the next poll. */
   async next(zone?: string): Promise<bigint> {
     await this.clock.advance(2000);
     return this.min(zone);
@@ -96,7 +96,7 @@ describe('safe timestamps', () => {
     expect([cluster.asked, cluster.clock.pendingTimers]).toEqual([6, 0]);
   });
 
-  test('0 and 2^64 - 1 mean unknown, values never decrease, and one unknown store makes the result unknown', async () => {
+  test('0 and 2^64 - 1 are ignored, values never decrease, and a store that has never responded makes the result 0', async () => {
     const cluster = new FakeCluster();
     cluster.pd = maxTs;
     cluster.stores.set(1n, { zone: 'east', ts: 200n });

@@ -115,15 +115,18 @@ describe('client-go: oracle/oracles/pd_test.go', () => {
   });
 });
 
-test.each([0, 1, 30, 2000])('%d ms ago is never ahead of a PD whose physical time stands still', async (agoMs) => {
-  const clock = new SimulatedClock();
-  let issued = composeTimestamp(clock.now(), 0);
-  const recent = new RecentTimestamp({ getTimestamp: async () => Promise.resolve((issued += 1n)) }, clock);
-  for (let i = 0; i < 300; i += 1) {
-    expect(await recent.stale(agoMs, { deadline: Infinity })).toBeLessThanOrEqual(issued);
-    await clock.advance(10);
-  }
-});
+test.each([0, 1, 30, 2000])(
+  'a timestamp of %d ms ago is never ahead of a PD whose physical time stands still',
+  async (agoMs) => {
+    const clock = new SimulatedClock();
+    let issued = composeTimestamp(clock.now(), 0);
+    const recent = new RecentTimestamp({ getTimestamp: async () => Promise.resolve((issued += 1n)) }, clock);
+    for (let i = 0; i < 300; i += 1) {
+      expect(await recent.stale(agoMs, { deadline: Infinity })).toBeLessThanOrEqual(issued);
+      await clock.advance(10);
+    }
+  },
+);
 
 describe('whether a lock has expired', () => {
   test('is decided without a request, unless the cached timestamp is too old', async () => {
@@ -135,10 +138,10 @@ describe('whether a lock has expired', () => {
     const start = (await clock.runUntil(recent.fresh(limits))) ?? 0n;
     expect(await ask(100n)).toBe(1);
     await clock.advance(150);
-    // The first may have expired by now, which takes a new timestamp to decide. The other has not.
+    // A TTL of 100 s cannot have expired yet. One of 100 ms may have, which takes a new timestamp to decide.
     expect(await ask(100_000n)).toBe(1);
     expect(await ask(100n)).toBe(2);
-    // It has expired, which is final.
+    // The cached timestamp now proves that the lock has expired, so no request is needed.
     expect(await ask(100n)).toBe(2);
     await clock.advance(2000);
     expect(await ask(100n)).toBe(3);

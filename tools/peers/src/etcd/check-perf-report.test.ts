@@ -32,7 +32,7 @@ test('a check that never started fails with the message of etcdctl', () => {
   });
 });
 
-test('the outcome is reported for both servers, and ours fails only where etcd passes', () => {
+test('the outcome is reported for both servers, and a failure of etcd-raft counts only if etcd passes', () => {
   const [pass, fail] = [readCheckPerf(good, 0), readCheckPerf(bad, 1)];
   const outcome = (ours: typeof pass, theirs: typeof pass): string =>
     compareCheckPerf('l/memory', ours, theirs).verdict.outcome;

@@ -51,7 +51,7 @@ describe('version table', () => {
     ['aa', 'd', undefined, 'bc'],
     ['a', 'd', 'b', 'ab'],
     ['e', '', undefined, ''],
-  ])('keys from %j to %j, up to %j', (start, end, last, keys) => {
+  ])('keys from %j to %j, cut off after the key %j', (start, end, last, keys) => {
     expect([...tableOfFour().keysBetween(start, end, last)].join('')).toBe(keys);
   });
 });

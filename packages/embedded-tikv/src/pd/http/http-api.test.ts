@@ -108,7 +108,7 @@ test('checkers are paused for the given seconds, or until they are resumed', asy
 });
 
 describe('response formats', () => {
-  test('members: exact 64-bit ids, two spaces, a newline at the end', async () => {
+  test('members: exact 64-bit ids, two-space indentation, a newline at the end', async () => {
     const { text, status, headers } = await pd().call('GET', '/pd/api/v1/members');
     expect(status).toBe(200);
     expect(headers).toMatchObject({
@@ -220,7 +220,7 @@ describe('response formats', () => {
     sameJson((await call('GET', '/pd/api/v1/stores?state=2')).text, '{"count":0,"stores":[]}');
   });
 
-  test('min-resolved-ts by scope: returns what stores reported, and unknown for stores that lead no region', async () => {
+  test('min-resolved-ts by scope: returns what stores reported, and 2^64 - 1 for stores that lead no region', async () => {
     const { call, state } = pd();
     const ts = (text: string, name: string) => BigInt(new RegExp(`"${name}": (\\d+)`).exec(text)?.[1] ?? '-1');
     const get = async (rest = '') => (await call('GET', `/pd/api/v1/min-resolved-ts${rest}`)).text;

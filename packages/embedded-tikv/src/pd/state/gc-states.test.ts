@@ -39,7 +39,7 @@ describe('GcStates', () => {
     [50n, 50n, undefined],
     [51n, 50n, 'backup'],
   ])(
-    'a barrier or service safe point at 50 lets the txn safe point go to %s as far as %s',
+    'with a barrier or service safe point at 50, advancing the txn safe point to %s moves it to %s',
     (target, reached, blocker) => {
       for (const protect of [
         (gc: GcStates) => gc.setBarrier(nullKeyspaceId, 'backup', 50n, 10n, nowMs),

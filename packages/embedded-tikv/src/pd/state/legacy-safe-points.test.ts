@@ -5,7 +5,7 @@ import { MetaKv } from './meta-kv.js';
 
 const create = (): LegacySafePoints => new LegacySafePoints(new MetaKv(), 7n);
 
-test('gc_worker starts at 0, stays at a target that it cannot reach, and cannot expire or be removed', () => {
+test('gc_worker starts at 0, keeps its safe point even if another service has a lower one, and cannot expire or be removed', () => {
   const points = create();
   expect(points.update('backup', 5n, 10n, 100n)).toEqual({ serviceId: 'gc_worker', expiredAt: forever, safePoint: 0n });
   expect(points.update('gc_worker', 9n, forever, 100n)).toEqual({
@@ -20,7 +20,7 @@ test('gc_worker starts at 0, stays at a target that it cannot reach, and cannot 
   expect(() => points.update('gc_worker', 9n, 0n, 111n)).toThrow('cannot remove');
 });
 
-test("ids are paths: '.' holds nothing, and '..' overwrites the GC safe point", () => {
+test("service ids are joined into a path: '.' does not hold GC back, and '..' overwrites the GC safe point", () => {
   const points = create();
   points.update('.', 5n, 10n, 100n);
   expect(points.advance(9n, 100n)).toBe(9n);

@@ -51,7 +51,7 @@ describe('ResourceGroups', () => {
     expect(() => groups.add(group('x', 1n, { priority: 17 }))).toThrow('please check the group priority');
   });
 
-  test('main knows a keyspace only once it has a group; releases have plain errors and no keyspaces', () => {
+  test('PD main reports ErrKeyspaceNotExists until a keyspace has a group; PD 8.5 ignores the keyspace and has other errors', () => {
     const inKeyspace = group('web', 1n, { keyspaceId: { keyspace: { $case: 'value', value: 3 } } });
     const main = new ResourceGroups(new MetaKv(), releases.main);
     for (const call of [() => main.modify(inKeyspace), () => main.getOrThrow(3, 'web'), () => main.delete(3, 'web')]) {
@@ -67,7 +67,7 @@ describe('ResourceGroups', () => {
     expect(released.getOrThrow(nullKeyspaceId, 'web').keyspaceId).toBeUndefined();
   });
 
-  test('releases treat a moderated burst as unlimited', () => {
+  test('PD 8.5 treats a burst limit of -2 (moderated) as unlimited, and PD main does not', () => {
     const moderated = group('web', 1n, { rUSettings: { rU: { settings: { fillRate: 1n, burstLimit: -2n } } } });
     const limits = [releases['8.5'], releases.main].map((release) => {
       const groups = new ResourceGroups(new MetaKv(), release);
@@ -115,7 +115,7 @@ describe('TokenSlots', () => {
     expect(granted / (120 * (periodMs / 1000))).toBeCloseTo(100, 0);
   });
 
-  test('clients share the fill rate; an idle or silent client leaves its share to the others', () => {
+  test('clients share the fill rate; a client that requests no tokens leaves its share to the others', () => {
     const slots = new TokenSlots(limited);
     const both = (now: number): number[] => [1n, 2n].map((id) => slots.request(id, 1e6, periodMs, now).tokens);
     both(0);

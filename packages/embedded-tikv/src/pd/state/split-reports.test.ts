@@ -47,7 +47,7 @@ describe('SplitReports', () => {
     expect(treeAt(20).byId(1n)?.term).toBe(7n);
   });
 
-  test('applies everything at once on request, or without a delay', () => {
+  test('applies all reports immediately on applyAll(), or if the delay is 0', () => {
     const { reports, treeAt } = afterSplit(10);
     reports.applyAll();
     expect(treeAt(0).size).toBe(2);

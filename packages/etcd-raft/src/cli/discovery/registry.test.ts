@@ -32,6 +32,6 @@ test.each([
   ['-1', undefined],
   ['three', undefined],
   ['', undefined],
-])('a size of %j is %s', (written, size) => {
+])('the cluster size %j is parsed as %s', (written, size) => {
   expect(sizeOf(written)).toBe(size);
 });

@@ -91,7 +91,7 @@ test('an etcd snapshot restores keys with their revisions, leases, users and pas
   const [leased] = (await read('leased')).kvs;
   const lease = await call(leaseMethods.LeaseTimeToLive, { ID: leased!.lease, keys: true });
   expect(lease).toMatchObject({ grantedTTL: 6_000n, keys: [new Uint8Array(Buffer.from('leased'))] });
-  // Clients of the old cluster avoid members with a lower term.
+  // Clients of the old cluster avoid members with a lower term, so the restore must not reset the term.
   expect(header!.raftTerm).toBeGreaterThan(2n);
   channel.close();
   server.stop();

@@ -38,7 +38,7 @@ describe('allowed client certificates', () => {
     [[], ['a.members.example'], true],
     [[], ['10.0.0.1'], true],
     [[], ['m1', '10.0.0.2'], false],
-  ])('with names %j and hosts %j: %j', (names, hosts, isAccepted) => {
+  ])('with the allowed names %j and hosts %j, isAllowed returns %j', (names, hosts, isAccepted) => {
     expect(isAllowed(certificate, { names, hosts, checksOrigin: false })).toBe(isAccepted);
   });
 });

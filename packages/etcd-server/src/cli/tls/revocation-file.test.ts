@@ -28,7 +28,7 @@ async function issue(name: string, serialNumber: string, issuer?: Issued): Promi
   return { name, keys, certificate: new X509Certificate(Buffer.from(rawData)) };
 }
 
-/** A list in DER on which `issuer` has revoked one serial number. */
+/** Returns a revocation list in DER on which `issuer` has revoked one serial number. */
 async function listOf(issuer: Issued, serialNumber: string): Promise<Buffer> {
   const { rawData } = await X509CrlGenerator.create({
     issuer: issuer.name,
@@ -85,7 +85,7 @@ test('a revoked leaf or intermediate is rejected', async () => {
   await expect(check([leaf, issuing, root], root, '1000')).rejects.toThrow('serial 1000 revoked');
 });
 
-test('a CA is not revoked by a certificate that it issued with the same serial number', async () => {
+test('revoking a serial number on the list of a CA does not revoke that CA, even if it has the same number', async () => {
   await expect(check([leaf, issuing, root], issuing, '1000')).resolves.toBeUndefined();
   await expect(check([leaf, issuing, root], root, '01')).resolves.toBeUndefined();
 });
@@ -95,11 +95,11 @@ test('a revoked link certificate, whose subject is its issuer, is rejected', asy
   await expect(check([await issue('CN=leaf', '03', link), link, root], root, '02')).rejects.toThrow('02 revoked');
 });
 
-test("a client's serial number counts in any list if its issuer has none, as in etcd", async () => {
+test("a client's serial number is looked up in every list if its issuer has no list, as in etcd", async () => {
   await expect(check([leaf, issuing, root], root, '1001')).rejects.toThrow('serial 1001 revoked');
 });
 
-test('a list without nextUpdate counts, as in etcd', async () => {
+test('a list without nextUpdate is enforced, as in etcd', async () => {
   await expect(checkFile([leaf], rawList(issuing))).resolves.toBeUndefined();
   await expect(checkFile([leaf], rawList(issuing, element(0x30, entryOf('1001'))))).rejects.toThrow('1001 revoked');
 });
@@ -154,7 +154,7 @@ describe.each([
   });
 });
 
-test('comments and certificates between lists are skipped, but a list in DER is not', async () => {
+test('comments and certificates around PEM lists are skipped, but a DER list after them is an error', async () => {
   const before = [Buffer.from(`0: the root\n${root.certificate.toString()}`), pemOf(await listOf(root, '77'))];
   const revoking = await listOf(issuing, '1001');
   await expect(checkFile([leaf], ...before)).resolves.toBeUndefined();

@@ -155,7 +155,7 @@ test('a read-only transaction reads one revision, despite concurrent writes and 
   expect([header.revision, ...responses.map(pairsIn)]).toEqual([BigInt(count + 2), [], []]);
 });
 
-test('a short range after long conditions reads their revision, despite concurrent writes and compaction', async () => {
+test('a short range read after long-running compares reads the same revision, despite concurrent writes and compaction', async () => {
   const driver = await filled();
   const key = bytes('x');
   const write = (): Promise<unknown> => driver.apply('put', rpc.PutRequest.fromPartial({ key }));
@@ -189,7 +189,7 @@ test('a short range after long conditions reads their revision, despite concurre
 });
 
 test('a nested transaction may hold as many puts as fit in a request', async () => {
-  // Far above the limit of one transaction, which nesting multiplies.
+  // Far above `maxTxnOps`. A request can exceed that limit many times over by nesting transactions.
   const many = 130_000;
   const driver = await StoreDriver.open();
   const put = requestOf({ kind: 'put', key: 'k' }, '1');

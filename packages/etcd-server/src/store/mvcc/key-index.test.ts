@@ -112,7 +112,7 @@ test('the index agrees with a list of all revisions', () => {
   );
 });
 
-test('a count examines single keys only where they have changed since its revision', () => {
+test('a count examines individual keys only in the leaves that have changed since its revision', () => {
   const index = new KeyIndex();
   const put = (number: number, main: number): void =>
     index.append(`k${number}`, () => ({ main, sub: 0, created: main, version: 1, bytes: 1 }));

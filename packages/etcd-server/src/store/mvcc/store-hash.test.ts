@@ -16,7 +16,7 @@ const compact = (revision: bigint): Command => ({
   caller: anonymous,
 });
 
-test('members that compact an empty store have equal hashes, even if one applies several compactions in a batch', async () => {
+test('members that compact at a revision without keys have equal hashes, even if one applies several compactions in a batch', async () => {
   const commands = [put, compact(2n), remove, compact(3n), put, compact(4n)];
   const steady = await StoreDriver.open();
   for (const command of commands) {

@@ -14,7 +14,7 @@ import type { Watcher, WatchTarget } from './watcher.js';
 const revisions = 8;
 const keys = 22;
 
-/** Watchers of a store with some transactions of 2.2 MB each. */
+/** Returns a hub on a store with several transactions of 2.2 MB each, and a function that watches all of them. */
 async function watchLargeHistory(): Promise<{
   readonly hub: WatchHub;
   readonly watch: (target: WatchTarget) => Watcher;
@@ -305,7 +305,7 @@ test('a watcher that the cache can serve does not wait for one that reads all hi
   expect(reads.length).toBeGreaterThan(0);
 });
 
-test('a watcher that is added while the last pass completes is served', async () => {
+test('a watcher that is added while the last catch-up pass completes is served', async () => {
   for (let step = 0; step < 14; step += 1) {
     let then: (() => void) | undefined;
     const nextTurn = (action: () => void): void =>

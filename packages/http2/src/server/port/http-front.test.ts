@@ -7,7 +7,7 @@ import { createHttpFront } from './http-front.js';
 
 // An HTTP watch must survive minutes without changes, and a client that polls every five seconds must not race with the
 // idle timeout.
-test('inactivity closes a connection with an incomplete request, but not one that awaits a response or is kept alive', async () => {
+test('the inactivity timeout is 60 s before a request and disabled during the response, and the keep-alive timeout is 600 s', async () => {
   let socket: Socket | undefined;
   const allowed: (number | undefined)[] = [];
   async function* body(): AsyncGenerator<Uint8Array> {

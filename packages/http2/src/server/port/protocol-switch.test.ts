@@ -13,6 +13,6 @@ test.each<[string, ReturnType<typeof protocolOf>]>([
   ['get / HTTP/1.1', 'unknown'],
   ['\x16\x03\x01', 'tls'],
   ['P\x00', 'unknown'],
-])('%j is %s', (bytes, protocol) => {
+])('the protocol of a connection that starts with %j is %s', (bytes, protocol) => {
   expect(protocolOf(Buffer.from(bytes, 'latin1'))).toBe(protocol);
 });

@@ -20,7 +20,7 @@ test('a metadata lock is blocked by conflicting holders and stronger requests, b
   expect([2, 3, 6].map((waiter) => metadataBlockers(locks, waiter))).toEqual([[1], [1, 2], [5]]);
 });
 
-test("TiDB's blocked jobs are matched by schema and table, and a long run time counts only without the view", () => {
+test("TiDB's blocked DDL jobs are matched by schema and table, and a long run time counts as a wait only without tidb_mdl_view", () => {
   const running = [
     { id: 1, db: 'a', time: 9, info: 'ALTER TABLE t ADD n INT' },
     { id: 2, db: 'b', time: 9, info: 'ALTER TABLE t ADD n INT' },

@@ -108,7 +108,7 @@ it('uses a schedule that the caller has parsed, instead of parsing the text agai
 it.each([
   [700, undefined],
   [1100, expect.stringContaining('the test took longer than 1000 ms')],
-])('gives a recording of 700 ms and its rerun of %i ms a timeout each', async (rerunMs, reason) => {
+])('a recording of 700 ms and its rerun of %i ms have separate timeouts', async (rerunMs, reason) => {
   const clock = new SimulatedClock();
   const durations = [700, rerunMs];
   const server = new ScriptedServer((sql) =>

@@ -180,7 +180,7 @@ describe('a wait', () => {
   const schedule = (blocker: string, between = ''): string =>
     `D: SELECT 1\nA: BEGIN\nB: alter => waits for ${blocker}\n${between}A: COMMIT\nB: => done`;
 
-  test('for an unnamed blocker passes only for the session that ended it', async () => {
+  test('whose blocker no lock view names is attributed only to the session that ended the wait', async () => {
     const right = await run(schedule('A'), server('metadata'));
     expect([right.outcome, right.warnings]).toEqual(['passed', undefined]);
     expect((await run(schedule('D'), server('metadata'))).reason).toBe(
@@ -213,11 +213,14 @@ describe('a wait', () => {
     ['waits', [], 'failed'],
     ['done', [], 'passed'],
     ['done', undefined, 'passed'],
-  ])('is not a slow statement: => %s with views %j has %s', async (expected, views, outcome) => {
-    const clock = new SimulatedClock();
-    const slow = new ScriptedServer((sql) => (sql === 'slow' ? clock.sleep(6000) : undefined));
-    slow.waits = views;
-    const text = `A: slow => ${expected}${expected === 'waits' ? '\nA: => done' : ''}`;
-    expect(await run(text, slow, {}, clock)).toMatchObject({ outcome });
-  });
+  ])(
+    'is distinguished from a slow statement: expecting %s, with the lock waits %j, the outcome is %s',
+    async (expected, views, outcome) => {
+      const clock = new SimulatedClock();
+      const slow = new ScriptedServer((sql) => (sql === 'slow' ? clock.sleep(6000) : undefined));
+      slow.waits = views;
+      const text = `A: slow => ${expected}${expected === 'waits' ? '\nA: => done' : ''}`;
+      expect(await run(text, slow, {}, clock)).toMatchObject({ outcome });
+    },
+  );
 });

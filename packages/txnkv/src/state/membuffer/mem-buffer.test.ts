@@ -256,7 +256,7 @@ describe('client-go: internal/unionstore/memdb_test.go', () => {
     expect(shown(new MemBuffer(limits).iterate(all, true))).toBe('');
   });
 
-  test('TestMemDBLeafFragmentation: repeated writes and reverts use no extra memory', () => {
+  test('TestMemDBLeafFragmentation: repeated writes and reverts leave the buffer empty', () => {
     const base = new MemBuffer({ ...limits, maxKeyBytes: 300 });
     const empty = base.checkpoint();
     for (let i = 0; i < 10; i += 1) {

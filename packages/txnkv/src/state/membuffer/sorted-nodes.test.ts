@@ -111,7 +111,7 @@ describe('client-go: internal/unionstore/art/art_iterator_test.go', () => {
     [[1], [1, 1], [[1]], [[1]]],
     [[1, 1], [2, 2], [[1], [2]], [[2]]],
     [[1, 0, 0], [1, 2, 0], [[1, 1]], [[1, 1]]],
-  ])('TestSeekMeetLeaf: from %j to %j of %j: %j', (start, end, keys, wanted) => {
+  ])('TestSeekMeetLeaf: the range from %j to %j of the keys %j yields %j', (start, end, keys, wanted) => {
     expectBetween(tree(...keys), start, end, wanted);
   });
 
@@ -126,7 +126,7 @@ describe('client-go: internal/unionstore/art/art_iterator_test.go', () => {
     }
   });
 
-  test.each([4, 16, 48, 49])('TestSeekInExistNode, TestSeekToIdx: between any two of %i keys', (count) => {
+  test.each([4, 16, 48, 49])('TestSeekInExistNode, TestSeekToIdx: seeks into each gap between %i keys', (count) => {
     const keys = singles(count, 2);
     const nodes = tree(...keys);
     for (let i = 0; i < count - 1; i += 1) expectBetween(nodes, [2 * i + 1], none, keys.slice(i + 1));

@@ -136,7 +136,7 @@ describe('the history entries of an attempt', () => {
   });
 
   const written = ['a', 'b', 'c', 'd'].map((key) => call('RawPut', pair(key, '1')));
-  test('a scan reads the keys that it returns and skips, and none after its last pair', async () => {
+  test('a scan is recorded as a read of each known key that it returns or skips, up to its last pair', async () => {
     const request = { startKey: bytes('a'), endKey: bytes(''), limit: 10 };
     expect(await recorded('RawScan', request, { kvs: [pair('a', '1'), pair('c', '1')] }, written)).toEqual([
       'get a {} → ok {"value":"1"}',

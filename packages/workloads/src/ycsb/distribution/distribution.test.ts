@@ -36,7 +36,7 @@ describe('zipfian', () => {
     expect(zeta(2, 0.5)).toBeCloseTo(1 + 1 / Math.SQRT2, 12);
   });
 
-  test('follows the exact zipf distribution: the two most popular exactly, every cumulative share within two percent', () => {
+  test('matches the zipf distribution: the shares of the top two items within 0.005, every cumulative share within 0.02', () => {
     const zipfian = new Zipfian(items);
     const seen = counts((random) => zipfian.next(random), items);
     expect((seen[0] ?? 0) / draws).toBeCloseTo(1 / zetan, 2);

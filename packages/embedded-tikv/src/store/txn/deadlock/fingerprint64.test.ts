@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { fingerprint64 } from './fingerprint64.js';
 
-/** Reference fingerprints from another implementation, by the length of a fixed sequence of letters. */
+/** Input lengths and their fingerprints from another implementation. The input is a fixed sequence of letters. */
 const fingerprints: readonly (readonly [number, bigint])[] = [
   [0, 0x9ae16a3b2f90404fn],
   [1, 0xb3454265b6df75e3n],
