@@ -1,6 +1,8 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { ClosedError } from '@tikv-client/errors';
 import { systemClock } from '@tikv-client/runtime';
 import { createTikvClient } from 'tikv-client';
@@ -38,9 +40,14 @@ describe('closing', () => {
       const turn = (): Promise<void> => new Promise((resolve) => systemClock.nextTurn(resolve));
       for (let i = 0; i < 1000 && sockets() > 0; i++) await turn();
     };
+    setFlagsFromString('--expose-gc');
+    const liveHeapBytes = (): number => {
+      runInNewContext('gc()');
+      return process.memoryUsage().heapUsed;
+    };
     for (let i = 0; i < 20; i++) await cycle();
     await settled();
-    const before = process.memoryUsage().heapUsed;
+    const before = liveHeapBytes();
     const timers = process.getActiveResourcesInfo().filter((name) => name === 'Timeout').length;
     for (let i = 0; i < 180; i++) await cycle();
     await settled();
@@ -48,8 +55,8 @@ describe('closing', () => {
     expect(process.getActiveResourcesInfo().filter((name) => name === 'Timeout').length).toBeLessThanOrEqual(
       timers + 2,
     );
-    // Without a forced GC this is a coarse bound. A leaked client retains at least 100 KiB.
-    expect(process.memoryUsage().heapUsed - before).toBeLessThan(200 * 1024 * 1024);
+    // A leaked client retains at least 100 KiB, so 180 of them would retain 18 MiB.
+    expect(liveHeapBytes() - before).toBeLessThan(9 * 1024 * 1024);
   });
 
   test('close fails in-flight calls and all later ones with ClosedError', async () => {

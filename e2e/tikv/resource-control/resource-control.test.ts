@@ -93,6 +93,6 @@ describe('resource control', () => {
     expect(rejected.length).toBeGreaterThan(0);
     for (const { error } of rejected) expect(error).toMatchObject({ code: 'THROTTLED', resourceGroup: 'web' });
     // No store is blamed, because nothing was sent.
-    expect(client.debugSnapshot()).toMatchObject({ retries: { regionErrors: {}, backoffs: {} } });
+    expect(client.debugSnapshot().retries).toEqual({ regionErrors: {}, backoffs: {} });
   });
 });

@@ -395,7 +395,9 @@ describe('safe timestamps of stores', () => {
           expect(await client.minSafeTs({ zone: 'nowhere' })).toBe(0n);
           expect((await client.minSafeTs({ zone: 'z2' })) >= first).toBe(true);
           if (way === 'over HTTP')
-            expect(requested.every((url) => url.includes('/pd/api/v1/min-resolved-ts'))).toBe(true);
+            expect(new Set(requested.map((url) => new URL(url).pathname))).toEqual(
+              new Set(['/pd/api/v1/min-resolved-ts']),
+            );
           else expect(requested).toEqual([]);
           const dying = await other.begin();
           dying.put('a1', '1');

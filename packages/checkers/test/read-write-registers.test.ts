@@ -120,10 +120,8 @@ describe('reads and writes of registers', () => {
   function asRegisters(transactions: readonly Transaction[]): Transaction[] {
     const valueOf = (elements: readonly unknown[]): Value => (elements.length === 0 ? null : String(elements.at(-1)));
     return transactions.map((one) => {
-      const seen = new Set<string>();
       const steps = one.steps.flatMap((step): TransactionStep[] => {
         if (step.op === 'list') {
-          seen.add(step.key);
           return [
             {
               op: 'get',

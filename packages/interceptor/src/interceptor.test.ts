@@ -61,9 +61,7 @@ describe('chains', () => {
   });
 
   test('an empty chain calls through', async () => {
-    const { log } = recorder();
     expect(await chain<string, string>().intercept('r', echo)).toBe('r');
-    expect(log).toEqual([]);
   });
 
   test('extending a chain does not modify it', async () => {

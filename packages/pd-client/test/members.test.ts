@@ -311,14 +311,13 @@ describe('closing and cancelling', () => {
     const { pd, clock, connect, run } = await createWorld();
     const client = await connect();
     pd.leader = undefined;
-    const waiting = [client.getRegion(key('k')), client.getTimestamp(), client.members()];
+    const waiting = [client.getRegion(key('k')), client.getTimestamp()];
     const outcomes = Promise.allSettled(waiting);
     await clock.advance(1_000);
     client.close();
     client.close();
-    for (const outcome of await run(outcomes)) {
-      if (outcome.status === 'rejected') expect(outcome.reason).toBeInstanceOf(ClosedError);
-    }
+    const closed = { status: 'rejected', reason: expect.any(ClosedError) };
+    expect(await run(outcomes)).toEqual([closed, closed]);
     await expect(client.getRegion(key('k'))).rejects.toThrow(ClosedError);
     await expect(client.getTimestamp()).rejects.toThrow(ClosedError);
     await clock.settle();

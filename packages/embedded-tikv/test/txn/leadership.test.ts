@@ -129,8 +129,7 @@ describe('max_ts (§2.5, §3.6, §4.8.2)', () => {
   test('after a split, the region that keeps its id accepts a one-phase commit without syncing max_ts with PD again', () =>
     withCluster(async (txn) => {
       txn.sim.cluster.setPdLeaderless(true);
-      const split = txn.sim.cluster.splitRegion('m').catch(() => []);
-      await txn.sim.run(split);
+      expect(await txn.sim.run(txn.sim.cluster.splitRegion('m'))).toHaveLength(1);
       expect((await txn.prewrite({ x: '1' }, txn.ts(), onePc)).regionError).toBeUndefined();
     }));
 });

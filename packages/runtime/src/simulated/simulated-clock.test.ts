@@ -106,11 +106,11 @@ describe('the simulated clock', () => {
     expect([fired, clock.pendingTimers]).toEqual([1, 0]);
   });
 
-  test('negative, zero and NaN delays are due at once, and an infinite one can be cancelled', async () => {
+  test('negative, zero and NaN delays are due at once, and an infinite one is not scheduled', async () => {
     const clock = new SimulatedClock();
     let fired = 0;
     for (const ms of [-5, 0, Number.NaN]) clock.setTimer(ms, () => (fired += 1));
-    clock.setTimer(Infinity, () => (fired += 100)).cancel();
+    clock.setTimer(Infinity, () => (fired += 100));
     await clock.settle();
     expect([fired, clock.pendingTimers, clock.monotonic()]).toEqual([3, 0, 0]);
   });

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { systemClock } from './system-clock.js';
 import { systemRandom } from './system-random.js';
 
@@ -70,8 +70,9 @@ describe('the system clock', () => {
   });
 
   test('wall time is in milliseconds since the Unix epoch', () => {
-    expect(Math.abs(systemClock.now() - new Date(systemClock.now()).getTime())).toBe(0);
-    expect(systemClock.now()).toBeGreaterThan(1_700_000_000_000);
+    vi.useFakeTimers({ now: 1_700_000_000_123, toFake: ['Date'] });
+    onTestFinished(() => void vi.useRealTimers());
+    expect(systemClock.now()).toBe(1_700_000_000_123);
   });
 });
 
