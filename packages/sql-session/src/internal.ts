@@ -7,6 +7,7 @@ export { isCapability } from './sql/capabilities.js';
 export { checkServer, checkText } from './sql/check-arguments.js';
 export { buildFacts, changedSettings, describeBuild } from './sql/describe-build.js';
 export { errorClasses } from './sql/error-class.js';
+export { joinHostPort, splitHostPort } from './sql/host-port.js';
 export { interceptServer } from './sql/intercept-server.js';
 export { loggedServer } from './sql/logged-server.js';
 export { maskAddress, masked, maskSecrets } from './sql/secret-patterns.js';

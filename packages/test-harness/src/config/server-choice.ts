@@ -1,6 +1,6 @@
 import { ServerAddressError } from '@tikv-client/sql-session';
 import type { SqlServerOptions } from '@tikv-client/sql-session';
-import { resolveServerAddress } from '@tikv-client/sql-session/internal';
+import { resolveServerAddress, splitHostPort } from '@tikv-client/sql-session/internal';
 import { parseClusterTarget } from './cluster-target.js';
 import type { ClusterTarget } from './cluster-target.js';
 import { SettingsError } from './settings-error.js';
@@ -37,7 +37,7 @@ export function chooseServer(config: ServerConfig): ServerChoice {
       '--host: must be a host or host:port; pass a URL with --target, or use --user and --password',
     ]);
   if (target === undefined || rank('server.host') < rank('target')) {
-    const { host, port } = splitHost(values['server.host']);
+    const { host, port } = splitHostPort(values['server.host']);
     return {
       kind: 'sql',
       given: Math.min(rank('server.host'), rank('server.port')) < defaultRank,
@@ -133,13 +133,4 @@ function addressOf(target: string): ReturnType<typeof resolveServerAddress> {
       throw new SettingsError([`--target: ${error.message}, tikv://pd:2379, etcd://host:2379 or replay:FILE`]);
     throw error;
   }
-}
-
-/** Parses `host:port`, `[::1]:port` or a bare host. */
-function splitHost(text: string): { readonly host: string; readonly port: number | undefined } {
-  const [, bracketed, plain, port] = /^(?:\[([^\]]+)\]|([^:]+))(?::(\d{1,5}))?$/.exec(text) ?? [];
-  const host = bracketed ?? plain;
-  // An IPv6 address without brackets has no port.
-  if (host === undefined) return { host: text, port: undefined };
-  return { host, port: port === undefined ? undefined : Number(port) };
 }

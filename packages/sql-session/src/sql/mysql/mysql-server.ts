@@ -3,6 +3,7 @@ import type { Clock } from '@tikv-client/runtime';
 import { capabilityOf, productOf } from '../capabilities.js';
 import type { Capability, SqlProduct } from '../capabilities.js';
 import type { ConnectOptions, SqlConnection, SqlServer, SqlValue } from '../connection.js';
+import { joinHostPort } from '../host-port.js';
 import type { LockWait } from '../lock-wait.js';
 import type { ServerAddress } from '../server-address.js';
 import { SqlError } from '../sql-error.js';
@@ -32,7 +33,7 @@ export class MysqlServer implements SqlServer {
     this.version = version;
     this.product = productOf(version);
     this.#locks = new LockMonitor({ product: this.product, clock, ids: this.#ids, connection: () => this.#aside() });
-    this.address = `mysql://${address.user}@${address.host}:${address.port}/${address.database ?? ''}`;
+    this.address = `mysql://${address.user}@${joinHostPort(address)}/${address.database ?? ''}`;
   }
 
   static async open(address: ServerAddress, clock: Clock): Promise<MysqlServer> {

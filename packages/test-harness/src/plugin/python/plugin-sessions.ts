@@ -1,7 +1,7 @@
 import type { Clock } from '@tikv-client/runtime';
 import { SqlError } from '@tikv-client/sql-session';
 import type { SqlConnection, SqlResult, SqlServer, SqlServerOptions, StepOutcome } from '@tikv-client/sql-session';
-import { SessionStep } from '@tikv-client/sql-session/internal';
+import { SessionStep, splitHostPort } from '@tikv-client/sql-session/internal';
 import type { StatementRecord, TestResult } from '@tikv-client/sql-test';
 import { describeAnswer, noteWaits } from '@tikv-client/sql-test/internal';
 import type { Heal, OpenStatement, StepLog, TestFaults } from '@tikv-client/sql-test/internal';
@@ -172,10 +172,10 @@ export class PluginSessions {
       if (server !== undefined) return server;
       throw new Error('no server to connect to: specify one with --target mysql://user@host:port/database');
     }
-    const [, named, portInHost] = /^(.*?)(?::(\d+))?$/.exec(wanted.host ?? '127.0.0.1') ?? [];
+    const { host, port } = splitHostPort(wanted.host ?? '127.0.0.1');
     const options: SqlServerOptions = {
-      host: named,
-      port: portInHost === undefined ? (wanted.port ?? 4000) : Number(portInHost),
+      host,
+      port: port ?? wanted.port ?? 4000,
       user: wanted.user ?? undefined,
       password: wanted.password ?? undefined,
     };
