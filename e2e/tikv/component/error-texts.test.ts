@@ -72,7 +72,10 @@ describe('a client that never reaches its PD', () => {
     const { clock, network } = simulated;
     for (const [options, callOptions] of [
       [{ startTimeoutMs: 20_000 }, undefined],
+      [{ startTimeoutMs: 20_000, timeoutMs: 1000 }, undefined],
       [{}, { timeoutMs: 20_000 }],
+      [{ startTimeoutMs: 60_000 }, { timeoutMs: 20_000 }],
+      [{ startTimeoutMs: 20_000, pdClient: { timeoutMs: 1000 } }, undefined],
     ] as const) {
       const call = () => createTikvClient({ pd: ['nobody:1'], ...options }, { clock, transport: network }, callOptions);
       const { error, tookMs } = await simulated.timed(call);
@@ -80,6 +83,16 @@ describe('a client that never reaches its PD', () => {
       expect(tookMs).toBeGreaterThan(19_000);
       expect(tookMs).toBeLessThanOrEqual(20_100);
     }
+  });
+
+  test('fails after a timeoutMs that is shorter than the default of startTimeoutMs', async () => {
+    const simulated = new Simulated();
+    const deps = { clock: simulated.clock, transport: simulated.network };
+    const { error, tookMs } = await simulated.timed(() =>
+      createTikvClient({ pd: ['nobody:1'], timeoutMs: 1000 }, deps),
+    );
+    expect(error).toMatchObject({ code: 'PD', kind: 'unreachable' });
+    expect(tookMs).toBeLessThanOrEqual(1100);
   });
 });
 

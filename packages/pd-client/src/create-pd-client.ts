@@ -80,9 +80,12 @@ async function discover(
   caller: PdCaller,
   options: PdCallOptions | undefined,
 ): Promise<void> {
+  checkOptions(options);
   const startTimeoutMs = options?.timeoutMs ?? settings.startTimeoutMs;
   const started = clock.monotonic();
-  await caller.within(options, async ({ deadline, signal }) => {
+  const hasLimit = options?.timeoutMs !== undefined || options?.deadline !== undefined;
+  const limits = hasLimit ? options : { ...options, timeoutMs: Math.max(settings.timeoutMs, startTimeoutMs) };
+  await caller.within(limits, async ({ deadline, signal }) => {
     const backoffer = new Backoffer({ maxSleepMs: 0 }, { clock, random, signal });
     // Report a wrong address quickly, but wait for a cluster that responds and is not ready yet.
     const limit = () => (directory.hasResponded ? deadline : Math.min(deadline, started + startTimeoutMs));
@@ -255,15 +258,15 @@ class DirectPdClient implements PdClient {
         // As in PD, zero or less means no limit.
         const left = limit > 0 ? limit - found.length : limit;
         if (limit > 0 && left <= 0) break;
-        const fields = { startKey, endKey, limit: left };
+        // The ranges are sorted, so only the last region found can be repeated. One extra region makes up for it.
+        const fields = { startKey, endKey, limit: limit > 0 && found.length > 0 ? left + 1 : left };
         const regions = regionsOf(
           await this.#caller.callWithin(pdMethods.ScanRegions, fields, limits, { regions: true }),
         );
-        // The ranges are sorted, so only the last region found can be repeated.
         const again = regions[0]?.meta.id === found.at(-1)?.meta.id;
         found.push(...(again ? regions.slice(1) : regions));
       }
-      return found;
+      return limit > 0 ? found.slice(0, limit) : found;
     });
   }
 

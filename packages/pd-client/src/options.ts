@@ -21,9 +21,9 @@ export interface PdClientOptions {
   /** Default deadline of a PD call, and of connecting to a cluster that responds. At least 1. @default 15,000 */
   readonly timeoutMs?: number | undefined;
   /**
-   * How long `createPdClient` tries while no member responds. A `timeoutMs` or `deadline` of that call overrides it.
-   * Raise it for a program that starts before its cluster.
-   * @default 5,000
+   * How long `createPdClient` tries while no member responds. A `timeoutMs` of that call overrides it, and a `deadline`
+   * can shorten it. Raise it for a program that starts before its cluster.
+   * @default 5,000, or `timeoutMs` if that is less
    */
   readonly startTimeoutMs?: number | undefined;
   /** Timeout of one attempt at one member, and of silence on a timestamp stream. 1 to 600,000. @default 3,000 */
@@ -131,8 +131,10 @@ export function resolvePdClientOptions(options: PdClientOptions): PdClientSettin
     if (typeof values[field] !== 'boolean') throw new ConfigError(`pd.${field}`, 'must be a boolean');
   }
   const addresses = endpoints.map((endpoint, i) => parseEndpoint(endpoint, `pd.endpoints[${i}]`));
+  const settings = values as typeof defaults;
   return {
-    ...(values as typeof defaults),
+    ...settings,
+    startTimeoutMs: options.startTimeoutMs ?? Math.min(settings.startTimeoutMs, settings.timeoutMs),
     endpoints: [...new Set(addresses)],
     regionBreaker: regionBreaker === undefined ? undefined : resolveBreaker('pd.regionBreaker', regionBreaker),
     addressMap: addressMap === undefined ? undefined : resolveAddressMap(addressMap, 'pd.addressMap'),

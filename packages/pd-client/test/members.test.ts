@@ -66,6 +66,15 @@ describe('connecting', () => {
     client.close();
   });
 
+  test.each([
+    [{ startTimeoutMs: 60_000 }, 60],
+    [{ timeoutMs: 1_000 }, 1],
+  ])('with the options %j, connecting to silent members fails after %d s', async (options, seconds) => {
+    const { pd, blackHoles, connect } = await createWorld();
+    for (const address of pd.addresses) blackHoles.add(address);
+    await expect(connect(options)).rejects.toThrow(`no member responded after ${seconds}.0 s`);
+  });
+
   test.each(['::1:2379', '::1', 'http://fe80::1:2379'])(
     'the error for %j shows the correct form',
     async (endpoints) => {

@@ -95,6 +95,16 @@ describe('regions', () => {
     client.close();
   });
 
+  test('on a PD without BatchScanRegions, a region that two ranges share counts once towards the limit', async () => {
+    const { pd, connect, run } = await splitWorld();
+    const client = await connect();
+    pd.failures.set('BatchScanRegions', new StatusError(StatusCode.UNIMPLEMENTED, 'unknown method BatchScanRegions'));
+    const ranges = [range('a', 'b'), range('c', 'n'), range('u', '')];
+    expect(ids(await run(client.batchScanRegions(ranges, 3)))).toEqual([2n, 4n, 6n]);
+    expect(ids(await run(client.batchScanRegions([range('a', 'b'), range('e', '')], 2)))).toEqual([2n, 4n]);
+    client.close();
+  });
+
   test('NOT_BOOTSTRAPPED is waited out', async () => {
     const { pd, clock, connect, run } = await splitWorld();
     const client = await connect();

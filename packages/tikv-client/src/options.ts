@@ -55,7 +55,7 @@ export interface TikvClientOptions {
   /**
    * How long `createTikvClient` tries while no PD member responds. A `timeoutMs` of that call overrides it. Raise it
    * for a program that starts before its cluster.
-   * @default 5000
+   * @default 5000, or `timeoutMs` if that is less
    */
   readonly startTimeoutMs?: number | undefined;
   /** How long an attempt may go without progress. At least 1. @default 5000 */
@@ -170,6 +170,8 @@ export function resolveTikvClientOptions(given: TikvClientOptions | string | URL
     }
     resolved[name] = value;
   }
+  resolved['startTimeoutMs'] =
+    options.startTimeoutMs ?? Math.min(numbers.startTimeoutMs[0], options.timeoutMs ?? Infinity);
   if (!apiVersions.includes(options.apiVersion)) throw new ConfigError('apiVersion', "must be 'v1', 'v1ttl' or 'v2'");
   checkKeyspace(options);
   for (const name of ['forwarding', 'resourceControl'] as const) {

@@ -486,7 +486,8 @@ export async function createTikvClient(
   const transport = deps.transport ?? createGrpcTransport({ clock, logger });
   const httpGet = deps.http ?? (deps.transport === undefined ? systemHttpGet(tls) : undefined);
   const http = mappedHttpGet(httpGet, resolved.addressMap);
-  const { deadline, signal } = resolveCall(clock, callOptions, timeoutMs, InvalidArgumentError.of);
+  const defaultTimeoutMs = Math.max(timeoutMs, resolved.startTimeoutMs);
+  const { deadline, signal } = resolveCall(clock, callOptions, defaultTimeoutMs, InvalidArgumentError.of);
   const startTimeoutMs = callOptions?.timeoutMs ?? resolved.startTimeoutMs;
   const pd = await createPdClient(
     { ...pdClient, startTimeoutMs, endpoints: resolved.pd, ...connectionOptions(resolved) },
