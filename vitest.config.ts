@@ -37,7 +37,8 @@ function project(test: NonNullable<TestProjectInlineConfiguration['test']>): Tes
       // Files share the modules of their worker, because loading takes longer than most tests. No package has module state.
       isolate: false,
       setupFiles: ['./tools/vitest-setup.ts'],
-      // Tests trust only certificates that they generate. With this variable, every child process parses a CA bundle first.
+      // Clear this variable, because it makes every child process parse a CA bundle at startup. Tests trust only
+      // certificates that they generate.
       env: { NODE_EXTRA_CA_CERTS: '' },
       // Most garbage is short-lived, so a larger young generation saves a sixth of the time.
       execArgv: ['--max-semi-space-size=32'],

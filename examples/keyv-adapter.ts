@@ -29,7 +29,8 @@ export class KeyvTikv extends EventEmitter implements KeyvStoreAdapter {
   }
 
   set(key: string, value: string, ttlMs?: number): Promise<void> {
-    // Keyv checks the exact expiry on each read. TiKV only frees the space, and may do so up to a second early.
+    // Keyv checks the exact expiry on each read. TiKV's TTL only frees the space. It can expire up to a second early,
+    // so add one second.
     return this.#entries.put(key, value, ttlMs ? { ttlSeconds: Math.max(Math.ceil(ttlMs / 1000), 0) + 1 } : {});
   }
 

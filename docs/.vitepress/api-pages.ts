@@ -51,7 +51,7 @@ export async function writeApiPages(root: string, siteFolder: string): Promise<v
   await app.generateOutputs(project);
   rmSync(join(out, 'index.md'));
   for (const name of readdirSync(out)) {
-    // The site shows HTML as text, so the anchors in table rows go. So do links to constructors, which have no anchors.
+    // Remove the anchors in table rows, because the site shows HTML as text. Unlink constructors, which have no anchor.
     const page = readFileSync(join(out, name), 'utf8')
       .replaceAll(/<a id="[^"]*"><\/a> ?/g, '')
       .replaceAll(/\[(`constructor`)\]\([^)]*\)/g, '$1');
@@ -63,8 +63,8 @@ export async function writeApiPages(root: string, siteFolder: string): Promise<v
 
 /**
  * Gives the headings of API pages the anchors that TypeDoc links to, which it writes as `{#anchor}`. They can differ from
- * the heading's text: `Step.outcome` and `StepOutcome` compete for one anchor. Other headings are numbered, so that they
- * cannot take one.
+ * the heading's text: `Step.outcome` and `StepOutcome` compete for one anchor. Other headings get numbered anchors,
+ * so that they cannot take one of TypeDoc's.
  */
 export function useApiAnchors(markdown: MarkdownRenderer): void {
   markdown.core.ruler.before('inline', 'api-anchors', ({ tokens, env }) => {

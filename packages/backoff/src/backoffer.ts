@@ -37,7 +37,7 @@ export interface BackofferDeps {
   readonly random: Random;
   /** Cancels a sleep, and with it the operation. */
   readonly signal?: AbortSignal | undefined;
-  /** A second cancellation signal, for one that outlives the operation. */
+  /** A second cancellation signal, which outlives the operation, such as the signal that the client is closing. */
   readonly closing?: AbortSignal | undefined;
   /** Absolute deadline of the user's call, on `clock.monotonic()`'s scale. @default Infinity */
   readonly deadline?: number | undefined;

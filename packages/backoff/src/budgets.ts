@@ -9,7 +9,7 @@ const budget = (maxSleepMs: number, weighted = true): BackoffBudget => Object.fr
 export const backoffBudgets = Object.freeze({
   prewrite: budget(40_000),
   commitPrimary: budget(40_000),
-  /** In the background, detached from the caller. */
+  /** Secondary keys are committed in the background, detached from the caller. */
   commitSecondaries: budget(41_000),
   cleanup: budget(20_000),
   pessimisticLock: budget(20_000),

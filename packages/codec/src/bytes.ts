@@ -2,8 +2,8 @@
 const longComparison = 32;
 
 /**
- * Compares byte strings in TiKV's order: unsigned, byte by byte, with a prefix first. Returns a negative number, zero
- * or a positive number.
+ * Compares byte strings in TiKV's order: unsigned, byte by byte. A prefix sorts before the longer string. Returns a
+ * negative number, zero or a positive number.
  */
 export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   const length = Math.min(a.length, b.length);

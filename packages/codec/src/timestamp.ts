@@ -44,7 +44,8 @@ export function lowerLimitStartTimestamp(date: Date, maxTransactionMs: number): 
 }
 
 /**
- * Milliseconds from the timestamp `current` until a lock with this start and TTL expires. Negative if it has expired.
+ * Milliseconds from the timestamp `current` until a lock with this start and TTL expires. Zero or negative if it has
+ * expired.
  */
 export function untilExpiredMs(lockTimestamp: bigint, ttlMs: number, current: bigint): number {
   return extractPhysical(lockTimestamp) + ttlMs - extractPhysical(current);

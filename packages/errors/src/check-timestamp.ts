@@ -1,7 +1,10 @@
 import { InvalidArgumentError } from './usage-errors.js';
 
 const maxTimestamp = 2n ** 64n - 1n;
-/** As Unix milliseconds, this range covers the years 2001 to 2286. As timestamps, it covers the first hours of 1970. */
+/**
+ * As Unix milliseconds, the range from `firstDate` to `lastDate` covers the years 2001 to 2286. As PD timestamps, it
+ * covers the first hours of 1970.
+ */
 const firstDate = 10n ** 12n;
 const lastDate = 10n ** 13n;
 

@@ -49,8 +49,8 @@ export function createEtcdClient(options: EtcdClientOptions, deps: EtcdClientDep
  * A client for the keys, transactions, watches, leases and locks of one etcd cluster. Create it with
  * `createEtcdClient`.
  *
- * Reads are retried on other members until the deadline. A write that was sent but got no response fails with
- * `UndeterminedError`, and is never sent again.
+ * Reads and other idempotent calls, such as revoking a lease, are retried on other members until the deadline. Any
+ * other write that was sent but got no response fails with `UndeterminedError`, and is never sent again.
  */
 export class EtcdClient extends EtcdNamespace implements AsyncDisposable {
   /** The API for leases. */

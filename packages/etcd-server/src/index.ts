@@ -1,4 +1,4 @@
-// etcd's store as a state machine, and the types that both etcd servers offer to programs.
+// etcd's store as a state machine, and the public types that `etcd-raft` and `etcd-tikv` share.
 export type { EtcdServices } from './server/etcd-services.js';
 export type { Passwords } from './server/passwords.js';
 export type { EtcdServiceOptions } from './server/server-options.js';

@@ -1,5 +1,5 @@
-// The parts of channels and servers that do not depend on the wire. `transport` uses them for grpc-js and its in-memory network.
-// `etcd-client` takes the endpoint list from here, so that it does not depend on grpc-js.
+// The parts of channels and servers that do not depend on the wire. `transport` uses them for grpc-js and its in-memory
+// network. `etcd-client` takes the endpoint list from here, so that it does not depend on grpc-js.
 export { Endpoints } from './client/endpoints.js';
 export type { EndpointsOptions } from './client/endpoints.js';
 export { explainBreak } from './client/explain-break.js';

@@ -4,7 +4,10 @@ import type { HotCodec } from './hot/hot-codec.js';
 import { keyFields } from './key-field.js';
 import type { KeyField, KeyFields } from './key-field.js';
 
-/** One RPC of a store, with everything that clients and servers need to encode, batch, map, meter and dispatch it. */
+/**
+ * One RPC of a store, with everything that clients and servers need to encode, batch, meter and dispatch it, and to
+ * convert its keys for a keyspace.
+ */
 export interface Command<Req, Res> extends Method<Req, Res> {
   readonly name: string;
   /**

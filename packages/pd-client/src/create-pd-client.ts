@@ -37,7 +37,7 @@ import { ResourceGroupCalls } from './part/resource-groups.js';
 import { regionOf, regionsOf } from './region-response.js';
 import { TsoStreams } from './tso/tso-streams.js';
 
-/** Dependencies of `createPdClient`. Each defaults to the system's. */
+/** Dependencies of `createPdClient`. The defaults are gRPC, the system's clock and random source, and no logging. */
 export interface PdClientDeps {
   readonly transport?: MinimalTransport | undefined;
   readonly clock?: Clock | undefined;

@@ -14,8 +14,9 @@ export interface PdClientOptions {
   /** CA certificates, client certificate and key. @default plain text */
   readonly tls?: ChannelTls | undefined;
   /**
-   * Maps the addresses of members, `endpoints` included, to reachable ones. Only the TCP destination changes: `members()`, forwarding
-   * headers, `:authority` and the name that TLS verifies remain as advertised. @default no mapping
+   * Maps the addresses of members, `endpoints` included, to reachable ones. Only the TCP destination changes:
+   * `members()`, forwarding headers, `:authority` and the name that TLS verifies remain as advertised.
+   * @default no mapping
    */
   readonly addressMap?: AddressMap | undefined;
   /** Default deadline of a PD call, and of connecting to a cluster that responds. At least 1. @default 15,000 */

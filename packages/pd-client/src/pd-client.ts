@@ -3,8 +3,8 @@ import type { metapb, pdpb, resource_manager } from '@tikv-client/kvproto';
 import type { Keyspace, KeyspaceState } from './keyspace.js';
 
 /**
- * Options of one PD call. The earlier of `deadline` and `timeoutMs` applies, and without either the client's
- * `timeoutMs`.
+ * Options of one PD call. The earlier of `deadline` and `timeoutMs` applies. If neither is set, the client's
+ * `timeoutMs` applies.
  */
 export interface PdCallOptions {
   /** Absolute deadline on the clock's monotonic scale, in milliseconds. */
@@ -34,7 +34,7 @@ export interface RegionCallOptions extends PdCallOptions {
 
 /** Options of `batchScanRegions`. */
 export interface BatchScanOptions extends RegionCallOptions {
-  /** Requires a result without gaps. PD otherwise fails with `REGIONS_NOT_CONTAIN_ALL_KEY_RANGE`. @default false */
+  /** Makes PD fail with `REGIONS_NOT_CONTAIN_ALL_KEY_RANGE` if the result would have a gap. @default false */
   readonly containAllKeyRange?: boolean | undefined;
 }
 
@@ -217,9 +217,10 @@ export interface RegionOperator {
 /** Region operations that PD carries out. Keys must be encoded like region boundaries. */
 export interface RegionOperations {
   /**
-   * Splits regions at these keys. In transactional or API v2 data an unencoded key makes both regions unusable until they are merged, so
-   * prefer `admin.splitRegions` of `tikv-client`, which encodes keys. The `pd` of a `TikvClient` rejects an unencoded key under API v2, and
-   * once that client has used transactions. Otherwise the key is taken for one of raw data under API v1.
+   * Splits regions at these keys. In transactional or API v2 data an unencoded key makes both regions unusable until
+   * they are merged, so prefer `admin.splitRegions` of `tikv-client`, which encodes keys. The `pd` of a `TikvClient`
+   * rejects an unencoded key if the client uses API v2 or has used transactions. Otherwise it assumes that the key
+   * belongs to raw API v1 data.
    */
   split(keys: readonly Uint8Array[], options?: PdCallOptions): Promise<SplitResult>;
   /**
@@ -270,14 +271,15 @@ export interface PdClient {
    */
   getGcSafePoint(options?: PdCallOptions): Promise<bigint>;
   /**
-   * Moves the GC safe point forward; resolves to the one in force, which may be later. Rejects with `FutureTimestampError` for a
-   * timestamp that PD has not reached, as `advanceTxnSafePoint` does. PD up to 8.5 does not compare it with service safe points, so
-   * pass the result of `advanceTxnSafePoint`.
+   * Moves the GC safe point forward; resolves to the one in force, which may be later. Rejects with
+   * `FutureTimestampError` for a timestamp that PD has not reached, as `advanceTxnSafePoint` does. PD up to 8.5 does
+   * not compare `safePoint` with service safe points, so pass the result of `advanceTxnSafePoint`.
    */
   updateGcSafePoint(safePoint: bigint, options?: PdCallOptions): Promise<bigint>;
   /**
-   * Registers a service's safe point, and resolves to the lowest over all services. **PD has ignored the request if that is above
-   * `safePoint`.** Up to 8.5, PD also accepts one below the GC safe point. `admin.protectHistory` of `tikv-client` checks both.
+   * Registers a service's safe point, and resolves to the lowest over all services. **If the result is above
+   * `safePoint`, PD has ignored the request.** PD up to 8.5 accepts a `safePoint` even below the GC safe point.
+   * `admin.protectHistory` of `tikv-client` detects both cases.
    */
   updateServiceGcSafePoint(args: UpdateServiceGcSafePointArgs, options?: PdCallOptions): Promise<bigint>;
   /** The GC safe points of the keyspaces with keyspace-level GC. Empty on a PD before 7.5. */

@@ -12,7 +12,7 @@ interface RegionResponse {
 }
 
 /**
- * A region from PD. It converts itself for `JSON.stringify` only when that is called, because the region cache loads
+ * A region from PD. Its JSON form is built only on demand, in `toJSON`, because the region cache loads
  * hundreds of thousands of regions.
  */
 class KnownRegion implements RegionInfo {

@@ -187,7 +187,8 @@ export class RawNode {
   }
 
   /**
-   * Proposes a membership change. If it is invalid for the current configuration, it is committed as an empty entry.
+   * Proposes a membership change. The leader replaces it with an empty entry if an earlier change may still be
+   * unapplied, if it is a non-empty change during joint consensus, or if it is an empty change outside joint consensus.
    * @throws RaftError `PROPOSAL_DROPPED`
    */
   proposeConfChange(change: AnyConfChange): void {

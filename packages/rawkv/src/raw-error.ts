@@ -2,7 +2,7 @@ import { ConfigError, ServerError } from '@tikv-client/errors';
 
 /** Converts the `error` text of a raw response to an error. */
 export function rawError(command: string, message: string): Error {
-  // Responses with pairs report the same error in Rust's debug format, as `ApiVersionNotMatched`.
+  // Responses with pairs report an API version mismatch in Rust's debug format, as `ApiVersionNotMatched`.
   const otherVersion = /Api version in request does not match|ApiVersionNotMatched/;
   if (otherVersion.test(message)) return new ConfigError('apiVersion', message);
   return new ServerError({ command, message });

@@ -24,7 +24,10 @@ export class TtlReader {
     this.#requester = requester;
   }
 
-  /** Seconds left; 0n: no expiry; undefined: the key is absent. Rejects with `ConfigError` where TTL is disabled. */
+  /**
+   * Resolves to the seconds left, to 0n if the key never expires, and to `undefined` if it is absent. Rejects with
+   * `ConfigError` if TTL is disabled.
+   */
   async read(key: Uint8Array, cf: string, { deadline, signal }: CallLimits): Promise<bigint | undefined> {
     const send = { key, deadline, signal, operation: 'raw getKeyTtl' };
     if (!this.#isConfirmed) {

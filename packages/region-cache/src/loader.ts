@@ -36,7 +36,7 @@ export interface RegionLoader {
   readonly readsFollowers?: boolean | undefined;
   /** Loads the region that holds `key`. Resolves to `undefined` if PD knows none. */
   getRegion(key: Uint8Array, options?: LoadOptions): Promise<RegionInfo | undefined>;
-  /** The region that ends at or before the region of `key`. */
+  /** Loads the region that precedes the region of `key`. */
   getPrevRegion(key: Uint8Array, options?: LoadOptions): Promise<RegionInfo | undefined>;
   getRegionById(id: bigint, options?: LoadOptions): Promise<RegionInfo | undefined>;
   /** Regions that overlap the range, ascending, at most `limit`. */

@@ -458,8 +458,8 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     const { clock, cache, rpc, options } = this.#parts;
     if (signal?.aborted === true) throw signal.reason;
     if (!(error instanceof RpcError)) {
-      // Closed in flight, a response without a body, or an interceptor's failure: the store may have applied the
-      // request.
+      // The store may have applied the request if the client was closed while it was in flight, if the response has no
+      // body, or if an interceptor failed after sending it.
       const open = this.#outcomeUnknown || error instanceof BodyMissingError || error instanceof ClosedError;
       throw open && !this.#repeatable ? new UndeterminedError(this.#operation, { cause: error }) : error;
     }

@@ -24,7 +24,7 @@ export type ReplicationErrorCode =
   | 'storage-failed'
   /** A call to another member failed. */
   | 'peer-unreachable'
-  /** The peer URLs are not a list of `http://host:port`. */
+  /** There are no peer URLs, or one is neither `http(s)://host:port` nor `unix(s)://path`. */
   | 'invalid-peer-urls'
   | 'member-not-found'
   | 'member-exists'

@@ -4,7 +4,7 @@ export interface ReplicatorCall {
    * Cancels the wait, and the call rejects with `signal.reason`. A proposal that was sent may still be applied.
    *
    * You can pass a function that returns the signal. The function is called only once the call has waited for a
-   * heartbeat interval. Most calls complete sooner, and creating a signal for each call would be a tenth of its cost.
+   * heartbeat interval. Most calls complete sooner, and creating a signal would be a tenth of a call's cost.
    */
   readonly signal?: AbortSignal | (() => AbortSignal) | undefined;
   /**

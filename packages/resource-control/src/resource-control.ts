@@ -151,7 +151,7 @@ export class ResourceControl implements RpcInterceptor, Admission {
     if (name === '' || context.requestSource.includes(unmetered)) return undefined;
     const finishes = meterOf(call.command).role === 'finishes';
     const payment = new Payment();
-    // Locks have to be released also when the group cannot be loaded, or the client is closing.
+    // A transaction must release its locks even if the group cannot be loaded or the client is closing.
     const fail = (error: unknown): void => (finishes ? payment.waive() : payment.deny(error));
     const submit = (group: Group): void => {
       const { signal } = this.#closing;

@@ -17,7 +17,7 @@ import type { ConnectionDeps } from './connection-parts.js';
 import { StorePool } from './store-pool.js';
 import type { FeedbackListener, Liveness, SendDone, SendOptions, StoreRpc, StoreRpcSnapshot } from './store-rpc.js';
 
-/** Dependencies of `createStoreRpc`. Each defaults to the system's. */
+/** Dependencies of `createStoreRpc`. The defaults are gRPC over sockets, `systemClock` and `silentLogger`. */
 export interface StoreRpcDeps {
   readonly transport?: MinimalTransport | undefined;
   readonly clock?: Clock | undefined;

@@ -22,8 +22,8 @@ export interface StoreRpcOptions {
   /** Number of waiting requests that ends the wait of `maxBatchWaitMs`. 1 to 1,024. @default 8 */
   readonly batchWaitSize?: number | undefined;
   /**
-   * Queued and sent requests per connection, and separately unary calls. More fail with `StoreLimitError`. 1 to
-   * 1,048,576.
+   * Maximum queued and sent requests per connection. Unary calls are counted separately against the same limit. Further
+   * requests fail with `StoreLimitError`. 1 to 1,048,576.
    * @default 65,536
    */
   readonly maxPendingPerConnection?: number | undefined;
@@ -34,8 +34,8 @@ export interface StoreRpcOptions {
    */
   readonly maxInFlightPerConnection?: number | undefined;
   /**
-   * Queued and sent requests across a store's connections. More fail with `StoreLimitError`. Up to 1,048,576, and 0
-   * means no limit.
+   * Maximum queued and sent requests across a store's connections. Further requests fail with `StoreLimitError`. Up to
+   * 1,048,576, and 0 means no limit.
    * @default 0
    */
   readonly maxPendingPerStore?: number | undefined;

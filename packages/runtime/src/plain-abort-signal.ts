@@ -15,7 +15,10 @@ export class PlainAbortSignal implements AbortSignal {
   onabort: AbortSignal['onabort'] = null;
   readonly #listeners: Listener[] = [];
 
-  /** Aborts the signal and notifies each listener once. An error from a listener is rethrown after all have run. */
+  /**
+   * Aborts the signal and notifies each listener once. An error from a listener is rethrown in a microtask, as an
+   * uncaught exception.
+   */
   abort(reason: unknown): void {
     if (this.aborted) return;
     this.aborted = true;

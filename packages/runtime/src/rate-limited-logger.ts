@@ -5,9 +5,9 @@ import type { LogFields, Logger } from './logger.js';
 const perCause = { burst: 5, intervalMs: 10_000 };
 /** The limit for lines with the same message, whatever their cause. */
 const perMessage = { burst: 50, intervalMs: 1_000 };
-/** Messages and causes that are tracked. The least recently seen one is evicted. */
+/** The maximum number of tracked messages, and of tracked causes. The least recently seen one is evicted. */
 const maxTracked = 256;
-/** Keys are truncated to this many characters, because fields can come from the network. */
+/** The keys of token buckets are truncated to this many characters, because fields can come from the network. */
 const maxKeyLength = 512;
 
 interface Bucket {

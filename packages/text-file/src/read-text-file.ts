@@ -7,7 +7,7 @@ import { TextFileError } from './text-file-error.js';
 
 /** Options of `readTextFile`. */
 export interface TextFileOptions {
-  /** The size limit. At most this many bytes and one more are read, even from a pipe or device. */
+  /** The size limit in bytes. At most `maxBytes + 1` bytes are read, even from a pipe or device. */
   readonly maxBytes: number;
   /** The file's language. If it is given, spaces outside quotes are normalized and nesting is limited. */
   readonly syntax?: Syntax | undefined;

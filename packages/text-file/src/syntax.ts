@@ -59,8 +59,8 @@ function endOfString(text: string, from: number, quote: string, syntax: Syntax):
 }
 
 /**
- * Whether a blank line or a code fence follows. An SQL string ends there, so that a stray quote in prose does not
- * swallow the statements below it.
+ * Whether a blank line or a code fence follows. The search for the closing quote of an SQL string stops there, so that
+ * a stray quote in prose does not swallow the statements below it.
  */
 function endsParagraph(text: string, newline: number): boolean {
   return text[newline + 1] === '\n' || text.startsWith('```', newline + 1);

@@ -125,7 +125,7 @@ function parseQuery(query: string): Map<string, string> {
   for (const [index, pair] of query.split('&').entries()) {
     if (pair === '') continue;
     const [, given = '', value] = /^([^=]*)(?:=(.*))?$/s.exec(pair) ?? [];
-    // TiDB's name for it.
+    // `keyspaceName` is TiDB's name for the `keyspace` parameter.
     const name = given === 'keyspaceName' ? 'keyspace' : given;
     if (!names.includes(name)) {
       // Text that does not look like `name=` may be part of a secret.

@@ -30,7 +30,7 @@ export interface TikvClientDeps {
    * @default none
    */
   readonly meter?: Meter | undefined;
-  /** Wrap each attempt. The first is outermost. @default none */
+  /** Interceptors that wrap each attempt of a request. The first is outermost. @default none */
   readonly interceptors?: readonly RpcInterceptor[] | undefined;
   /**
    * Fetches from status ports and PD's HTTP API. With a custom `transport` and no `http`, a given `apiVersion` is not

@@ -152,7 +152,7 @@ export class TikvClient {
       options.resourceControl === true
         ? new ResourceControl({ groups: groupSource(resourceGroups, keyspace?.id), clock, random, logger })
         : undefined;
-    // Outermost, so that other interceptors see the priority and penalty that it adds.
+    // Resource control is the outermost interceptor, so that the others see the priority and penalty that it adds.
     const layers =
       this.#resourceControl === undefined ? interceptors : [this.#resourceControl, ...(interceptors ?? [])];
     this.#parts = {
@@ -354,8 +354,9 @@ export class TikvClient {
 
   /**
    * Closes every connection and timer, and fails calls in flight with `ClosedError`. Open transactions are rolled back,
-   * and their background work gets `txn.closeGraceMs` to finish. Without transactions, everything is closed when the
-   * call returns. Idempotent. A second call with a smaller `drainMs` shortens the wait.
+   * and their background work gets `txn.closeGraceMs` to finish. If the client has used no transactions, runs no
+   * garbage collector and is given no `drainMs`, everything is closed synchronously. Idempotent. A second call with a
+   * smaller `drainMs` shortens the wait.
    */
   close(options: CloseOptions = {}): Promise<void> {
     let drainMs: number;

@@ -13,7 +13,7 @@ export function selectFiles(files: readonly string[], exempt: ReadonlySet<string
   const python = added.filter((file) => /\.pyi?$/.test(file));
   return {
     python,
-    // By folder: the harness has source modules whose names start with `test_`.
+    // Tests are recognized by their folder, because the harness has source modules whose names start with `test_`.
     pythonSources: python.filter((file) => !/(^|\/)(tests?|e2e)\//.test(file)),
     go: added.filter((file) => file.endsWith('.go')),
   };

@@ -11,8 +11,8 @@ export interface Plan {
   /** The tests that have completed. */
   readonly ended: readonly string[];
   /**
-   * A test is skipped if running it under all its remaining mutants would take more CPU time than this. Each mutant
-   * that it does not detect costs a full run of the test.
+   * A test runs under no mutant if running it under all its remaining mutants would take more CPU time than this. Each
+   * mutant that it does not detect costs a full run of the test.
    */
   readonly longestCpuMs: number;
 }

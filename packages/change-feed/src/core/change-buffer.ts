@@ -49,7 +49,10 @@ export class ChangeBuffer {
     if (chunk.length > maxChunkLength) chunks.splice(chunkIndex + 1, 0, chunk.splice(maxChunkLength / 2));
   }
 
-  /** Removes and returns the oldest changes up to `maxTs`. It stops at the first new commit timestamp after `maxBytes`. */
+  /**
+   * Removes and returns the oldest changes up to `maxTs`. Once it has taken `maxBytes`, it stops before the next commit
+   * timestamp.
+   */
   take(maxTs: bigint, maxBytes: number): StoredChange[] {
     const taken: StoredChange[] = [];
     let bytes = 0;

@@ -18,8 +18,8 @@ export interface Registration {
   /** The highest resolved timestamp that the store has reported. It can be below the checkpoint. */
   reportedTs: bigint;
   /**
-   * Whether the scan is known to have missed nothing to garbage collection. Until then, resolved timestamps do not
-   * advance `part`.
+   * Whether it is confirmed that garbage collection removed no version that the scan had to read. Until then, resolved
+   * timestamps do not advance `part`.
    */
   isVerified: boolean;
 }

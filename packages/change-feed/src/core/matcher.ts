@@ -40,7 +40,7 @@ interface Prewrite {
 interface Outcome {
   readonly startTs: bigint;
   readonly key: string;
-  /** Undefined if all that is left to do is to forget the prewrite. */
+  /** Undefined for a rollback, or for a commit that is already matched. The prewrite then only has to be forgotten. */
   readonly commit: Commit | undefined;
 }
 

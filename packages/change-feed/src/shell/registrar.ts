@@ -81,7 +81,7 @@ export class Registrar {
       if (notBefore > now()) {
         part.retry = { failures: part.retry.failures + 1, notBefore, unreachableStoreId: store.id };
       } else if (!this.#listener.subscribe(region, store)) {
-        // Either this location is stale, or the older subscription is and its error event is about to arrive.
+        // Either this location is stale, or the older subscription is stale and its error event is about to arrive.
         this.#deps.cache.invalidate(region, 'epochNotMatch');
         part.retry = this.retryOf([part], 'epochNotMatch');
       }

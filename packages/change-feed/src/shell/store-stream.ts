@@ -31,7 +31,10 @@ export interface StreamListener {
  * cluster id, and every supported store accepts it.
  */
 const ticdcVersion = '6.5.0';
-/** A store runs six scans at a time. More requests than this would only fill a queue that other feeds share. */
+/**
+ * The maximum number of unfinished scans that a stream requests. A store runs six at a time, so a higher limit would
+ * only fill a queue that other feeds share.
+ */
 const maxScans = 32;
 
 /**

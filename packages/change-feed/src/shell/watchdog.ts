@@ -10,11 +10,14 @@ export interface Watched {
 }
 
 const tickMs = 1000;
-/** A store reports every region once a second, also while its resolved timestamp stands still. */
+/**
+ * A stream is reopened if one of its regions sends no resolved timestamp for this long. A store normally reports every
+ * region once a second, even if the resolved timestamp has not advanced.
+ */
 const maxSilenceMs = 20_000;
 /**
- * An incremental scan can queue for a long time behind other subscribers' scans. Restarting it would move it to the
- * back of the queue.
+ * A stream is reopened if none of its incremental scans makes progress for this long. The limit is high because a scan
+ * can queue behind other subscribers' scans, and restarting it would move it to the back of the queue.
  */
 const maxScanSilenceMs = 300_000;
 const lookupTimeoutMs = 10_000;

@@ -4,9 +4,9 @@ export type Value = string | null;
 const maxLiteralBytes = 32;
 
 /**
- * Returns the text that represents a value in a history. Printable ASCII of up to 32 bytes is kept as it is. Anything
- * else becomes its length and a 64-bit hash. A hash collision, about one in 2^64 pairs, can hide a violation but never
- * creates one.
+ * Returns the text that represents a value in a history. Printable ASCII of up to 32 bytes is kept as it is, unless it
+ * contains a space or starts with `#`. Anything else becomes its length and a 64-bit hash. A hash collision, about one
+ * in 2^64 pairs, can hide a violation but never creates one.
  */
 export function valueOf(bytes: Uint8Array): string {
   if (bytes.length <= maxLiteralBytes) {

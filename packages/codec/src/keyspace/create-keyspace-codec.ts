@@ -7,7 +7,7 @@ import type { ApiVersion, KeyMode } from './keyspace-prefix.js';
 export interface KeyspaceCodecOptions {
   readonly apiVersion: ApiVersion;
   readonly mode: KeyMode;
-  /** Only under v2. @default 0 */
+  /** The id of the keyspace. It is allowed only under API v2. @default 0 */
   readonly keyspaceId?: number | undefined;
 }
 

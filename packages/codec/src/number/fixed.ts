@@ -2,7 +2,7 @@ import { DecodeError } from '../decode-error.js';
 import type { Decoded } from '../decode-error.js';
 import { assertInt64, assertUint64 } from './bounds.js';
 
-/**
+/*
  * Order-preserving 64-bit integers in 8 big-endian bytes. Signed integers have their sign bit flipped, so that negative
  * numbers sort first. The descending forms flip every bit.
  */

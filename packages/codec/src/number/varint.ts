@@ -2,7 +2,7 @@ import { DecodeError } from '../decode-error.js';
 import type { Decoded } from '../decode-error.js';
 import { assertInt64, assertUint64 } from './bounds.js';
 
-/**
+/*
  * Base-128 varints, least significant group first, as in Go's encoding/binary and protobuf. Signed integers use zigzag
  * encoding. These encodings do not preserve order. See comparable-varint.ts for ones that do.
  */

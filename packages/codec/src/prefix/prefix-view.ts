@@ -94,7 +94,7 @@ export class PrefixView<V, Options extends object, K extends string | TupleKey =
   protected readonly codec: ValueCodec<V>;
   readonly #refuse: RefuseArgument;
 
-  /** Use `prefix` of a client, transaction or snapshot. */
+  /** To create a view, call `prefix()` on a client, transaction or snapshot instead of this constructor. */
   constructor(
     source: PairSource<Options>,
     prefix: Uint8Array | TuplePrefix,
@@ -149,8 +149,8 @@ export class PrefixView<V, Options extends object, K extends string | TupleKey =
 
   /** Streams the selected entries. Leaving the loop cancels the requests in flight. */
   scanIterator(options?: Options & EntryRange<K>): AsyncGenerator<PrefixEntry<V, K>, void, undefined> {
-    // The caller may change the bounds before the first iteration, so they are encoded now. An error is thrown only by
-    // that iteration.
+    // The caller may change the bounds before the first iteration, so they are encoded now. If the options are invalid,
+    // the error is deferred to that iteration.
     try {
       const selection = this.#select(options);
       return this.#entries(() => selection);

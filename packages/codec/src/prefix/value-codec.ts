@@ -14,9 +14,9 @@ export interface ValueCodec<V> {
 /**
  * Stores values as JSON. Decoded values are not validated against `V`.
  *
- * What JSON would lose is rejected at any depth, unless it has a `toJSON` method: a `bigint`, `NaN`, an infinity, an invalid `Date`, and
- * built-in objects such as a `Map`, `Set`, `Promise` or `Error`. Everything else follows `JSON.stringify`: a `Date` is read back as a
- * string, and `undefined` members are dropped.
+ * Values that JSON cannot represent are rejected at any depth, unless a `toJSON` method converts them: a `bigint`,
+ * `NaN`, an infinity, an invalid `Date`, and built-in objects such as a `Map`, `Set`, `Promise` or `Error`. Everything
+ * else follows `JSON.stringify`: a `Date` is read back as a string, and `undefined` members are dropped.
  */
 export function json<V = unknown>(): ValueCodec<V> {
   return {
@@ -25,14 +25,17 @@ export function json<V = unknown>(): ValueCodec<V> {
       try {
         return JSON.parse(decodeText(bytes)) as V;
       } catch {
-        // The parser's message quotes the value.
+        // Drop the parser's error, because its message quotes the value.
         throw new DecodeError('the value is not JSON');
       }
     },
   };
 }
 
-/** A replacer, so it sees each value after `toJSON`. `JSON.stringify` would silently store these as `{}` or `null`. */
+/**
+ * Throws for values that JSON cannot represent, most of which `JSON.stringify` would silently store as `{}` or `null`.
+ * It is a replacer, so it sees each value after `toJSON`.
+ */
 function rejectUnsupported(this: Record<string, unknown>, name: string, value: unknown): unknown {
   const unsupported = unsupportedKind(value === null ? invalidDateOrNull(this[name]) : value);
   if (unsupported === undefined) return value;
@@ -90,7 +93,7 @@ function toInteger(value: unknown): bigint {
     if (typeof value !== 'boolean' && !Array.isArray(value) && String(value).trim() !== '')
       return BigInt(value as string);
   } catch {
-    // The error of `BigInt` quotes the value.
+    // Drop the error of `BigInt`, because its message quotes the value.
   }
   throw new EncodeError('value', 'an integer', typeName(value));
 }

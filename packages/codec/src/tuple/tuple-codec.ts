@@ -89,7 +89,10 @@ export function tupleCodec(given: readonly TupleType[]): TupleCodec<TupleKey> {
   };
 }
 
-/** Encodes the first `minLength` to `maxLength` elements of a key. `field` names it in errors. */
+/**
+ * Encodes a key or its leading elements. `key` must have `minLength` to `maxLength` elements. `field` names it in
+ * errors.
+ */
 export function encodeTyped(
   types: readonly TupleType[],
   key: unknown,

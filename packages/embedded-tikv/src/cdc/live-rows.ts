@@ -31,7 +31,7 @@ export function liveRows(before: SyncEngineReader, batch: WriteBatch, mode: Stor
   if (puts.some(({ key }) => key[0] === rawKeyMark && key.length >= prefixBytes)) {
     return mode === 'V2' ? { kind: 'rows', isRaw: true, rows: appliedRawChanges(batch) } : { kind: 'undecodable' };
   }
-  // A transaction never writes a value without a lock or a commit record.
+  // A transaction never writes a value without a lock or a commit record, so puts only to `default` are raw writes.
   if (puts.every(({ family }) => family === 'default')) return misreadRawWrites(puts, release);
   try {
     const rows = appliedChanges(before, batch);

@@ -233,7 +233,7 @@ export class EmbeddedCluster implements ClusterOperator {
 
   /**
    * Starts a leader transfer, which completes immediately unless messages are delayed. Returns `false` if the region,
-   * peer or leader does not exist.
+   * peer or leader does not exist, or if the target store is unreachable or its disk is too full.
    */
   transferLeader(regionId: bigint, storeId: bigint): boolean {
     return this.#members.leaderOf(regionId)?.transferTo(storeId) ?? false;
@@ -305,8 +305,8 @@ export class EmbeddedCluster implements ClusterOperator {
 
   /**
    * Sets the store's disk usage. At `almostFull` it rejects new transactions with `DiskFull` unless they allow that,
-   * and still accepts commits, rollbacks and raw writes. At `alreadyFull` it rejects all writes. Leaders then move to
-   * stores with free space.
+   * and still accepts commits, rollbacks and raw writes. At `alreadyFull` it rejects all writes. A leader that has
+   * rejected a write then tries to move to a store with free space.
    */
   setStoreDisk(id: bigint, usage: DiskUsage): void {
     if (!diskUsages.includes(usage)) throw new ConfigError('usage', `must be one of ${diskUsages.join(', ')}`);

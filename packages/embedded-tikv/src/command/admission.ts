@@ -173,7 +173,7 @@ export function rawFamily(mode: StorageMode, cf: string): string | Rejection {
   return byStorage({ display: `invalid cf name: ${cf}`, debug: `Error(InvalidCf("${cf}"))` });
 }
 
-/** Longest raw key in bytes (`storage.max-key-size`). */
+/** Longest key in bytes (`storage.max-key-size`). For a transactional key, it limits the encoded form. */
 export const maxKeyBytes = 8 * 1024;
 
 export function checkKeySizes(keys: readonly Uint8Array[]): Rejection | undefined {

@@ -20,7 +20,7 @@ export type CommandHandler<Req, Res> = (
 export interface ReplicaQuery {
   /** The read timestamp. */
   readonly version?: bigint | undefined;
-  /** See `ReplicaRead`. */
+  /** See `ReadGuard`. */
   readonly guard?: ReadGuard | undefined;
 }
 

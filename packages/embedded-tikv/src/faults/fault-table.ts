@@ -16,17 +16,17 @@ export interface Fault {
    * twice. `error` ends the call, or its BatchCommands stream, with `code`.
    */
   readonly action: 'drop' | 'delay' | 'duplicate' | 'error';
-  /** Needed for `delay`. */
+  /** The delay in milliseconds. The action `delay` requires it. */
   readonly delayMs?: number | undefined;
   /** The gRPC status for `error`. Use 12 to imitate a server that lacks the method. @default 14, UNAVAILABLE */
   readonly code?: StatusCode | undefined;
-  /** How often the fault occurs before it is removed. @default unlimited */
+  /** How many times the fault occurs before it is removed. @default unlimited */
   readonly times?: number | undefined;
 }
 
 /** A fault that was added. */
 export interface InjectedFault {
-  /** How often it has occurred. */
+  /** How many times the fault has occurred. */
   readonly taken: number;
   remove(): void;
 }

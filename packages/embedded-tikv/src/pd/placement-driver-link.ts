@@ -45,7 +45,7 @@ export interface ClusterOperator {
     keys: readonly Uint8Array[],
     options: { readonly deadline: number },
   ): Promise<{ readonly regionIds: readonly bigint[]; /** 0 to 100. */ readonly finishedPercentage: number }>;
-  /** Transfers the region's leadership to the store's peer. Returns false if the region, peer or leader is missing. */
+  /** Transfers the region's leadership to the store's peer. Returns false if the transfer cannot start. */
   transferLeader(regionId: bigint, storeId: bigint): boolean;
 }
 

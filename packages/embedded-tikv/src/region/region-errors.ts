@@ -71,7 +71,10 @@ export const regionErrors = {
     });
   },
 
-  /** Ends the change feeds of a region. `currentRegions` has the parts of a split, and is empty for a step of a merge. */
+  /**
+   * The error that ends a region's change feeds in a split or merge. `currentRegions` has the parts of a split, and is
+   * empty for a step of a merge.
+   */
   rangeChanged(currentRegions: readonly metapb.Region[]): errorpb.Error {
     return errorpb.Error.fromPartial({ epochNotMatch: { currentRegions: [...currentRegions] } });
   },

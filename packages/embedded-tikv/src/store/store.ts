@@ -35,7 +35,7 @@ export interface StoreOptions {
   readonly clusterId: bigint;
   readonly mode: StorageMode;
   readonly release: Release;
-  /** A region with more keys splits in half; undefined: never. */
+  /** A region with more keys than this splits in half. Undefined disables such splits. */
   readonly splitKeys: number | undefined;
   /** The store's labels, as reported to PD. */
   readonly labels: Readonly<Record<string, string>>;
@@ -284,7 +284,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     if (peer === undefined || index === undefined) return undefined;
     const locked = guard?.(this.#txn);
     if (locked !== undefined) return { locked };
-    // Otherwise the follower would learn the commit index only with the next write or heartbeat.
+    // Send the commit index now, or the follower would learn it only with the next write or heartbeat.
     peer.replica.tellCommit(from);
     return { index };
   }

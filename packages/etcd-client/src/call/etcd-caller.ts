@@ -75,7 +75,7 @@ export class EtcdCaller {
     }
   }
 
-  /** Like `within`, for a call that is not a promise. Call `release` when it has finished. */
+  /** Like `within`, for a call that is not a single promise, such as a stream. Call `release` when it has finished. */
   begin(
     options: CallOptions | undefined,
     defaultTimeoutMs: number,
@@ -268,7 +268,10 @@ export class EtcdCaller {
     else endpoints.noteFailure(endpoint, channel);
   }
 
-  /** Sends a cheap request whose response is ignored. If it times out in silence, the transport pings and replaces the connection. */
+  /**
+   * Sends a cheap request whose response is ignored. If it times out and the connection has received nothing, the
+   * transport pings the connection, and replaces it if it is dead.
+   */
   probe(channel: Channel): void {
     if (this.#probed.has(channel)) return;
     this.#probed.add(channel);

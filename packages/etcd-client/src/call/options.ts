@@ -29,8 +29,8 @@ export interface EtcdClientOptions {
   readonly timeoutMs?: number | undefined;
   /**
    * The milliseconds after which a read is hedged. A read whose response has not begun, or has stalled, for this long
-   * or for half of its remaining time is also sent to the next member. The first response is used. Writes are never
-   * sent twice.
+   * or for half of its remaining time is also sent to the next member. The first response is used. Other idempotent
+   * calls, such as revoking a lease, are hedged too. A `put`, `delete` or `txn` that writes is never hedged.
    * @default 2,000
    */
   readonly attemptTimeoutMs?: number | undefined;

@@ -3,7 +3,7 @@ import { EtcdError } from '../call/etcd-error.js';
 import type { KeyValue } from '../kv/key-value.js';
 import type { MirrorChange } from './mirror.js';
 
-/** The memory of the objects around one key and value. */
+/** The object overhead of one entry, in addition to the bytes of its key and value. */
 const entryOverheadBytes = 1024;
 
 export function sizeOf(kv: KeyValue | undefined): number {

@@ -81,7 +81,7 @@ const goStatus = /^rpc error: code = \w+ desc = /;
 
 const firstPauseMs = 50;
 const maxPauseMs = 1_000;
-/** How often the timeouts for an unresponsive member can double. */
+/** How many times the timeouts for an unresponsive member can double. */
 const maxDoublings = 6;
 
 /**

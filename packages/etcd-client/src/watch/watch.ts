@@ -161,8 +161,9 @@ export class WatchQueue implements Watch {
   }
 }
 
-/** Memory of the objects around the bytes, on 64-bit V8. A key-value pair has two `Uint8Array`s with a buffer each, and four `bigint`s. */
+/** The object overhead of a batch, on 64-bit V8. */
 const batchOverheadBytes = 256;
+/** The object overhead of a key-value pair on 64-bit V8: two `Uint8Array`s with a buffer each, and four `bigint`s. */
 const pairOverheadBytes = 768;
 
 function sizeOf({ events }: WatchBatch): number {

@@ -28,7 +28,7 @@ import { walDirOf } from './wal-dir.js';
 /** The validated configuration of a server. */
 export interface ServerConfig extends NetworkConfig {
   readonly dataDir: string;
-  /** The WAL directory, if it is not inside `dataDir`. */
+  /** The WAL directory, or `undefined` for the default location inside `dataDir`. */
   readonly walDir: string | undefined;
   readonly engine: EngineName;
   /** The value of `--auth-token`. */

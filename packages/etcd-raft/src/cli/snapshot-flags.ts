@@ -36,7 +36,7 @@ export interface SnapshotFlags {
   readonly given: ReadonlySet<string>;
   /** The amount that `restore` adds to the revision. */
   readonly bump: number;
-  /** Whether a file without a checksum is accepted. */
+  /** Whether verification of the checksum is skipped, so that a file without one is accepted. */
   readonly isTrusted: boolean;
 }
 

@@ -10,7 +10,7 @@ export const everyMember = 0n;
 
 /**
  * Returns the members whose hash of one revision differs from the quorum's. If hashes differ and none has a quorum, it
- * returns `everyMember`. Hashes with another compact revision are not comparable, and are ignored.
+ * returns `everyMember`. Hashes with another compact revision than `own` are not comparable, and are ignored.
  */
 export function corruptMembers(own: MemberHash, others: readonly MemberHash[], memberCount: number): readonly bigint[] {
   const byHash = new Map<number, bigint[]>();

@@ -2,7 +2,10 @@ import { gatesProblem } from './feature-gates.js';
 import type { FlagKind } from './flag.js';
 import { urlsProblem } from './url-problem.js';
 
-/** A flag's value in canonical form, with a remark where etcd would read it differently; or etcd's text for why it is invalid. */
+/**
+ * The result of reading a flag's value. A valid value is in canonical form, and has a `remark` if etcd would read it
+ * differently. For an invalid value, `problem` is etcd's error text.
+ */
 export type ReadValue = { readonly value: string; readonly remark?: string } | { readonly problem: string };
 
 /** Reads a value with the syntax of Go's `flag` package. */

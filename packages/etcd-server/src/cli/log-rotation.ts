@@ -114,7 +114,7 @@ export class RotatedFile {
 const timePattern = /^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d\.\d{3}$/;
 const timeLength = '2026-12-24T07-55-00.000'.length;
 
-/** Overwrites the output of an earlier, interrupted attempt. */
+/** Replaces a file with a gzipped copy. It overwrites the output of an earlier, interrupted attempt. */
 async function compressFile(path: string): Promise<void> {
   const { mode } = await stat(path);
   await pipeline(createReadStream(path), createGzip(), createWriteStream(`${path}.gz`, { mode }));

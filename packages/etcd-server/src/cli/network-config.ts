@@ -128,6 +128,6 @@ function localAddressOf(urls: string, warnings: string[]): string | undefined {
 }
 
 function addressesOf(written: string): string[] {
-  // A port that serves both TLS and plain text is listed twice.
+  // Remove duplicates, because the flag lists a port twice if it serves both TLS and plain text.
   return Array.from(new Set(listOf(written).map((url) => addressOfUrl(url).address)));
 }

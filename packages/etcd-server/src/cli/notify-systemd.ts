@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
  * unit.
  *
  * Node cannot write to systemd's datagram socket, so this runs `systemd-notify`. systemd attributes the message to this
- * process only if it runs as root.
+ * process only if this process runs as root.
  * @throws if the program fails or is missing
  */
 export async function notifySystemd(

@@ -36,7 +36,7 @@ export function parseFlags(args: readonly string[], environment: Environment): G
 /**
  * Parses flags as Go programs do: `--name=value` or `--name value`, with one dash or two, and a boolean alone or with
  * `=value`. The last occurrence wins, except that feature gates accumulate. A flag that is not on the command line is
- * read from `ETCD_NAME`. As in etcd, an empty variable counts as unset.
+ * read from its variable, such as `ETCD_DATA_DIR` for `--data-dir`. As in etcd, an empty variable counts as unset.
  * @throws UsageError for an invalid command line
  * @throws FlagError for an invalid environment variable
  */

@@ -1,9 +1,8 @@
-/**
- * The bbolt file format, in which etcd stores its data. The file consists of B+ trees of pages, each with a header. The
- * first two pages are meta pages, which point to the root trees of the last two transactions. The leaves of a root tree
- * point to the buckets' trees.
- */
+// The bbolt file format, in which etcd stores its data. The file consists of B+ trees of pages, each with a header. The
+// first two pages are meta pages, which point to the root trees of the last two transactions. The leaves of a root tree
+// point to the buckets' trees.
 
+/** The number that follows the header of a meta page, and identifies a bbolt file. */
 export const magic = 0xed0cdaed;
 export const version = 2;
 export const pageHeadBytes = 16;

@@ -21,7 +21,7 @@ export function endOfLog(log: Buffer): LogEnd {
     const length = log.readUIntLE(at, 6);
     // The rest of the file is preallocated space.
     if (length === 0) break;
-    // The last byte encodes the length of the padding, if there is any.
+    // The last byte of the frame header encodes the length of the padding, if there is any.
     const last = log[at + 7]!;
     const start = at + frameHeadBytes;
     at = start + length + (last >= 0x80 ? last & 7 : 0);

@@ -18,7 +18,8 @@ type Fields<Request> = Parameters<Served<Request, unknown>['request']['fromParti
 const done: HttpResponse = { status: 204 };
 
 /**
- * The HTTP key-value API. `PUT`, `GET` and `DELETE /KEY` have the value as their body, and reads are linearizable.
+ * The HTTP key-value API. `PUT`, `GET` and `DELETE /KEY` write, read and delete a key. The value is the body of the
+ * `PUT` request and of the `GET` response. Reads are linearizable.
  * `POST /batch` applies several writes atomically. `POST` and `DELETE /members/ID` change the membership.
  */
 export function keyApi({ unary, addMember, maxTxnOps }: KeyApiServices): HttpHandler {

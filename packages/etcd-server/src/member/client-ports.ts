@@ -16,7 +16,7 @@ import { withMaintenanceMetrics } from './maintenance-metrics.js';
 import { openToAll } from './web-access.js';
 import type { WebAccess } from './web-access.js';
 
-/** The options of the ports on which a server takes etcd's clients. */
+/** The options of a server's client ports. */
 export interface ClientPortOptions {
   /** The `host:port` addresses on which to serve clients. Port 0 selects a free port. */
   readonly clientAddresses: readonly string[];

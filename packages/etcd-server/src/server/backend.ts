@@ -40,7 +40,7 @@ export interface Backend extends Partial<Capabilities> {
   /** Sets the one handler for `callPeer`. */
   setPeerHandler(handler: PeerHandler): void;
 
-  /** Returns the milliseconds against which leases expire. @default the monotonic clock */
+  /** Returns the current time for lease expiry, in milliseconds. @default the monotonic clock */
   readonly leaseTime?: (() => number) | undefined;
   /** For each capability that the backend lacks, the message that clients get. */
   readonly unsupported?: Readonly<Partial<Record<keyof Capabilities, string>>> | undefined;

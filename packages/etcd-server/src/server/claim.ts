@@ -8,7 +8,7 @@ import type { LeaseService } from './lease-service.js';
 import type { CallContext, ServedMember } from './served-member.js';
 
 const { Compare_CompareTarget: Target, RangeRequest_SortOrder: SortOrder, RangeRequest_SortTarget: SortTarget } = rpc;
-/** The TTL in seconds of the lease that is granted for a request without one. */
+/** The TTL in seconds of the lease that is granted for a request that names no lease. */
 const defaultTtl = 60n;
 /** The maximum size of `#granted`. */
 const maxGranted = 10_000;

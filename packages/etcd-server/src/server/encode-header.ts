@@ -6,8 +6,8 @@ export const maxHeaderBytes = 2 + 4 * 11;
 const halves = new DataView(new ArrayBuffer(8));
 
 /**
- * Writes a response header at the start of `out`, and returns the end offset. The bytes match the generated encoder's,
- * which would cost more than the rest of a short response.
+ * Writes a response header at the start of `out`, and returns the end offset. It replaces the generated encoder,
+ * which writes the same bytes but would take longer than all other work on a short response.
  */
 export function writeHeader(header: rpc.ResponseHeader, out: Uint8Array): number {
   let at = writeBigNumber(out, 2, 0x08, header.clusterId);

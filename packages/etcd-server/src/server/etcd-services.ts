@@ -36,7 +36,7 @@ export interface ServiceDeps {
   readonly random?: Random | undefined;
   /** The logger for background failures. @default silentLogger */
   readonly logger?: Logger | undefined;
-  /** The password hasher. @default bcrypt, which takes real time on worker threads */
+  /** The password hasher. @default bcrypt, which runs on worker threads and takes real time even with a fake clock */
   readonly passwords?: Passwords | undefined;
   /** A provider of signed tokens (JWT). @default simple tokens, which each member keeps in memory */
   readonly signedTokens?: SignedTokens | undefined;
@@ -50,7 +50,7 @@ export interface ServiceStats {
 
 /** The gRPC services of one member. */
 export interface EtcdServices {
-  /** The handlers to pass to a listener. Spread them to serve more on the same port. */
+  /** The handlers to pass to a listener. Merge them with other handlers to serve both on the same port. */
   readonly handlers: Required<Pick<Handlers, 'unary' | 'stream'>>;
   /** Adds a voter with an ID that the caller chooses. */
   readonly addMember: (id: bigint, peerUrl: string, call: CallContext) => Promise<void>;

@@ -10,7 +10,7 @@ import { command, unbounded } from './served-member.js';
 import type { CallContext, ServedMember } from './served-member.js';
 
 const tickMs = 500;
-/** The maximum number of revocations per tick, and in flight. */
+/** The maximum number of revocations per tick. */
 const revocationsPerTick = 500;
 const maxRevocationsInFlight = 16;
 /** The maximum number of lease checkpoints in one log entry. */
@@ -91,7 +91,8 @@ export class LeaseKeeper {
 
   /**
    * Renews a lease. Returns its TTL in seconds, or 0 if it no longer exists.
-   * @throws UndeterminedOutcome if the renewal was forwarded without a response, or else Refusal if no leader served it in time
+   * @throws UndeterminedOutcome if no leader responded in time, and a forwarded attempt may have renewed the lease
+   * @throws Refusal if no leader served the renewal in time, and it had no effect
    */
   async renew(id: bigint, call: CallContext): Promise<bigint> {
     const { clock, options } = this.#member;

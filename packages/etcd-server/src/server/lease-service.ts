@@ -116,7 +116,7 @@ export class LeaseService {
 
   /**
    * Returns the caller if its permissions on a lease's keys must be checked, or `undefined` for an administrator.
-   * @throws Refusal without a valid token
+   * @throws Refusal while authentication is on and the call is not authenticated
    */
   async #restrictedCaller(call: ServerCall): Promise<Caller | undefined> {
     await this.#member.requireCaller(call);

@@ -122,7 +122,7 @@ export class ServedMember {
     return this.store.state.auth.enabled ? this.caller(call).then((caller) => caller ?? anonymous) : anonymous;
   }
 
-  /** @throws Refusal while authentication is on and the call has no valid token */
+  /** @throws Refusal while authentication is on and neither a token nor a client certificate authenticates the call */
   async requireCaller(call: CallContext): Promise<void> {
     if (this.store.state.auth.enabled && (await this.caller(call)) === undefined) throw new Refusal('user-empty');
   }

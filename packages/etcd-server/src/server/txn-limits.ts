@@ -24,7 +24,10 @@ export function checkDeleteRequest({ key }: rpc.DeleteRangeRequest): void {
   if (key.length === 0) throw new Refusal('empty-key');
 }
 
-/** Validates a transaction. The limit of a nested transaction is `maxOps` minus the operations of its parent. */
+/**
+ * Validates a transaction. `maxOps` limits each of `compare`, `success` and `failure`. The limit of a nested
+ * transaction is that of its parent, minus the length of the parent's longest list.
+ */
 export function checkTxnRequest(txn: rpc.TxnRequest, maxOps: number): void {
   checkTxnSize(txn, maxOps);
   changesOf(txn.success);

@@ -298,7 +298,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     await this.#maintenance;
   }
 
-  /** Returns the space that compaction has freed to the file system. */
+  /** Releases the space that compaction has freed, so that the file system can reuse it. */
   async defragment(): Promise<void> {
     await this.#engine.reclaim();
     this.#allocatedBytes = 0;

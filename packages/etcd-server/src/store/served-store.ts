@@ -49,8 +49,8 @@ export interface ServedState {
 export type ReadPermissions = Pick<PermissionCheck, 'range' | 'txn' | 'readKeys' | 'writeKeys'>;
 
 /**
- * The read side of a store, as etcd's services use it. Writes go through `Backend.propose`. Each read serves the revision
- * that is current when it is called, and throws or rejects with etcd's error.
+ * The read side of a store, as etcd's services use it. Writes go through `Backend.propose`. Each read serves the
+ * revision that is current when it is called, and throws or rejects with etcd's error.
  */
 export interface ServedStore {
   readonly state: ServedState;

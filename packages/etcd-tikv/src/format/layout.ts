@@ -48,8 +48,8 @@ export class Layout {
   readonly head: Uint8Array;
   readonly owner: Uint8Array;
   /**
-   * The key of a row that exists only while a snapshot is being restored, and holds that restore's ID. All tables sort
-   * after it.
+   * The key of a row that exists only while a snapshot is being restored, and holds that restore's ID. The tables
+   * `leases`, `keys`, `log` and `small`, and the lease attachments, sort after it.
    */
   readonly restoreMarker: Uint8Array;
   readonly leases: Table;
@@ -58,8 +58,8 @@ export class Layout {
   /** Users, roles, alarms and the token secret. */
   readonly small: Table;
   /**
-   * The token secret, which exists from the store's creation and sorts last. `tikv restore` writes in key order, so a
-   * store that has this row is complete.
+   * The key of the token secret's row, which exists from the store's creation and sorts last. `tikv restore` writes in
+   * key order, so a store that has this row is complete.
    */
   readonly lastRow: Uint8Array;
   /** The length of the longest etcd key that fits in every table. */

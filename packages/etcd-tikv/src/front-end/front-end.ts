@@ -245,7 +245,8 @@ type FilledDeps = EtcdFrontEndDeps & { readonly clock: Clock; readonly random: R
  * Connects to TiKV and opens the front end's ports. It creates a missing store, unless `mustExist` is set. Clients are
  * served once `ready()` has resolved, and their connections wait until then.
  *
- * @throws `ConfigError` for an invalid option, `EtcdStoreError`, the errors of `createTikvClient`, or the error of opening a port.
+ * @throws `ConfigError` for an invalid option, `EtcdStoreError`, the errors of `createTikvClient`, or the error of
+ * opening a port.
  * @example
  * ```ts
  * const frontEnd = await createEtcdFrontEnd({ tikv: 'tikv://pd1,pd2,pd3', clientAddresses: ['127.0.0.1:2379'] });

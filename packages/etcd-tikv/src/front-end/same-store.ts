@@ -48,7 +48,9 @@ export class SameStoreCheck {
     throw new EtcdStoreError('replaced', `${problem}; restart the front end and its clients`);
   }
 
-  /** Returns whether the adopted revision was written again later, by a restored store whose counters have caught up. */
+  /**
+   * Returns whether the adopted revision was written again later, by a restored store whose counters have caught up.
+   */
   async #isRewritten({ readTs, revision }: Position, found: Ownership): Promise<boolean> {
     const { layout, tikv, timing } = this.#deps;
     const owner = `${found.head.epoch} ${Buffer.from(found.owner.secret).toString('hex')}`;
@@ -57,7 +59,8 @@ export class SameStoreCheck {
     const range = { start: layout.log.keyOf(logName(revision, 0)), end: layout.log.end };
     const reader = await readAt(tikv, found.readTs);
     const [row] = await reader.scan(range, { limit: 1, timeoutMs: timing.stallMs }).catch((error: unknown) => {
-      // A front end that has lost the log's region must still follow the sequencer, to forward writes and renewals.
+      // A front end that cannot reach the change log's region must still follow the sequencer, to forward writes and
+      // lease renewals.
       if (isUnreachable(error)) return [];
       throw error;
     });

@@ -20,7 +20,10 @@ interface Waiting {
   readonly send: (route: Route) => void;
 }
 
-/** The sequencer as etcd's services see it: the leader of a cluster whose members are the front ends. */
+/**
+ * The backend of etcd's services on one front end. It presents the front ends as the members of a cluster, and the
+ * sequencer as their leader.
+ */
 export class TikvBackend implements Backend {
   readonly store: TikvStore;
   readonly leaseTime = (): number => this.#deps.leaseTime.now();
@@ -99,7 +102,7 @@ export class TikvBackend implements Backend {
     return call.promise;
   }
 
-  /** A read continues across a change of sequencer, whatever `endsWithLeader` says. */
+  /** A read continues across a change of sequencer, even if `endsWithLeader` is set. */
   async linearize(limits: ReplicatorCall = {}): Promise<void> {
     const call = this.#calls.begin<void>(limits);
     call.stage = 'reading';

@@ -53,7 +53,7 @@ export async function collectComplaints(
   for await (const rows of scanRows(snapshot, table)) {
     for (const { name, value } of rows) {
       const complaint = decodeComplaint(value);
-      // A restore can bring rows from another cluster's future.
+      // Use the absolute age: a row restored from another cluster can have a timestamp later than `readTs`.
       const isRecent = Math.abs(Number((readTs - complaint.writtenAt) >> logicalBits)) < timing.complaintMs;
       if (!isRecent) outdated.push(table.keyOf(name));
       else if (complaint.epoch === epoch) complaints.push(complaint);

@@ -39,7 +39,7 @@ export interface Frame {
   readonly kind: number;
   /** Matches a response to its request. */
   readonly id: number;
-  /** How long the sender of a request still waits. */
+  /** The time left until a proposal's deadline, in milliseconds. 0 in other frames. */
   readonly timeoutMs: number;
   readonly payload: Uint8Array;
 }

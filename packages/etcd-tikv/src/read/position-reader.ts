@@ -68,7 +68,10 @@ export class PositionReader {
     return new KeyView(await snapshots.open(baseTs), layout, overlay);
   }
 
-  /** Reads a range. Without `countsAll`, only the keys that were read are counted. @throws Refusal for a bad revision */
+  /**
+   * Reads a range. Without `countsAll`, only the keys that were read are counted.
+   * @throws Refusal for a bad revision
+   */
   async range(request: etcdserverpb.RangeRequest, limits: ReadLimits, countsAll = true): Promise<StoredRange> {
     const { revision, compactRevision } = this.position;
     const at = readRevision(request.revision, revision, compactRevision);

@@ -40,7 +40,10 @@ export class Ledger implements ApplyEvents {
     this.#unsettled = changes;
   }
 
-  /** Records the changes of the latest command. Call it after each one. It yields to the event loop if they are many. */
+  /**
+   * Records the changes of the latest command, yielding to the event loop if there are many. Call it after each
+   * command.
+   */
   async settle(budget: TurnBudget): Promise<void> {
     const changes = this.#unsettled;
     this.#unsettled = [];
@@ -89,7 +92,7 @@ export class Ledger implements ApplyEvents {
     return undefined;
   }
 
-  /** Returns the lease rows that differ after the batch. `table` is the final state of the leases `loaded`. */
+  /** Returns the lease rows that differ after the batch. `table` holds the final state of the `loaded` leases. */
   leaseRows(loaded: Iterable<bigint>, table: Pick<LeaseTable, 'get'>): Map<bigint, LeaseRow | undefined> {
     const rows = new Map<bigint, LeaseRow | undefined>();
     for (const id of loaded) {

@@ -28,7 +28,7 @@ export interface Queued {
 const maxBatchCommands = 1024;
 const maxBatchBytes = 1024 * 1024;
 
-/** The limits of the commands that one front end holds back, or has in flight. */
+/** The maximum number and total size of the commands that one front end has queued, or has in flight. */
 export const maxWaiting = { commands: 32_768, bytes: 64 * 1024 * 1024 } as const;
 
 export function tooManyRequests(): ReplicationError {

@@ -185,7 +185,7 @@ async function isReadable(
   const { baseRevision, baseTs, changes } = decodeLogRow(row.value);
   if (changes[0]!.main > oldest + 1) return false;
   const { lock, versions } = await keyHistory(row.key);
-  // The row of a committed batch can still be a lock.
+  // The row of a committed batch can still be locked, with no committed version yet.
   if (lock?.startTs !== baseTs && versions.find(({ kind }) => kind === 'put')?.startTs !== baseTs) return false;
   try {
     const snapshot = await tikv.snapshot({ timestamp: baseTs });

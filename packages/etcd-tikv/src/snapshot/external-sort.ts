@@ -10,8 +10,8 @@ const minBlockBytes = 4096;
 const maxPage = { rows: 1024, bytes: 1024 * 1024 };
 
 /**
- * A stable sort of rows by name, in bounded memory. Rows that do not fit go to a temporary file as sorted runs, which are
- * merged when they are read. A small input opens no file.
+ * A stable sort of rows by name, in bounded memory. Rows that do not fit go to a temporary file as sorted runs, which
+ * are merged when they are read. A small input opens no file.
  */
 export class ExternalSort {
   readonly #openFile: () => Promise<ScratchFile>;

@@ -134,8 +134,8 @@ export class RestoredRows {
   }
 
   /**
-   * Iterates over the log rows of a store that is compacted at `revision`, because a watch may start there. The log has no
-   * gaps, so a revision without changes gets the deletion of the empty key, which no watch selects.
+   * Iterates over the log rows of `revision`. The store is compacted at that revision, but a watch may start there. The
+   * log has no gaps, so a revision without changes gets the deletion of the empty key, which no watch selects.
    */
   async *logRows(revision: number): AsyncGenerator<readonly TikvRow[]> {
     if (revision === 1) return;
@@ -185,7 +185,7 @@ export class RestoredRows {
     if (last.value.length > 0) yield [last];
   }
 
-  /** Returns a record as it is stored, and its lease. */
+  /** Returns the record to store, and its lease. A lease that is not in the snapshot is removed from the record. */
   #restored(record: Uint8Array): { readonly record: Uint8Array; readonly lease: LeaseRow | undefined } {
     const fields = readRecordFields(record);
     const lease = this.#leases.get(fields.lease);

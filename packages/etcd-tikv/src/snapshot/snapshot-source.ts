@@ -10,8 +10,8 @@ import type { SaveDeps, SavedStore } from './save-store.js';
 const maxOpen = 4;
 
 /**
- * Returns the function that serves `Maintenance.Snapshot`. It reads the latest state from TiKV and needs no sequencer, so
- * a front end that is cut off from the others still gives a current backup.
+ * Returns the function that serves `Maintenance.Snapshot`. It reads the latest state from TiKV and needs no sequencer,
+ * so a front end that is cut off from the others still gives a current backup.
  */
 export function snapshotSource(
   deps: SaveDeps & { readonly store: { readonly position: Position } },

@@ -226,10 +226,10 @@ export class TikvStore implements ServedStore {
     });
   }
 
-  /** TiKV's garbage collection frees the space, in its own time. */
+  /** Resolves at once, because TiKV's garbage collection frees the space later. */
   async compacted(): Promise<void> {}
 
-  /** There is no file to rewrite. */
+  /** Does nothing, because there is no file to rewrite. */
   async defragment(): Promise<void> {}
 
   /**
@@ -260,7 +260,7 @@ export class TikvStore implements ServedStore {
   async #firstUnwritable(id: bigint, caller: Caller): Promise<KeyString[]> {
     const { clock, layout, renewalReadMs } = this.#deps;
     const opening = this.#reader.rows();
-    // Opening a snapshot can need PD.
+    // Opening a snapshot can need PD, so it gets the same time limit as a page of keys.
     const late = (): Error => new Refusal('timeout');
     const reader = await waitWithin(opening, clock, { deadline: clock.monotonic() + renewalReadMs }, late);
     const access = { auth: this.tables.auth, caller };
@@ -281,7 +281,10 @@ export class TikvStore implements ServedStore {
     return { budget: new Budget('read', this.#deps.maxReadBytes), nextTurn };
   }
 
-  /** Converts TiKV's errors to those that etcd's clients know. The cause may name other users' keys, so it is only logged. */
+  /**
+   * Converts TiKV's errors to those that etcd's clients know. The cause may name other users' keys, so it is only
+   * logged.
+   */
   readonly #readFailed = (error: unknown): never => {
     if (!(error instanceof TikvError)) throw error;
     this.#deps.logger.warn('failed to read from TiKV', { error: error.message });

@@ -99,8 +99,8 @@ export class CallStream extends MessageStream {
   }
 
   /**
-   * Fails the call because of a malformed or oversized response. The server has executed the call. The message's prefix
-   * distinguishes this case from a server that rejects the request with the same text.
+   * Fails the call because of a malformed or oversized response. The server has executed the call. The prefix of the
+   * status text distinguishes this case from a server that rejects the request with the same text.
    */
   protected onBadMessage(code: StatusCode, text: string): void {
     this.#end({ code, message: `cannot accept the response: ${text}` });

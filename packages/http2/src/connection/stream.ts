@@ -9,7 +9,7 @@ export interface QueuedData {
   readonly onSent: () => void;
 }
 
-/** The way a stream's sending half ends after its data: with an empty DATA frame, or with trailers. */
+/** How a stream's sending half ends after its data: with END_STREAM on a DATA frame (`'plain'`), or with trailers. */
 export type StreamEnd =
   | 'plain'
   | { readonly template: HeaderTemplate; readonly extra: readonly HeaderPair[] | undefined };

@@ -275,7 +275,7 @@ function isResponse(block: HeaderBlock): boolean {
   return block.isTooLarge || (block.isWellFormed && block.pseudo === FieldRole.status);
 }
 
-/** `:status` is the only pseudo-header field of a response, and so the first. */
+/** Whether a response has a 1xx status. `:status` is its only pseudo-header field, and therefore its first field. */
 function isInformational(block: HeaderBlock): boolean {
   return block.fields[0]?.value.startsWith('1') === true;
 }

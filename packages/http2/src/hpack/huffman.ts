@@ -31,12 +31,13 @@ interface Fork {
   readonly next: (Fork | number | undefined)[];
 }
 
+/** The entry of `steps` for a step that completes the EOS symbol. */
+const dead = -1;
 /**
  * The decoder is a state machine that consumes four bits per step. `steps[state * 16 + bits]` holds the next state from
  * bit 10 on. If the step completes a symbol, it also holds that symbol and has bit 8 set. A step completes at most one
- * symbol, because no code is shorter than five bits. `dead` represents EOS.
+ * symbol, because no code is shorter than five bits.
  */
-const dead = -1;
 const { steps, padded } = buildSteps();
 
 function buildSteps(): { readonly steps: Int32Array; readonly padded: ReadonlySet<number> } {

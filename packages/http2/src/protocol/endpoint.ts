@@ -33,7 +33,7 @@ function hasCredentials(endpoint: string): boolean {
   return endpoint.includes('@') && !/^unixs?:/.test(endpoint);
 }
 
-/** A `URL` drops the default port of its scheme. */
+/** Formats a `URL` with an explicit port, because `href` omits the default port of the scheme. */
 function withPort({ href, protocol, host, port }: URL): string {
   if (port !== '' || !/^https?:$/.test(protocol)) return href;
   return href.replace(`${host}/`, `${host}:${protocol === 'https:' ? 443 : 80}/`);

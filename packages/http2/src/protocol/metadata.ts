@@ -6,7 +6,9 @@ export type MetadataInit =
   | Metadata
   | Readonly<Record<string, string | Uint8Array | ReadonlyArray<string | Uint8Array> | undefined>>;
 
-/** Converts a plain object, or an iterable such as a `Map`, to pairs. Names and values are validated when they are sent. */
+/**
+ * Converts a plain object, or an iterable such as a `Map`, to pairs. Names and values are validated when they are sent.
+ */
 export function toMetadata(init: MetadataInit): Metadata {
   if (Array.isArray(init) || typeof init !== 'object' || init === null) return init as Metadata;
   if (Symbol.iterator in init) return [...(init as Metadata)];

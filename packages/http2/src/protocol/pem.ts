@@ -4,8 +4,8 @@ import { ConfigError } from '@tikv-client/errors';
 const looksLikePath = /^[^\p{Cc}]{1,255}$/u;
 
 /**
- * Returns PEM text in a form that Node's TLS accepts. Throws `ConfigError` for any other encoding, because OpenSSL silently
- * skips a CA that it cannot read and then rejects every peer.
+ * Returns PEM text in a form that Node's TLS accepts. Throws `ConfigError` for any other encoding, because OpenSSL
+ * silently skips a CA that it cannot read and then rejects every peer.
  */
 export function pemOf(field: string, value: unknown): string | Buffer {
   const isText = typeof value === 'string';

@@ -12,7 +12,8 @@ export interface TlsLimits {
   /** The allowed cipher suites, as OpenSSL names separated by colons. @default Node's list */
   readonly ciphers?: string | undefined;
   /**
-   * Whether a chain that OpenSSL rejects stays rejected. Otherwise this package searches for a chain that Go would accept.
+   * Whether a chain that OpenSSL rejects stays rejected. Otherwise this package searches for a chain that Go would
+   * accept.
    * @default false
    */
   readonly opensslOnly?: boolean | undefined;

@@ -82,7 +82,7 @@ export function resolveServerOptions(options: ServerOptions): ResolvedServerOpti
     maxConcurrentStreams: within('maxConcurrentStreams', options.maxConcurrentStreams ?? 10_000, 1, 2 ** 31 - 1),
     windowBytes: within('windowBytes', options.windowBytes ?? 16 * mebibyte, 65_535, 2 ** 31 - 1),
     deferBdpPingAcks: options.deferBdpPingAcks ?? false,
-    // The caller handles a rejection.
+    // A rejection ends the delay too. Reporting the error is left to the caller.
     grpcFrom: options.grpcFrom?.catch(() => undefined),
   };
 }

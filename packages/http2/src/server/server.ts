@@ -22,7 +22,7 @@ export interface ServerCall {
   readonly deadline: number;
   /** A signal that aborts when the client cancels, the deadline passes, the connection breaks or the server closes. */
   readonly signal: AbortSignal;
-  /** Sends the initial metadata. Does nothing after the first call or the first message. */
+  /** Sends the initial metadata. Does nothing if the metadata or a message has already been sent. */
   sendMetadata(metadata: MetadataInit): void;
   /** Sets the trailing metadata. Metadata in the final status takes precedence. */
   setTrailers(metadata: MetadataInit): void;
@@ -68,7 +68,10 @@ export interface Handlers {
   readonly unary?: Readonly<Record<string, UnaryHandler>> | undefined;
   /** The handlers of client-streaming, server-streaming and bidirectional methods. */
   readonly stream?: Readonly<Record<string, StreamHandler>> | undefined;
-  /** The handler of plain HTTP requests on the same port. Without it, every path returns 404. */
+  /**
+   * The handler of plain HTTP requests on the same port. Without it, HTTP/1.1 requests get status 404, and the built-in
+   * HTTP/2 server responds to requests that are not gRPC with 405 or 415.
+   */
   readonly http?: HttpHandler | undefined;
   /**
    * The handler of HTTP/1.1 upgrade requests, such as WebSocket. Without it, `http` serves them as ordinary requests.
@@ -156,7 +159,7 @@ export interface ServerTls extends TlsLimits {
   readonly clientCa?: string | Uint8Array | undefined;
   /**
    * Checks a client whose certificate is trusted. `chain` is that certificate, followed by at least the intermediates
-   * that lead to a trust anchor. `address` is the client's. The connection is closed if the promise rejects.
+   * that lead to a trust anchor. `address` is the client's IP address. The connection is closed if the promise rejects.
    */
   readonly checkClient?: ((chain: readonly X509Certificate[], address: string) => Promise<void>) | undefined;
   /**

@@ -108,7 +108,7 @@ abstract class Serving implements ServerCall {
     return this.#signal.signal;
   }
 
-  /** Sends the initial metadata. Does nothing after the first call or the first message. */
+  /** Sends the initial metadata. Does nothing if the metadata or a message has already been sent. */
   sendMetadata(metadata: MetadataInit): void {
     if (this.ended || this.#metadataSent) return;
     this.#metadataSent = true;

@@ -21,7 +21,9 @@ const extendedKeyUsage = '551d25';
  * certificate policies.
  */
 const supportedExtensions = new Set([basicConstraints, extendedKeyUsage, '551d0f', '551d11', '551d20']);
-/** Name constraints, policy mappings, policy constraints and inhibit anyPolicy restrict a chain even if not critical. */
+/**
+ * Name constraints, policy mappings, policy constraints and inhibit anyPolicy restrict a chain even if not critical.
+ */
 const constraintExtensions = new Set(['551d1e', '551d21', '551d24', '551d36']);
 
 /**

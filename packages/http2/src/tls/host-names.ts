@@ -2,8 +2,8 @@ import type { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 
 /**
- * Returns whether a certificate's alternative names include a host name or an IP address, by Go's rules. Case is ignored,
- * and `*` matches exactly one label if it is the whole first label. The common name does not count.
+ * Returns whether a certificate's alternative names include a host name or an IP address, by Go's rules. Case is
+ * ignored, and `*` matches exactly one label if it is the whole first label. The common name does not count.
  */
 export function isValidForHost(certificate: X509Certificate, host: string): boolean {
   // `checkIP` throws for an IPv6 address with a zone, which no certificate can list.

@@ -7,8 +7,8 @@ const nameConstraints = '551d1e';
 const tags = { permitted: 0xa0, excluded: 0xa1, dnsName: 0x82 } as const;
 
 /**
- * Whether a CA's name constraints let it issue a certificate for a DNS name. A wildcard must be permitted for every host
- * that it matches, and excluded for none. Constraints that cannot be read permit nothing.
+ * Whether a CA's name constraints let it issue a certificate for a DNS name. A wildcard must be permitted for every
+ * host that it matches, and excluded for none. Constraints that cannot be read permit nothing.
  */
 export function permitsName(ca: X509Certificate, name: string): boolean {
   try {

@@ -8,8 +8,9 @@ import { permitsName } from './name-constraints.js';
  * Checks that a trusted certificate is valid for the host that the client dialled. The rules are Go's, except that a
  * certificate without DNS names is valid for its common name, as in Node.
  *
- * OpenSSL has already applied the issuers' name constraints, with two gaps: it skips common names that have one label or a
- * wildcard, and it does not expand a wildcard when it looks for excluded names. `issuers` is called only in those cases.
+ * OpenSSL has already applied the issuers' name constraints, with two gaps: it skips common names that have one label
+ * or a wildcard, and it does not expand a wildcard when it looks for excluded names. `issuers` is called only if the
+ * host matches by common name or the certificate lists a wildcard.
  */
 export function checkServerName(
   certificate: X509Certificate,

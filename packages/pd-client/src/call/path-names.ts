@@ -1,5 +1,5 @@
-// PD up to 8.5 stores a service safe point, a resource group or a keyspace under `path.Join(folder, name)` in its etcd. A name such as
-// `..` therefore addresses another record, which for a service safe point is the cluster's GC safe point.
+// PD up to 8.5 stores a service safe point, a resource group or a keyspace under `path.Join(folder, name)` in its etcd.
+// A name such as `..` therefore addresses another record. As a service id, `..` addresses the cluster's GC safe point.
 import { InvalidArgumentError } from '@tikv-client/errors';
 
 /** Whether PD would resolve the name to a key outside its folder, or through `.` or `..` to another name. */

@@ -29,7 +29,7 @@ export interface CallerDeps {
   readonly settings: PdClientSettings;
 }
 
-/** Limits of a call in flight. `close` also aborts its signal. */
+/** Limits of a call in flight. `signal` is aborted by the caller's signal or by `PdCaller.close`. */
 export interface RunningLimits extends CallLimits {
   readonly signal: AbortSignal;
 }
@@ -91,8 +91,8 @@ export class PdCaller {
   }
 
   /**
-   * Runs `work` under the limits of one public call. The caller's signal and `close` abort its signal, with the error
-   * that the caller should receive.
+   * Runs `work` under the limits of one public call. If the caller aborts or `close` is called, `limits.signal` is
+   * aborted with the error that the caller should receive.
    */
   async within<T>(options: PdCallOptions | undefined, work: (limits: RunningLimits) => Promise<T>): Promise<T> {
     checkOptions(options);
@@ -278,7 +278,7 @@ function requestOnce(
   stream.end();
 }
 
-/** `GetRegion` of `/pdpb.PD/GetRegion`. */
+/** The name of an RPC, such as `GetRegion` for the path `/pdpb.PD/GetRegion`. */
 function nameOf({ path }: { readonly path: string }): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }

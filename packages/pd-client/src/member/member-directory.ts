@@ -99,7 +99,7 @@ export class MemberDirectory {
     return this.#endpoints.addresses;
   }
 
-  /** Whether any member has responded, even with an error. */
+  /** Whether any member has responded to GetMembers, even with an error in the response header. */
   get hasResponded(): boolean {
     return this.#hasResponded;
   }
@@ -119,8 +119,8 @@ export class MemberDirectory {
   }
 
   /**
-   * Why calls may be failing. Members can report a leader that is unreachable from here, as when a forwarded port serves GetMembers
-   * and the leader advertises an internal address.
+   * Why calls may be failing. Members can report a leader that is unreachable from here, as when a forwarded port
+   * serves GetMembers and the leader advertises an internal address.
    */
   get lastError(): PdError | ClusterMismatchError | undefined {
     const { leader } = this;
@@ -206,8 +206,8 @@ export class MemberDirectory {
   }
 
   /**
-   * Queries every configured endpoint once, and resolves to whether any responded. Rejects with `ClusterMismatchError`
-   * if two belong to different clusters. It waits for at most half of the time until `deadline`.
+   * Queries every configured endpoint once, and resolves to whether any returned a member list. Rejects with
+   * `ClusterMismatchError` if two belong to different clusters. Waits at most half of the time until `deadline`.
    */
   async discover(deadline: number): Promise<boolean> {
     const { clock, settings } = this.#deps;

@@ -5,8 +5,8 @@ import { StatusCode, describeStatus } from '@tikv-client/transport';
 import type { Status } from '@tikv-client/transport';
 
 /**
- * How to handle a failed attempt on a member. `retry` means later, after a member refresh. `elsewhere` means that the
- * member is not the leader. `refuse` means that no retry can help.
+ * How to handle a failed attempt on a member. `retry` means that a retry after a member refresh may succeed.
+ * `elsewhere` means that the member is not the leader. `refuse` means that no retry can help.
  */
 export type Verdict =
   | { readonly kind: 'retry' | 'elsewhere'; readonly reason: PdError }

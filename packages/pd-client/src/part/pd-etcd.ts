@@ -11,14 +11,20 @@ export interface PdEtcdEntry {
   readonly revision: bigint;
 }
 
-/** The etcd that is embedded in PD. Every PD version serves it on its client port, and TiDB and client-go coordinate through it. */
+/**
+ * The etcd that is embedded in PD. Every PD version serves it on its client port, and TiDB and client-go coordinate
+ * through it.
+ */
 export interface PdEtcd {
   get(key: string, options?: PdCallOptions): Promise<PdEtcdEntry | undefined>;
   /** The first key that is at least `start` and below `end`. */
   first(start: string, end: string, options?: PdCallOptions): Promise<PdEtcdEntry | undefined>;
   /** All keys that start with `path` and a slash. */
   below(path: string, options?: PdCallOptions): Promise<PdEtcdEntry[]>;
-  /** Writes a key if it is still at `revision`, or still absent for `0n`. Resolves to whether the key now has `value`. */
+  /**
+   * Writes a key if it is still at `revision`. A revision of `0n` requires the key to be absent. Resolves to whether
+   * the key now has `value`.
+   */
   swap(key: string, revision: bigint, value: string, options?: PdCallOptions): Promise<boolean>;
 }
 
@@ -46,7 +52,7 @@ export class PdEtcdCalls implements PdEtcd {
   }
 
   below(path: string, options?: PdCallOptions): Promise<PdEtcdEntry[]> {
-    // `0` follows `/`.
+    // `0` follows `/` in ASCII, so it gives the end of the prefix range.
     return this.#range(`${path}/`, `${path}0`, 0n, options);
   }
 

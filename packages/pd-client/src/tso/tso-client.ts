@@ -28,7 +28,7 @@ export interface TsoDeps {
   readonly highest: HighestTimestamp;
 }
 
-/** Ensures that a call made after a timestamp was returned gets a higher one, on any stream. */
+/** The highest timestamp received on any stream. The response to a later request is rejected unless it is higher. */
 export class HighestTimestamp {
   value = 0n;
 
@@ -190,7 +190,7 @@ export class TsoClient {
     if (open.stall === undefined) this.#watchForStall(open);
   }
 
-  /** Encodes a request, with a cache: one is sent in each event-loop iteration, and only the count differs. */
+  /** Encodes a request. Encodings are cached, because requests are frequent and differ only in their count. */
   #request({ requests }: Open, count: number): Uint8Array {
     const known = requests.get(count);
     if (known !== undefined) return known;

@@ -2,7 +2,10 @@ import { cdcpb } from '@tikv-client/kvproto';
 
 const empty = new Uint8Array(0);
 
-/** A row of TiKV's CDC service. Fields that are missing or `undefined` get their protobuf defaults. Bytes are not copied. */
+/**
+ * A row of TiKV's CDC service. Fields that are missing or `undefined` get their protobuf defaults. Bytes are not
+ * copied.
+ */
 export function changeRow(fields: {
   readonly [F in keyof cdcpb.Event_Row]?: cdcpb.Event_Row[F] | undefined;
 }): cdcpb.Event_Row {

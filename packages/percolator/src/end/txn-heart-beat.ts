@@ -25,7 +25,7 @@ export function txnHeartBeat(
     return unchanged({ ...reply, error: keyErrors.txnNotFound(startTs, primaryLock), lockTtl: 0n });
   }
   const { lock, bundle } = own;
-  // A key with shared locks is never a primary key, and heartbeats extend only primary locks.
+  // A key with shared locks is never a primary key, so a heartbeat for it is rejected.
   if (bundle !== undefined) {
     return unchanged({ ...reply, error: keyErrors.primaryMismatch(lockInfoOf(primaryLock, bundle)), lockTtl: 0n });
   }

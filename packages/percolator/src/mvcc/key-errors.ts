@@ -83,7 +83,7 @@ export const keyErrors = {
   pessimisticLockNotFound: (startTs: bigint, key: Uint8Array, reason: PessimisticLockNotFoundReason): KeyError =>
     abort(inMvcc(`PessimisticLockNotFound { start_ts: ${ts(startTs)}, key: ${bytes(key)}, reason: ${reason} }`)),
 
-  /** The error for a lock of the wrong type. `pessimistic` is the type that the request expected. */
+  /** The error for a lock of the wrong type. `pessimistic` is whether the existing lock is pessimistic. */
   lockTypeNotMatch: (startTs: bigint, key: Uint8Array, pessimistic: boolean): KeyError =>
     abort(inMvcc(`LockTypeNotMatch { start_ts: ${ts(startTs)}, key: ${bytes(key)}, pessimistic: ${pessimistic} }`)),
 

@@ -68,7 +68,10 @@ export function bufferBatchGet(
   return { regionError: undefined, error: undefined, pairs, execDetailsV2: undefined };
 }
 
-/** Why a real TiKV panics on a KvBufferBatchGet: the transaction has a lock on one of the keys that is neither a put nor a delete. */
+/**
+ * Returns why a real TiKV would panic on this KvBufferBatchGet, or `undefined` if it would not. TiKV panics if the
+ * transaction's lock on one of the keys is neither a put nor a delete.
+ */
 export function bufferReadPanic(view: MvccView, { keys, version }: kvrpcpb.BufferBatchGetRequest): string | undefined {
   const reader = new MvccReader(view);
   for (const raw of keys) {

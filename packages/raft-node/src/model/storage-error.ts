@@ -16,7 +16,7 @@ export class StorageError extends Error {
   override readonly name = 'StorageError';
   /** Why the files cannot be used. */
   readonly code: StorageErrorCode;
-  /** The affected file, relative to the data directory. */
+  /** The affected file, relative to the data directory, or to the WAL directory if the log has one. */
   readonly file: string | undefined;
   /** The position in `file`, in bytes. */
   readonly offset: number | undefined;

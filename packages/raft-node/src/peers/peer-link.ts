@@ -86,7 +86,7 @@ export class PeerLink {
 
   /**
    * Whether the peer is connected and supports term-bound proposals: it appends a forwarded proposal only as the leader
-   * of the term that the proposal names. Earlier versions do not.
+   * of the term that the proposal names. Older releases do not support this.
    */
   get supportsTermBoundProposals(): boolean {
     return this.#data?.stream.isAccepted === true && this.#supportsTermBoundProposals;

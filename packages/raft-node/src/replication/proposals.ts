@@ -49,8 +49,8 @@ const maxMessageBytes = 1024 * 1024;
  *
  * A proposal is applied at most once, also across leader changes. It is term-bound: only the leader of the term in
  * which it was sent may append it. If it has not been applied when a later term starts, it never will be, and it is
- * proposed again. A proposal that is forwarded to a leader of an earlier version is not term-bound, and is never
- * repeated.
+ * proposed again. A proposal that is forwarded to a leader that runs an older release is not term-bound, and is
+ * never repeated.
  *
  * Proposals are applied in the order in which they were made. Two rules keep a repeated proposal from breaking that
  * order. Nothing is sent in a new term until the outcome of earlier terms is known. And a lost proposal fails instead
@@ -70,7 +70,7 @@ export class Proposals implements BatchQueue {
   #lastApplied = 0;
   /** Caches the result of `#awaitsEarlierTerm`: no proposal from before this term is waiting for `onTermStarted`. */
   #resolvedTerm = 0n;
-  /** The time `at` which proposals fail if they were submitted before `term` and are not term-bound. */
+  /** At the monotonic time `at`, proposals fail if they were submitted before `term` and are not term-bound. */
   #expiry: { readonly term: bigint; readonly at: number } | undefined;
 
   constructor(driver: ProposalsDriver, { clock, random }: Pick<RaftNodeDeps, 'clock' | 'random'>) {

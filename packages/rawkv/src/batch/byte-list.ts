@@ -27,7 +27,7 @@ export class ByteList {
     let chunk = this.#chunks.at(-1);
     if (chunk === undefined || chunk.length - this.#used < size) {
       const wanted = Math.min(largestChunk, Math.max(smallestChunk, 2 * (chunk?.length ?? 0)));
-      // An oversized item gets a dedicated chunk. Not a `Buffer`, whose `subarray` is several times slower.
+      // An oversized item gets a dedicated chunk. Chunks are not `Buffer`s, whose `subarray` is several times slower.
       chunk = new Uint8Array(Math.max(wanted, size));
       this.#chunks.push(chunk);
       this.#used = 0;

@@ -136,7 +136,7 @@ async function* pages(
     const { deadline, signal } = limits();
     const either = followSignals(signal, abort.signal);
     const page = fetchPage(requester, plan, cursor, Math.min(pagePairs, left), { deadline, signal: either.signal });
-    // This also handles a rejection, which the consumer sees only if it reaches this page.
+    // This also prevents an unhandled rejection. The consumer sees a failure only if it reaches this page.
     page.then(either.release, either.release);
     return page;
   };

@@ -84,7 +84,7 @@ export class RegionIndex {
   }
 
   /**
-   * The widest range around `key` with no usable entry: the range of the invalid entry that covers it, or the gap
+   * The range around `key` that has no usable entry: the range of the invalid entry that covers it, or the gap
    * between its neighbours. Concurrent misses in that range share one lookup.
    */
   unknownRange(key: string): { readonly start: string; readonly end: string } {

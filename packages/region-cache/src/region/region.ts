@@ -55,7 +55,7 @@ export class Region {
   readonly epoch: metapb.RegionEpoch;
   readonly startKey: Uint8Array;
   readonly endKey: Uint8Array;
-  /** Boundaries as latin1 strings, `end` empty: the end of the key space. */
+  /** The boundaries as latin1 strings. An empty `end` means the end of the key space. */
   readonly start: string;
   readonly end: string;
   readonly replicas: readonly Replica[];

@@ -209,8 +209,8 @@ export class StoreCache {
 
   #recover(store: Store): void {
     if (this.#recovering.has(store) || this.#abort.signal.aborted) return;
-    // The store may only have moved, and a new address makes it reachable immediately. PD may learn that address later,
-    // so look it up again at growing intervals.
+    // The store may merely have moved, and a new address makes it reachable immediately. PD may learn that address
+    // later, so look it up again at growing intervals.
     const { recoveryIntervalMs, resolveIntervalMs } = this.#options;
     let resolvedAt = this.#clock.monotonic();
     let intervalMs = Math.min(recoveryIntervalMs, resolveIntervalMs);

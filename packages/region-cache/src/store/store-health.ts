@@ -73,7 +73,7 @@ export class StoreHealth {
     this.#updateIsSlow();
   }
 
-  /** Forgets everything, because the store has restarted. */
+  /** Resets both scores, for example when the store has recovered or has a new address. */
   reset(): void {
     this.#timings = new LatencyScore();
     this.#reported = lowestScore;

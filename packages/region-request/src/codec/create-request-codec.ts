@@ -134,7 +134,8 @@ class TableCodec implements RequestCodec {
 
   /**
    * Decodes the keys in a region error. They serve only for routing, so a decoding failure is never an error. Regions
-   * outside the keyspace are dropped, and an undecodable key or boundary is left unchanged.
+   * that are undecodable or outside the keyspace are dropped, as is an undecodable list of bucket keys. In
+   * `keyNotInRegion`, an undecodable key or boundary is left unchanged.
    */
   #regionError(error: errorpb.Error): errorpb.Error {
     const { keyNotInRegion, epochNotMatch, bucketVersionNotMatch } = error;

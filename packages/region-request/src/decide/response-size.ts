@@ -9,7 +9,7 @@ import type { AnswerSize } from '@tikv-client/rpc';
 const targetResponseBytes = 4 * 1024 * 1024;
 /** Values per request while their size is unknown. */
 const carefulItems = 16;
-/** Assumed size of such a value. */
+/** Assumed size of a value while the region has no size estimate. */
 const unknownBytes = 64 * 1024;
 /** Responses that are expected to be larger use a separate connection. */
 const sharedBytes = 256 * 1024;

@@ -30,7 +30,7 @@ export interface RequestStatsSnapshot extends StoreWork {
   /** The part of `traffic` that was exchanged with stores outside the client's zone. */
   readonly crossZoneTraffic: Readonly<MessageBytes>;
   readonly commands: Readonly<Record<string, CommandStats>>;
-  /** Kinds of region errors, and gRPC status numbers as `rpc 14`. */
+  /** Error counts, keyed by the kind of region error, by gRPC status (as in `rpc 14`), or else by the error's name. */
   readonly errors: Readonly<Record<string, number>>;
   readonly slowest: SlowestAttempt | undefined;
 }

@@ -77,7 +77,10 @@ export class MachineFaults {
   /** The machines that have been started at least once. */
   readonly #known = new Set<string>();
 
-  /** Creates the group. `spare` machines stay stopped and get no faults until they are passed to `use`. */
+  /**
+   * Creates the group. `spare` machines stay stopped until they are passed to `use`. `plan` also generates faults for
+   * them, and a disk fault that is still active applies once the machine starts.
+   */
   constructor(world: World, names: readonly string[], program: MachineProgram, spare: readonly string[] = []) {
     this.#world = world;
     this.#names = [...names, ...spare];

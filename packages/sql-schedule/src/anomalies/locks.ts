@@ -1,4 +1,4 @@
-/** Schedules with unexpected lock waits. */
+/** Schedules with unexpected lock waits, or with a connection that is lost during COMMIT. */
 export const locks = {
   'update-meets-open-insert': `
     # Does UPDATE wait for a row that another session has inserted but not committed?

@@ -1,4 +1,4 @@
-/** Schedules in which one of two concurrent writes is lost. */
+/** Schedules about lost updates, write skew, and transactions that a lock wait timeout leaves half done. */
 export const lostUpdates = {
   'whole-row-save-undoes-other-column': `
     # Two users change different columns; a save that writes the whole row undoes one of them

@@ -58,7 +58,8 @@ const innodb = ['mariadb', 'mysql'] as const;
 /**
  * The known isolation profiles. InnoDB's were measured on MariaDB 10.11 and MySQL 9.6. TiDB's are derived from its
  * source and from the results recorded by its own lock and conflict tests. TiDB takes its snapshot at BEGIN rather than
- * at the first read, so a reader that began before all others sees no anomaly.
+ * at the first read. Every session begins before the first move, so under REPEATABLE READ the reader of `G2 two edges`
+ * sees no anomaly.
  */
 export const isolationProfiles: readonly IsolationProfile[] = [
   {

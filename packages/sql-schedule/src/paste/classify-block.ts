@@ -20,9 +20,9 @@ const signs: readonly (readonly [what: string, line: RegExp])[] = [
 ];
 
 /**
- * Returns why a fenced code block of a pasted bug report is skipped, or undefined if it is read line by line. Only the
- * tag of a programming or configuration language decides by itself, because transcripts of `mysql` are often tagged
- * `shell`, and version output `sql`.
+ * Returns why a fenced code block of a pasted bug report is skipped, or undefined if it is read line by line. A block
+ * is skipped for its tag alone only if the tag names a programming or configuration language. Other tags are
+ * unreliable: transcripts of `mysql` are often tagged `shell`, and version output is often tagged `sql`.
  */
 export function reasonToSkip({ language, lines }: Block): string | undefined {
   if (programs.test(language)) return 'program code';

@@ -132,7 +132,8 @@ const anyMention = new RegExp(String.raw`(?<![\w.])(?:${longName}|${ordinalName}
 const unnamedSession =
   /\b(?:another|other|new|separate|different|second|both|each|either|one) (?:\w+ )?(?:session|connection|terminal|client|window|shell|one)s?\b|另一个|另外/i;
 /**
- * Words that start another clause or describe an outcome. Such a sentence does not identify the next block's session.
+ * Words that start another clause or describe an outcome. A sentence with such a word does not identify the next
+ * block's session.
  */
 const outcome =
   /\b(?:and|then|so|but|not|is|was|gets|got|should|will|would|still|while|after|before|until|when|once|blocks|blocked|unblock\w*|waits?|waiting|hangs|resume\w*|return\w*|sees?|fails|holds|has)\b/i;

@@ -80,7 +80,7 @@ export type Token = { readonly line: number } & (
 export interface Step {
   readonly line: number;
   readonly until: number;
-  /** `setup` before the first session. */
+  /** The session's name, or `setup` for a statement above the first named session. */
   readonly session: string;
   readonly sql: string;
   readonly remark: string;
@@ -96,7 +96,7 @@ export interface Candidate extends Step {
   readonly block: number;
   /** Whether its own line, its column or a heading directly above it names its session. */
   readonly isNamed: boolean;
-  /** Why its session is not known. It is rejected with this message unless it is left out as a repetition. */
+  /** Why the step's session is not known. The step is rejected with this message unless it is dropped as a repeat. */
   readonly doubt: string | undefined;
 }
 

@@ -72,7 +72,7 @@ class LineReader {
   /** The index of the line that may be the caption of a code block, or -1. */
   readonly #captionAt: number;
   #hasStatement = false;
-  /** The statement count. It is checked here too, because one line can hold enough statements to exhaust the heap. */
+  /** The statement count. `tokenize` checks the limit only after a block, and one line could exhaust the heap first. */
   #statements = 0;
   #delimiter = ';';
   /** The statement that has no delimiter yet. */

@@ -79,8 +79,8 @@ const english =
   /(?<![\w.@$])(?:the|this|that|these|those|should|will|would|we|you|are|was|were|does|did|has|have|but|which|please|again|both|it|below|above|following|statement(?! \w+ ?=)|blocked|blocks|hangs|fails|failed|succeeds|works|returned|returns(?! \w*(?:int|char|text|decimal|double|bool|date))|is(?! (?:not|null|true|false|unknown)\b))(?![\w.(])/i;
 
 /**
- * Opens a comment that servers execute. MariaDB's dumps start with such a comment for version 999999, which no server
- * executes.
+ * Matches the opening of a versioned comment, which servers execute. It excludes the comment for version 999999 at the
+ * start of MariaDB's dumps, which no server executes.
  */
 const versioned = String.raw`/\*M?!(?!999999)\d*`;
 const startOfVersioned = new RegExp(`^${versioned}`);

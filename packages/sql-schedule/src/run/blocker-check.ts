@@ -38,7 +38,8 @@ export class BlockerCheck {
   }
 
   /**
-   * Records an event that can release a lock while its holder is idle: a KILL, or another blocked statement completing.
+   * Records that a lock may be released while its holder's session runs no line: a KILL was sent, or a second statement
+   * is blocked and may complete at any time.
    */
   noteDisturbance(): void {
     this.#isDisturbed = true;

@@ -17,8 +17,8 @@ export interface SandboxParts {
   readonly uniqueName: string;
   readonly clock: Clock;
   /**
-   * Receives the statement that undoes a schema or a global variable, before the change is made. Only `close` rolls
-   * back XA transactions, because that needs retries.
+   * Receives each statement that will drop a schema or restore a global variable, before the schema is created or the
+   * variable is set. Only `close` rolls back XA transactions, because that needs retries.
    */
   readonly onUndo?: ((statement: string) => void) | undefined;
 }
@@ -30,7 +30,10 @@ const sessionVariable = 1238;
 const unknownXid = 1397;
 const undoTimeoutMs = 20_000;
 
-/** Applies a plan during one run of a schedule: renames schemas on the way in and out, and undoes the changes afterwards. */
+/**
+ * Applies a plan during one run of a schedule. It maps the schedule's schema names to temporary names in statements,
+ * and back in text from the server. Afterwards it undoes the changes.
+ */
 export class Sandbox {
   /** The schema in which sessions start. */
   readonly startDatabase: string;

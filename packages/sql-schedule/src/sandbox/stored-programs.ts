@@ -61,7 +61,7 @@ export function bodyOf(tokens: readonly Token[]): readonly Token[] | undefined {
 }
 
 const blockOpeners = keywords('BEGIN IF CASE WHILE LOOP REPEAT FOR');
-/** The sandbox rejects a statement that is nested more deeply. */
+/** The maximum depth of flow control to follow. The sandbox rejects a statement that is nested more deeply. */
 const maxFlowControl = 100;
 
 /**

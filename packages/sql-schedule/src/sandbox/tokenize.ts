@@ -15,7 +15,10 @@ export interface Token {
 }
 
 const ignored = /[\t-\r ]+|(?:#|--(?![!-~\u0080-\uffff]))[^\n]*|\/\*.*?(?:\*\/|$)/sy;
-/** No server executes a comment for version 999999. Every dump of MariaDB starts with one. */
+/**
+ * Matches the opening of an executable comment. It excludes the comment for version 999999 at the start of every
+ * MariaDB dump, which no server executes.
+ */
 const executableComment = /\/\*(?:M?!(?!999999)(?:\d{5,6})?|T!(?:\[[^\]]*\])?)/y;
 const number = /(?:\d+\.\d*|\.\d+)(?:e[+-]?\d+)?|\d+(?![\w$\u0080-\uffff])/iy;
 const word = /[\w$\u0080-\uffff]+/y;

@@ -37,7 +37,7 @@ export function splitComment(line: string): readonly [code: string, comment: str
   return [code, line.slice(code.length)];
 }
 
-/** Reports about TiDB name a session in a comment: `/* t1 *\/ SELECT 1` is `t1: SELECT 1`. */
+/** Converts a session name in a comment, as TiDB bug reports write it: `/* t1 *\/ SELECT 1` becomes `t1: SELECT 1`. */
 export function withSessionInFront(line: string): string {
   return line.trim().replace(/^\/\* *(\w+)(?: *: *wait)? *\*\/ */, '$1: ');
 }

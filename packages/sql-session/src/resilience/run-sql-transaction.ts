@@ -62,8 +62,8 @@ function isTransient(error: unknown): boolean {
 }
 
 /**
- * Whether a COMMIT that failed with this error may have been applied. Connection errors count, also because TiDB closes
- * the connection when it does not know a commit's outcome itself.
+ * Whether a COMMIT that failed with this error may have been applied. After a connection error, the response may have
+ * been lost. TiDB also closes the connection when it does not know a commit's outcome itself.
  */
 function isUndetermined(error: unknown): boolean {
   return !(error instanceof SqlError) || error.class === 'connection' || error.class === 'interrupted';

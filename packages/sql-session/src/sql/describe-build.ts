@@ -55,7 +55,7 @@ export function buildFacts(text: string): readonly string[] {
 
 /**
  * Lists the name-value rows that differ from TiDB's defaults. A cluster created before 3.0.8 has an empty
- * `tidb_txn_mode`.
+ * `tidb_txn_mode`, which counts as a difference.
  */
 export function changedSettings(rows: readonly (readonly string[])[]): readonly string[] {
   return rows.flatMap(([name = '', value = '']) =>

@@ -14,7 +14,7 @@ const account = String.raw`(?:'[^']{0,255}'|"[^"]{0,255}"|[^\s='"]){1,300}`;
 const patterns: readonly RegExp[] = [
   // CREATE USER, ALTER USER, GRANT and the output of SHOW CREATE USER.
   String.raw`(\bIDENTIFIED${gap}+(?:(?:WITH|VIA)${gap}+${name}${gap}+)?(?:BY|AS|USING)${gap}*(?:PASSWORD${gap}*\(?\s*)?)(${literal})`,
-  // MariaDB's further plugins, and the current password in ALTER USER and SET PASSWORD.
+  // MariaDB's alternative authentication plugins (OR … USING), and the current password in ALTER USER and SET PASSWORD.
   String.raw`(\bOR\s+${name}\s+(?:AS|USING)\s*)(${literal})`,
   String.raw`(\bREPLACE\s+)(${literal})`,
   String.raw`(\bSET${gap}+PASSWORD(?:\s+FOR\s+${account})?\s*:?=\s*)(${literal})`,

@@ -81,7 +81,7 @@ export function resolveServerAddress(target: string | SqlServerOptions): ServerA
     throw new ServerAddressError('port', `must be 1 to 65535, got ${port}`);
   if (!(connectTimeoutMs > 0))
     throw new ServerAddressError('connectTimeoutMs', `must be a positive number, got ${connectTimeoutMs}`);
-  // The text is not repeated, because what precedes the @ may be a password.
+  // The message omits the host, because the text before the @ may be a password.
   if (/@/.test(host))
     throw new ServerAddressError('host', 'must be a host name or IP address, without user and password');
   return { host, port, user, password, database, connectTimeoutMs, ...tlsOf(options) };

@@ -29,7 +29,10 @@ export interface RunComparison {
   readonly gone: readonly string[];
   /** The ids of tests that are only in the later run. */
   readonly added: readonly string[];
-  /** The ids of tests with results that differ in every run. Those results are not compared, but the outcomes are. */
+  /**
+   * The ids of tests that are tagged `nondeterministic` or have results that differ in every run. Those results are not
+   * compared, but the outcomes are.
+   */
   readonly varying: readonly string[];
   /** The number of tests in both runs. */
   readonly tests: number;

@@ -9,7 +9,7 @@ export function formatAnswer({ columns, rows, affectedRows, warnings }: SqlResul
   return [columns.join('\t'), ...(sorted ? lines.toSorted() : lines), ...notes].join('\n');
 }
 
-/** Formats an error as its number and SQLSTATE. The message differs between versions. */
+/** Formats an error as its number and SQLSTATE. It omits the message, which differs between server versions. */
 export function formatError(error: unknown): string {
   if (error instanceof SqlError) return `error ${error.errno} ${error.sqlState}`;
   throw error;

@@ -11,10 +11,7 @@ export interface OpenStatement {
   readonly serverId: number;
 }
 
-/**
- * The timeout for querying the server's lock waits. It is needed because a hung server does not respond to that query
- * either.
- */
+/** The timeout for querying the server's lock waits. It is needed because the server may be hung. */
 const lockViewTimeoutMs = 2_000;
 
 /**

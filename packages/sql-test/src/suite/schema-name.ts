@@ -11,7 +11,7 @@ export function randomRunTag(random: Random): string {
 /** Builds a name like `th_d01_k3x9q0ab` from the harness prefix, the test and the run. */
 export function schemaNameOf(testId: string, runTag: string): string {
   const test = testId.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
-  // Long ids may differ only at the end, and their tests run concurrently.
+  // A truncated id gets a digest, because tests that run concurrently may have long ids that differ only at the end.
   const digest = createHash('sha256').update(testId).digest('hex').slice(0, 8);
   return `th_${test.length > 40 ? test.slice(0, 32) + digest : test}_${runTag}`;
 }

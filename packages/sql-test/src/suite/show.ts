@@ -5,7 +5,7 @@ export function show(value: unknown): string {
   const text =
     JSON.stringify(value, (_, each: unknown) => {
       if (typeof each === 'bigint') return `${each}n`;
-      // JSON.stringify has already converted a Buffer to an object.
+      // A Buffer needs the second check below, because JSON.stringify has already converted it to a plain object.
       if (each instanceof Uint8Array) return `bytes ${Buffer.from(each).toString('hex')}`;
       if (typeof each === 'object' && each !== null && 'type' in each && each.type === 'Buffer' && 'data' in each)
         return `bytes ${Buffer.from(each.data as number[]).toString('hex')}`;

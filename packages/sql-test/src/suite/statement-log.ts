@@ -107,8 +107,8 @@ export class StatementLog {
   }
 
   /**
-   * Stops recording. Marks each statement in flight with its lock wait, and returns their records. `nameOf` gives a
-   * connection's display name.
+   * Marks each statement in flight with its lock wait, and returns their records. Responses that arrive later for these
+   * statements are not recorded. `nameOf` gives a connection's display name.
    */
   async end(server: SqlServer, nameOf: (name: string) => string): Promise<readonly StatementRecord[]> {
     const open = [...this.#pending];

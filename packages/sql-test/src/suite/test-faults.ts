@@ -30,7 +30,7 @@ export class TestFaults {
   }
 
   /**
-   * Injects a fault. Throws RangeError if the test did not declare it. Only tests that declare faults run alone, so an
+   * Injects a fault. Throws RangeError if the test did not declare it. Declaring a fault makes a test run alone, so an
    * undeclared fault could disturb other tests.
    */
   async begin(name: string, steps: Pick<StepLog, 'run'>): Promise<Heal> {

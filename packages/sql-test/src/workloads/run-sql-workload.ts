@@ -101,7 +101,7 @@ export async function runSqlWorkload(
       seed: String(seed),
     };
   } finally {
-    // Drop the schema whatever the outcome. This fails only if the server is down.
+    // Drop the schema whatever the outcome. Ignore a failure to drop it, because the server may be down.
     if (own) await dropSchema(server, database, { ...admin, signal: undefined }).catch(() => {});
   }
 }

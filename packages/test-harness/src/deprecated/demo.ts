@@ -51,7 +51,7 @@ export async function runDemo(
 
 /** @deprecated Pass a target's `faults` and the `names` to plan, instead of `stores`. */
 export function planFaults(options: FaultActionPlanOptions, random: Random): Schedule<FaultAction>;
-/** Plans the faults of one workload at random times. Each fault is undone before the workload ends. */
+/** Plans the faults of one workload at random times. Each lasting fault is healed before the workload ends. */
 export function planFaults(options: FaultPlanOptions, random: Random): Schedule<TimedFault>;
 export function planFaults(
   options: FaultActionPlanOptions | FaultPlanOptions,

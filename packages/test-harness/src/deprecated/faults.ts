@@ -33,7 +33,10 @@ export function currentFaultName(name: string): string {
 
 const maxPdLeaderlessMs = 2000;
 
-/** Plans two splits, four leader transfers, one store restart and one PD outage. All are undone before the run ends. */
+/**
+ * Plans those of the following that `faults` names: two splits, four leader transfers, one store restart and one PD
+ * outage. The store and PD recover before the run ends.
+ */
 export function planFaultActions(
   { faults, durationMs, stores }: FaultActionPlanOptions,
   random: Random,

@@ -1,4 +1,5 @@
-// The public functions that open targets. Each adds the arguments and members of `DemoTarget` to the current function.
+// The public functions that open targets. Each wraps the current function, accepts deprecated arguments, and adds the
+// members of `DemoTarget` to its result.
 import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { SeededRandom } from '@tikv-client/runtime';
 import type { Random } from '@tikv-client/runtime';

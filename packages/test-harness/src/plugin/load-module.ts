@@ -64,7 +64,7 @@ function isTest(value: unknown): value is Test {
   );
 }
 
-/** Tests from an earlier release of `defineTest` have no `faults`. */
+/** Adds `faults`, which tests from an earlier release of `defineTest` lack. */
 function complete(test: Test): Test {
   const added: Partial<Test> = { faults: [] };
   return { ...added, ...test };

@@ -67,7 +67,7 @@ function addCase(suite: XMLElement, { test, mark }: Case): void {
     ...(test.outcome === 'skipped' ? [`skipped: ${test.reason ?? ''}`] : []),
     ...test.notes,
     ...warnings.map((warning) => `warning: ${warning}`),
-    // In CI this report may be the only output available.
+    // Include the failure's source line and statements, because in CI this report may be the only output available.
     ...sourceLines(failure),
     ...(test.outcome === 'failed' ? statementsBeforeFailure(test) : []),
     ...(test.output === undefined ? [] : [test.output]),

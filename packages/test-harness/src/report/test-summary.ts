@@ -22,7 +22,7 @@ export function formatTestSummary(run: TestRunResult): string {
     ...indented(test.reason ?? ''),
     ...sourceLines(test.failure).flatMap(indented),
     ...printedLines(test).slice(-10),
-    // Later failures often follow from the first few.
+    // Only the first few failures show their statements, because later failures often follow from those.
     ...(traced.includes(test) ? statementsBeforeFailure(test).map((line) => `         ${line}`) : []),
   ]);
   for (const [reason, ids] of repeated) {

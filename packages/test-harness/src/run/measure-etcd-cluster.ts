@@ -26,7 +26,7 @@ export interface RunEtcdDeps {
 }
 
 const defaultDurationMs = 4000;
-/** With etcd's default timeouts, a run of a few seconds would spend half its time without a leader. */
+/** The timeouts are short. With etcd's defaults, a run of a few seconds would spend half its time without a leader. */
 const options = { members: 3, heartbeatMs: 50, electionMs: 500 };
 
 /** Runs the etcd workload on three embedded members. The leader is killed once and partitioned once. */

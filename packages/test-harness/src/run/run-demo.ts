@@ -21,7 +21,7 @@ export interface DemoDeps {
   readonly clock: Clock;
   /** Opens the cluster that the options describe. `runDemo` closes it. */
   readonly openTarget: (options: DemoOptions) => Promise<Target>;
-  /** Runs the etcd workload, which ends a demo with default options. Without it, that workload is omitted. */
+  /** Runs the etcd workload, the last workload of a demo with default options. If unset, that workload is omitted. */
   readonly runEtcd?:
     | ((limits: RunLimits, options: DemoOptions, deps: RunEtcdDeps) => Promise<WorkloadResult>)
     | undefined;

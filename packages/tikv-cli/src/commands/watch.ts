@@ -71,7 +71,7 @@ export async function watch(context: Context, keyText: string | undefined, flags
   }
 }
 
-/** Rethrows an error of the feed, in terms of the command's flags where the feed names its own options. */
+/** Rethrows an error of the feed, reworded to name the command's flags instead of the feed's options. */
 function explain(error: unknown, { buffer, previous }: WatchFlags): never {
   if (error instanceof TooLargeError) {
     const problem = `one commit, or the transactions that are open at one time, exceed the buffer of ${formatSize(buffer)}`;

@@ -28,7 +28,7 @@ export function clientOptions(
   return {
     ...options,
     raw: { ...options.raw, maxEntryBytes: maxPairBytes },
-    // Other clients store empty values, and a dump or a scan must not take those keys for absent.
+    // Other clients store empty values, and a dump or a scan must not treat those keys as absent.
     txn: { ...options.txn, maxEntryBytes: maxPairBytes, allowEmptyValues: true },
   };
 }

@@ -50,7 +50,7 @@ export async function* readDump(source: AsyncIterable<Uint8Array>, name: string)
   }
 }
 
-/** Whether these bytes are all that a dump had written when it was killed inside its first line. */
+/** Whether a file's contents are only the start of a header line, as left by a dump that was killed early. */
 export function isTornHeader(contents: Buffer): boolean {
   const start = contents.toString('latin1', 0, magic.length + 2);
   // A dump whose line feeds were lost in a transfer goes on after its header's closing brace.

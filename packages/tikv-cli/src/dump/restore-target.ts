@@ -63,14 +63,14 @@ export class RestoreTarget {
     return new RestoreTarget(context, client, raw, remaining);
   }
 
-  /** Throws if the cluster cannot store all that the dump has up to `position`. */
+  /** Throws if the dump has a key with an expiry up to this position, and the cluster cannot expire keys. */
   checkCanStore({ hasExpiry }: DumpPosition): void {
     if (!hasExpiry || this.#client.apiVersion !== 'v1') return;
     const advice = 'Restore it to a cluster with API v2 or storage.enable-ttl';
     throw new CommandError('failed', `the dump has keys with a TTL, and this cluster cannot expire keys. ${advice}`);
   }
 
-  /** Writes what the target lacks of the dump's next block. */
+  /** Writes the pairs of the dump's next block that the target lacks, or all of them with `overwrite`. */
   async write(block: readonly DumpPair[]): Promise<void> {
     const missing = (await this.#remaining?.of(block, { allowGaps: this.#isRaw })) ?? block;
     if (missing.length === 0) return;

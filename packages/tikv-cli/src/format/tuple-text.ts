@@ -8,8 +8,9 @@ const maxPrefixBytes = 256;
 const maxDepth = 32;
 const token = /\s*("(?:[^"\\]|\\.)*"|[(),]|[^\s(),"]+|\S)/g;
 /**
- * Text that is probably a tuple in the array notation of programs, and would otherwise be taken for a text key. The bracket begins the key,
- * precedes a string, or is between a separator and a number. Keys such as `list[0]` and `page/[id]` are text.
+ * Matches text that is probably a tuple written as an array, such as `["ada", 42]`, and would otherwise be parsed as a
+ * text key. The bracket begins the key, precedes a string, or is between a separator and a number. Keys such as
+ * `list[0]` and `page/[id]` are text.
  */
 const inBrackets = /^\[|\[\s*["']|[^\w\]]\[\s*-?\d[\w.]*\s*(?:,.*)?\]\s*$/;
 const words = new Map<string, TupleElement>([

@@ -22,8 +22,8 @@ function isVersionedKey(key: Uint8Array): boolean {
 }
 
 /**
- * Whether the cluster holds only the kind of keys other than `expected`. It looks for the `expected` kind first,
- * because that kind is usually present, and proving that a kind is absent takes a scan of all regions.
+ * Whether the cluster holds no keys of the `expected` kind but some of the other kind. It looks for the `expected` kind
+ * first, because that kind is usually present, and proving that a kind is absent takes a scan of all regions.
  */
 async function holdsOnlyOtherKind(client: TikvClient, expected: 'raw' | 'txn', call: CallOptions): Promise<boolean> {
   const hasRaw = async (): Promise<boolean> => hasRawKeys(client, {}, sampleKeys.write, call);

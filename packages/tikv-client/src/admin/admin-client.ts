@@ -161,10 +161,10 @@ export class AdminClient {
   }
 
   /**
-   * Collects garbage in the whole cluster, including all keyspaces. Under API v2, only this collection frees space. It
-   * forbids reads below `target`, resolves all locks below it, and then advances the cluster's GC safe point. With PD
-   * 8.5 or earlier, readers get no advance notice of the new safe point unless `graceMs` is set. Stores drop the old
-   * versions as they compact, and `compact` makes them do it immediately.
+   * Collects garbage in the whole cluster, including all keyspaces. Under API v2, `txn.collectGarbage` frees no space,
+   * but this call does. It forbids reads below `target`, resolves all locks below it, and then advances the cluster's
+   * GC safe point. With PD 8.5 or earlier, readers get no advance notice of the new safe point unless `graceMs` is set.
+   * Stores drop the old versions as they compact, and `compact` makes them do it immediately.
    *
    * The safe point stops at GC barriers, at service safe points, and at the safe points of other keyspaces that have
    * their own. The result names what stopped it. **Keyspaces without their own safe point lose their old versions
@@ -201,7 +201,7 @@ export class AdminClient {
    * `unprotectHistory` or the end of its TTL. Rejects with `TxnAbortedByGcError` if the safe point has already passed
    * the timestamp, which leaves an earlier protection of this id in place.
    *
-   * PD up to 8.5 does not stop a collector that ignores service safe points, as client-go's does. So call
+   * PD up to 8.5 does not stop a collector that ignores service safe points, such as client-go's. So call
    * `checkHistory` after the read.
    * @default timeoutMs 30000
    */
@@ -306,7 +306,7 @@ export class AdminClient {
 
   /**
    * Splits regions at these keys and scatters the parts over the stores. Use it before a bulk write to a new range,
-   * which one region would otherwise take alone. PD merges regions that stay small, by default after an hour.
+   * which would otherwise all go to one region. PD merges regions that stay small, by default after an hour.
    *
    * Resolves to the ids of the new regions. A key at which a region already starts creates none. Retry a failed call
    * with `scatter: 'all'`, which also scatters the regions that it created.
@@ -443,7 +443,7 @@ export class AdminClient {
       await txn.backgroundIdle(this.#remaining({ deadline: Math.min(deadline, clock.monotonic() + idleMs), signal }));
     } catch (error) {
       if (!(error instanceof DeadlineExceededError)) throw error;
-      // A busy client is never idle. Resolving the locks commits whatever is left in the range.
+      // A client under load may never become idle. Resolving the locks finishes its remaining commits in the range.
       await txn.resolveLocks(range, await pd.getTimestamp({ deadline, signal }), this.#remaining(limits));
     }
   }

@@ -22,7 +22,7 @@ export interface CollectGarbageOptions extends CallOptions {
   readonly graceMs?: number | undefined;
 }
 
-/** The result of a cluster-wide garbage collection. `regions` were scanned, and `locks` were resolved. */
+/** The result of a cluster-wide garbage collection, with the numbers of regions scanned and locks resolved. */
 export interface ClusterGcResult extends ResolvedLocks {
   /** The cluster's GC safe point: stores may drop versions that were overwritten or deleted before it. */
   readonly safePoint: bigint;

@@ -71,7 +71,7 @@ async function* namespaces(etcd: PdEtcd, options: PdCallOptions): AsyncGenerator
   }
 }
 
-/** The end of all keys below a path: `0` follows `/`. */
+/** The exclusive end of the range of keys below a path. In ASCII, `0` is the character after `/`. */
 function endOf(path: string): string {
   return `${path}0`;
 }

@@ -7,7 +7,8 @@ import { gcSafePoint } from '../txn/gc-safe-point.js';
 type ChooseHold = (floor: bigint) => bigint;
 
 /**
- * Attempts to set the hold. Another attempt is needed only if a collector moved the safe point between two requests.
+ * The maximum number of attempts to set the hold. Another attempt is needed only if a collector moved the safe point
+ * between two requests.
  */
 const maxAttempts = 3;
 
@@ -30,7 +31,7 @@ export class ProcessHold {
     this.#scopes = ownKeyspaceId === undefined ? [undefined] : [undefined, ownKeyspaceId];
   }
 
-  /** Sets or moves the hold and restarts its TTL. Resolves to the timestamp from which on reads are protected. */
+  /** Sets or moves the hold and restarts its TTL. Resolves to the oldest timestamp that it protects. */
   async renew(choose: ChooseHold, options: PdCallOptions): Promise<bigint> {
     try {
       let held = 0n;

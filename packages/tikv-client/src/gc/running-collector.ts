@@ -355,7 +355,7 @@ class RunningCollector implements GarbageCollector {
   }
 }
 
-/** The timestamp `ms` earlier, and at least the first valid one. */
+/** The timestamp `ms` milliseconds earlier, but no lower than 1, the first valid timestamp. */
 function before(timestamp: bigint, ms: number): bigint {
   return max(1n, timestamp - (BigInt(ms) << 18n));
 }

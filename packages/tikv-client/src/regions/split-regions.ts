@@ -9,7 +9,7 @@ const keysPerRequest = 2048;
 const bytesPerRequest = 1024 * 1024;
 /** Interval between two checks of a region's progress. */
 const pollMs = 100;
-/** Attempts to scatter the regions that PD rejects, with exponential backoff. */
+/** The maximum number of scatter requests. Regions that PD rejects are retried with exponential backoff. */
 const scatterRounds = 5;
 const maxReportMs = 10_000;
 

@@ -46,7 +46,7 @@ export function mappedHttpGet(get: HttpGet | undefined, map: AddressMap | undefi
   if (get === undefined || map === undefined) return get;
   const mapper = resolveAddressMap(map, 'addressMap');
   return async (url, signal) => {
-    // Not `URL`, which drops a default port that the map may name.
+    // Parse without `URL`, because it drops a default port (80 or 443), which the map may name.
     const [, scheme, address, path] = /^(https?:\/\/)([^/]+:\d+)(\/.*)$/s.exec(url) ?? [];
     const target = address === undefined ? undefined : mapper(address);
     if (target === address) return get(url, signal);

@@ -43,7 +43,7 @@ export async function inSpan<T>(
   try {
     void tracer.startActiveSpan(name, { attributes }, (span) => (running ??= run(span)));
   } catch {
-    // A custom tracer needs only `startSpan`, so this method may be missing or a stub. The work must still run.
+    // A custom tracer needs only `startSpan`, so `startActiveSpan` may be missing or a stub. The work must still run.
   }
   running ??= run(tracer.startSpan(name, { attributes }));
   return running;

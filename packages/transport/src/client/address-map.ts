@@ -19,7 +19,7 @@ export type AddressMap =
 /** Returns the `host:port` to connect to. Throws `ConfigError` if the user's function throws or returns an invalid address. */
 export type AddressMapper = (address: string) => string;
 
-/** Validates an address map and copies a table. Throws a `ConfigError` that names `field`. */
+/** Validates an address map and returns its mapper. A table is copied. Throws a `ConfigError` that names `field`. */
 export function resolveAddressMap(map: AddressMap, field: string): AddressMapper {
   if (typeof map === 'function') return functionMapper(map, field);
   if (map instanceof Map) return tableMapper(map, field);

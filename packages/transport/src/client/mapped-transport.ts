@@ -120,7 +120,7 @@ function explained(message: string, { address, target, isAdvertised, hasConnecte
   return `${message} (the cluster advertises ${address}; if that is not reachable from here, set the addressMap option)`;
 }
 
-/** The authority that a direct connection to `address` would have. */
+/** Adds the authority that a direct connection to `address` would have, unless the options set one. */
 function withAuthority(options: ChannelOptions | undefined, address: string): ChannelOptions | undefined {
   const parsed = parseAddress(address);
   if (parsed === undefined || options?.authority !== undefined) return options;

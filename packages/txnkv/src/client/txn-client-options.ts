@@ -114,7 +114,7 @@ export interface ResolvedTxnClientOptions extends TxnSettings {
 
 const defaults: ResolvedTxnClientOptions = Object.freeze({
   ...defaultTxnSettings,
-  // 909 groups of eight bytes take 8,190 bytes when encoded. Four bytes are reserved for a keyspace prefix.
+  // With a four-byte keyspace prefix, a key of this size encodes to 910 groups of nine bytes, or 8,190 bytes.
   maxKeyBytes: 7275,
   maxEntryBytes: 6 * 1024 * 1024,
   maxBackgroundTasks: 10_000,

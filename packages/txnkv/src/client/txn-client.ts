@@ -345,8 +345,8 @@ export class TxnClient {
    * resulting safe point. Rejects with `FutureTimestampError` for a target that PD has not reached.
    *
    * **Under API v2, use `admin.collectGarbage` to free space.** This call moves only the keyspace's own safe point,
-   * which stores do not read. It rejects with `ConfigError` if the keyspace has none (that takes `gc_management_type:
-   * keyspace_level` and a PD newer than 8.5).
+   * which stores do not read. It rejects with `ConfigError` if the keyspace has no safe point of its own. Having one
+   * requires `gc_management_type: keyspace_level` and a PD newer than 8.5.
    * @default timeoutMs 3600000
    */
   async collectGarbage(control: GcControl, target: bigint, options?: CallOptions): Promise<CollectedGarbage> {
@@ -448,7 +448,7 @@ export class TxnClient {
     if (wantsFairLocks && (await this.#stores.allowsFairLocks?.(limits)) === false) {
       components = { ...components, settings: { ...components.settings, fairLocking: false } };
     }
-    // `close` rolls back only the transactions that have already begun.
+    // Check again after the awaits, because `close` rolls back only the transactions that have already begun.
     this.#assertOpen();
     const buffer = new MemBuffer(components.settings);
     const policy = {

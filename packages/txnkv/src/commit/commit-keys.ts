@@ -64,7 +64,7 @@ async function timestampAbove(
   limits: CallLimits,
 ): Promise<bigint> {
   const commitTs = await timestampWaitedFor(components, wait, limits);
-  // The start timestamp is in the future, so stores would reject a commit timestamp that does not exceed it.
+  // This happens if the start timestamp is in the future. Stores reject a commit timestamp that does not exceed it.
   if (commitTs <= core.startTs) {
     throw new InvalidArgumentError('startTs', `below the commit timestamp ${commitTs}`, String(core.startTs));
   }

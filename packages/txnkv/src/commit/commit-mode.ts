@@ -69,7 +69,7 @@ export async function chooseCommitMode(
   const { startTs, policy } = core;
   const now =
     policy.causalConsistency && wait === undefined ? startTs : await timestampWaitedFor(components, wait, limits);
-  // Two-phase commit gives the clear error for a start timestamp that is ahead of PD or too old.
+  // If the start timestamp is ahead of PD or too old, use two-phase commit, which rejects it with a clear error.
   if (now < startTs || core.ageMs > maxCommitAgeMs) return twoPhase;
   const elapsed = startTs + (BigInt(Math.max(0, Math.floor(core.ageMs))) << 18n);
   const checkedAt = elapsed > now ? elapsed : now;

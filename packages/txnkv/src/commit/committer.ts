@@ -257,7 +257,7 @@ export class Committer {
     return { commitTs, mode: '2pc', rest };
   }
 
-  /** Compares the assertions with what locking found out about the keys. */
+  /** Returns the error for the first assertion that contradicts its key's existence at the time of locking. */
   #failedAssertion(locks: PessimisticLocks, { mutations }: MutationPlan): AssertionFailedError | undefined {
     const { startTs, assertionLevel } = this.#core;
     if (assertionLevel === kvrpcpb.AssertionLevel.Off) return undefined;

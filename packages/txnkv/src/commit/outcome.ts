@@ -21,7 +21,7 @@ export interface TransactionId {
   readonly startTs: bigint;
 }
 
-/** The deadline of the call is the only limit. */
+/** A backoff budget without a limit. Only the deadline of the call stops the retries. */
 const noBudget = { maxSleepMs: 0, weighted: false };
 /**
  * Maximum pause before the status is checked again when the primary lock is not live, as after resolving an async commit.

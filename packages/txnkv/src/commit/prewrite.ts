@@ -92,7 +92,7 @@ export class Prewrite {
         send: (indexes, target) => this.#sendBatch(indexes, target),
       });
     } catch (error) {
-      // A store can itself report an undetermined outcome.
+      // Unwrap an undetermined outcome that a store reported. `isOpen` decides whether the commit is undetermined.
       const reason: unknown = error instanceof UndeterminedError ? (error.cause ?? error) : error;
       // In two-phase commit, prewritten locks do not decide the outcome.
       const isOpen = this.#mode.kind !== '2pc' && this.#outcomeUnknown !== undefined && !this.#isIncomplete;

@@ -11,7 +11,7 @@ export interface LockFacts {
 }
 
 export interface Caller {
-  /** Timestamp of the read; 0n for pessimistic locking. */
+  /** Start timestamp of the blocked read or write; 0n for pessimistic locking. */
   readonly startTs: bigint;
   readonly read: boolean;
   /** Cleans up only the keys encountered. */

@@ -10,7 +10,7 @@ import type { TransactionCore } from '../state/transaction-core.js';
 import type { RequestComponents } from '../request/components.js';
 import { sendKeyList } from '../request/key-batches.js';
 
-/** Rolls keys back permanently. It removes both kinds of locks, and a prewrite that arrives later is rejected. */
+/** Rolls keys back permanently. It removes pessimistic and prewrite locks, and a later prewrite is rejected. */
 export async function rollbackKeys(
   components: RequestComponents,
   core: TransactionCore,

@@ -166,8 +166,9 @@ export class PessimisticLocks {
   }
 
   /**
-   * Takes shared locks, and then reads the keys with a separate request. If a request for shared locks arrives twice,
-   * as any retried request may, the store reports the keys as absent.
+   * Takes shared locks, and then reads the keys with a separate request. The values in the lock response are
+   * unreliable: if a request for shared locks arrives twice, as any retried request may, the store reports the keys as
+   * absent.
    */
   async #share(targets: readonly LockTarget[], lockSettings: LockSettings, limits: CallLimits): Promise<LockFinding[]> {
     const taken = targets.filter(({ key }) => !this.holds(key));

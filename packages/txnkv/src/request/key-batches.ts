@@ -103,7 +103,7 @@ function regionOfAll({ requester, settings }: RequestComponents, job: KeyBatchJo
   if (region.endKey.length > 0 && Buffer.compare(last, region.endKey) >= 0) return undefined;
   let total = 0;
   for (let index = 0; index < count; index += 1) {
-    // An item larger than a batch is sent alone.
+    // The first item always fits in a batch, whatever its size.
     if (index > 0 && total >= settings.commitBatchBytes) return undefined;
     total += bytes(index);
   }

@@ -1,4 +1,4 @@
-/** Describes transactional work that takes more than one request. */
+/** Describes the work that metrics and tracing observe: a call, a flush or a lock resolution. */
 export type ObservedWork =
   | { readonly name: 'get' | 'batchGet' | 'lockKeys' | 'rollback'; readonly startTs: bigint }
   | {

@@ -14,7 +14,7 @@ export interface RequestSettings {
   readonly resourceGroup?: string | undefined;
   /** An opaque tag under which the stores account for the requests. @default none */
   readonly resourceGroupTag?: Uint8Array | undefined;
-  /** Wrap each attempt, inside the client's interceptors. The first is outermost. @default none */
+  /** Interceptors that wrap each attempt, inside the client's interceptors. The first is outermost. @default none */
   readonly interceptors?: readonly RpcInterceptor[] | undefined;
   /**
    * Further fields of each request's `Context`. `resourceControlContext.overridePriority` may be at most 16, because
@@ -42,7 +42,7 @@ export function checkRequestSettings(settings: RequestSettings): void {
     if (value === undefined || isRight(value)) continue;
     throw new InvalidArgumentError(name, wanted, typeof value === 'string' ? value : typeof value);
   }
-  // From 7.5 on, a store's scheduler panics on any other priority. 0 means that of the group.
+  // From TiKV 7.5 on, a store's scheduler panics on a priority outside 0 to 16. 0 means the resource group's priority.
   const override = settings.context?.resourceControlContext?.overridePriority ?? 0n;
   if (!(override >= 0n && override <= 16n)) {
     throw InvalidArgumentError.of('context.resourceControlContext.overridePriority', 'from 0 to 16', override);

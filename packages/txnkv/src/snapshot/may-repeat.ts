@@ -20,7 +20,7 @@ export function mayRepeat(keys: readonly Uint8Array[]): boolean {
     const hash = hashOf(key);
     let slot = hash & low;
     for (let other = slots[slot] as number; other !== 0; other = slots[slot] as number) {
-      // Among 100,000 keys, two probably have the same hash.
+      // Compare the bytes too, because among 100,000 keys two probably have the same hash.
       if (((other ^ hash) & ~low) === 0 && equalBytes(key, keys[(other & low) - 1] as Uint8Array)) return true;
       if ((steps -= 1) < 0) return true;
       slot = (slot + 1) & low;

@@ -69,8 +69,8 @@ export async function fetchPage(
         }),
       {
         key: cursor,
-        // A scan that reaches its second page will probably continue, so prefetch the following regions.
         before: reverse,
+        // A scan that reaches its second page will probably continue, so prefetch the following regions.
         ahead: !reverse && cursor !== range.start,
         deadline,
         signal,

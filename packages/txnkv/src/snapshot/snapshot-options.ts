@@ -53,7 +53,7 @@ export interface SnapshotOptions extends RequestSettings, ReplicaChoice {
   readonly attemptTimeoutMs?: number | undefined;
   /** Scans omit the values. @default false */
   readonly keyOnly?: boolean | undefined;
-  /** Keeps the blocks that are read out of the stores' block caches. @default false */
+  /** Stores do not add the blocks that they read to their block caches. @default false */
   readonly notFillCache?: boolean | undefined;
   /** Groups requests for the stores' schedulers. @default 0n */
   readonly taskId?: bigint | undefined;

@@ -85,7 +85,8 @@ export class RecentTimestamp {
 
   /**
    * Returns the timestamp of `agoMs` milliseconds ago, never above one that PD has issued. It waits for PD only if the
-   * cached timestamp is older than `agoMs` (see `within`). Throws `InvalidArgumentError` if there is no such time.
+   * cached timestamp is older than `agoMs` (see `within`). Throws `InvalidArgumentError` if `agoMs` is negative or not
+   * finite, or reaches back to the Unix epoch.
    */
   async stale(agoMs: number, limits: TimestampLimits): Promise<bigint> {
     const isValid = Number.isFinite(agoMs) && agoMs >= 0;

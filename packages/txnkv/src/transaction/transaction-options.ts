@@ -26,8 +26,8 @@ export interface TransactionOptions extends RequestSettings {
   /** Allows one-phase commit, if the transaction fits in one request. @default the client's */
   readonly onePhaseCommit?: boolean | undefined;
   /**
-   * Orders only transactions that have observed each other, instead of all that do not overlap in real time. This saves
-   * 1PC and async commit a timestamp request.
+   * Guarantees the order of two transactions only if one has observed the other. By default, all transactions that do
+   * not overlap in real time are ordered. The option saves 1PC and async commit a timestamp request.
    * @default false
    */
   readonly causalConsistency?: boolean | undefined;

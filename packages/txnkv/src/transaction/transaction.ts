@@ -104,7 +104,7 @@ export class Transaction {
     return this.#own.core.buffer.count;
   }
 
-  /** Bytes of the keys and values written. */
+  /** Bytes of the keys written or locked, and of the values written. */
   get size(): number {
     return this.#own.core.buffer.size;
   }

@@ -63,7 +63,7 @@ export class TxnPrefix<V, K extends string | TupleKey = string> extends PrefixVi
     return this.decodeValueAt(key, stored, await this.#txn.getForUpdate(stored, options));
   }
 
-  /** Deletes every key that the transaction sees under the prefix, one by one: each counts towards its size. */
+  /** Deletes every key that the transaction sees under the prefix. Each delete counts towards `maxTxnBytes`. */
   async deleteAll(options?: CallOptions): Promise<void> {
     const keys: Uint8Array[] = [];
     for await (const { key } of this.#txn.scanIterator(this.range, { ...options, keyOnly: true })) keys.push(key);

@@ -84,8 +84,8 @@ function open({ clock, settings, target, prefix, random, signal }: WorkloadEnvir
       const end = await txn.snapshot();
       // The scan resolves locks that faults left behind. The feed would do that itself, but only after some seconds.
       await scanAll(end);
-      // Wait for one timestamp beyond the snapshot, because the timestamp of a one-phase commit can exceed the newest
-      // timestamp that PD has issued by 1.
+      // Wait for one timestamp beyond the snapshot, because the timestamp of a one-phase commit can be 1 greater than
+      // the newest timestamp that PD has issued.
       await follower.finish(end.timestamp + 1n, catchUpTimeoutMs);
       const { timestamp } = copy;
       const snapshots = [{ timestamp, copy: copy.state(), pairs: await scanAll(await txn.snapshot(timestamp)) }];

@@ -37,8 +37,8 @@ class CodedError extends Error {
 }
 
 /**
- * An in-memory transactional store with snapshots, first-committer-wins and non-blocking locks. It records every key
- * accessed.
+ * An in-memory transactional store with snapshots, first-committer-wins and locks that do not block snapshot reads. It
+ * records every key accessed.
  */
 export class MemoryTxnStore {
   readonly touched: string[] = [];

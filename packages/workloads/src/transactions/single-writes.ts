@@ -100,7 +100,7 @@ export function longFork(prefix: string): TransactionWorkload {
   const keyOf = (at: number): string => `${prefix}${String(at).padStart(9, '0')}`;
   const groupOf = (at: number): string[] =>
     Array.from({ length: group }, (_, place) => keyOf(at - (at % group) + place));
-  /** Reads key by key in random order, which exposes a store without snapshots. */
+  /** Reads the keys one at a time in the given order, which exposes a store without snapshots. */
   const readGroup = async (reads: TxnReads, keys: readonly string[]): Promise<TransactionStep[]> => {
     const there = new Set<string>();
     for (const key of keys) if ((await reads.get(bytesOf(key))) !== undefined) there.add(key);

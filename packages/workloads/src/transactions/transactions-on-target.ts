@@ -18,7 +18,7 @@ const maxClients = 16;
 /** The pause between the snapshots of the auditor, an extra client that only reads all keys. */
 const auditEveryMs = 50;
 
-/** The maximum attempts of one transaction. Each attempt has its own id. */
+/** The maximum attempts of a transaction that the caller commits explicitly. Each attempt has its own id. */
 const maxAttempts = 20;
 
 const styles: readonly SessionStyle[] = [

@@ -14,7 +14,7 @@ export interface VerifyOptions {
   readonly maxStates?: number | undefined;
 }
 
-/** Reads every record after the faults are healed, adds those reads to the history, and checks it. */
+/** Reads every record after the faults are healed, and checks the history against those final values. */
 export async function verifyRaw(
   target: Pick<RawTarget, 'batchGet'>,
   recorder: HistoryRecorder,

@@ -10,7 +10,7 @@ export interface BenchCode {
 /** One benchmark, as the command line shows and runs it. */
 interface Bench {
   readonly about: string;
-  /** Imports the benchmark. With `--against`, an older commit may lack what the other benchmarks import. */
+  /** Imports the benchmark on demand, because the commit of `--against` may lack what other benchmarks import. */
   readonly load: () => Promise<BenchCode>;
   /** Defaults that the command line can override. */
   readonly defaults?: Partial<Pick<Settings, 'inFlights' | 'seconds' | 'rounds'>>;

@@ -9,8 +9,8 @@ import { fillRaw, pdOf, startCluster } from './cluster.js';
 import { wireSizes } from './wire-sizes.js';
 
 /**
- * Compares our batching client with plain grpc-js: unary calls at 64 in flight, and a bare stream of equal frames at
- * 256.
+ * Compares our batching client with plain grpc-js: with unary calls at 64 in flight, and at 256 in flight with a bare
+ * stream whose frames have the same size as ours.
  */
 export async function transport(settings: Settings): Promise<void> {
   const cluster = await startCluster();

@@ -121,7 +121,7 @@ async function snapshotEach(client: TikvClient, { inFlight }: Load): Promise<Sna
   return Promise.all(Array.from({ length: inFlight }, () => client.snapshot({ timestamp })));
 }
 
-/** Returns a generator of key lists. Their indexes are consecutive, so the keys are scattered over the key space. */
+/** Returns a generator of key lists. Each list has consecutive indexes, which `txnKey` scatters over the key space. */
 function manyKeys(keys: number): () => Buffer[] {
   const names = Array.from({ length: keys + many }, (_, index) => txnKey(index % keys));
   return () => {

@@ -59,7 +59,7 @@ export async function clientProcess(command: DriverCommand): Promise<ClientUser>
 
 type Answers = ReadonlyMap<string, { readonly answer: string } | { readonly failure: string }>;
 
-/** A step that fails on both servers proves nothing. */
+/** Compares the results of one step. A step that fails on both servers proves nothing, so it counts as failed. */
 function judge(id: string, theirs: object, ours: object | undefined): Verdict {
   const [expected, answer] = [JSON.stringify(theirs), JSON.stringify(ours)];
   if (expected === answer && 'answer' in theirs) return { id, outcome: 'passed' };

@@ -87,7 +87,7 @@ async function moveThroughSnapshots({ source, old, folder }: Migrated): Promise<
   };
   try {
     const movedIn = await differenceAfter(() => moves.toTikv());
-    // The last revision is a deletion, which no live key records.
+    // Make the last revision a deletion, so that no live key records that revision.
     await moves.etcdctl('put', 'deleted', 'value');
     await moves.etcdctl('del', 'deleted');
     return [

@@ -47,7 +47,8 @@ export class WebSocketTalk {
   }
 
   /**
-   * Receives messages until one contains the text `until`, for a duration such as `300ms`, or until the socket closes.
+   * Receives messages until one contains the text `until` or the socket closes. If `until` is a duration such as
+   * `300ms`, it receives for that long.
    */
   async hear(until = 'closed '): Promise<readonly string[]> {
     const time = /^(\d+)ms$/.exec(until)?.[1];

@@ -1,7 +1,7 @@
 import { createGrpcListener, StatusCode, StatusError } from '@tikv-client/transport';
 import type { GrpcImplementation, Server, ServerTls } from '@tikv-client/transport';
 
-/** Serves the same methods as `go-grpc`, with our implementation. */
+/** Serves the methods that the grpc-go client in `programs/grpc/go` calls, with our implementation. */
 export function serveInterop(implementation: GrpcImplementation, tls: ServerTls | undefined): Promise<Server> {
   return createGrpcListener({ implementation }).listen(
     {

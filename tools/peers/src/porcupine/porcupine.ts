@@ -57,7 +57,7 @@ function judgeWithCheckers({ model, operations }: JudgedHistory): Judgement {
   return checkModel(all, models[model]).result;
 }
 
-/** Describes both verdicts if they differ, and otherwise returns undefined. */
+/** Runs both checkers. `judgement` is the verdict of `checkers`. `problem` describes both verdicts if they differ. */
 export async function difference(
   porcupine: Porcupine,
   history: JudgedHistory,

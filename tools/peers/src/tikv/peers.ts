@@ -70,7 +70,7 @@ function python(peer: PeerList): Peer {
   };
 }
 
-/** The Rust client takes minutes to build. */
+/** The Rust client takes minutes to build, so it runs only when selected by name. */
 function rust(peer: PeerList): Peer {
   return {
     ...peer,

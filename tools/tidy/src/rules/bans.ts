@@ -265,7 +265,7 @@ function checkTypes(source: Source): Problem[] {
       message: '`any` switches the checks off: use `unknown` or the type',
     });
   });
-  // Collecting comments visits every token, so only where there is something to find.
+  // Collecting comments visits every token, so do it only if the file's text may contain a directive.
   const comments = /@ts-|-disable/.test(source.tree.text) ? commentsOf(source) : [];
   for (const { text, line } of comments) {
     const found = /@ts-(ignore|nocheck)|(eslint|oxlint)-disable/.exec(text)?.[0];

@@ -55,8 +55,8 @@ interface MutableTransaction extends Transaction {
 }
 
 /**
- * A recorder for transactions. A transaction spans several keys, so none can be dropped from the history. The workload
- * must therefore stop when `full` becomes true.
+ * A recorder for transactions. A transaction spans several keys, so no key can be dropped from the history. The
+ * workload must therefore stop when `full` becomes true.
  */
 export class TransactionRecorder {
   readonly #time: () => number;

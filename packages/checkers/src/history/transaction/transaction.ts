@@ -11,7 +11,10 @@ export interface Transaction {
   readonly process: string | number;
   /** The locking mode. */
   readonly mode: 'optimistic' | 'pessimistic';
-  /** The steps with the results of reads if it committed, and otherwise the planned steps. */
+  /**
+   * The steps with the results of reads if it committed. Otherwise they are the planned steps, or the steps that were
+   * passed to the recorder's `fail` or `info`.
+   */
   readonly steps: readonly TransactionStep[];
   /** Whether it succeeded, failed or has an unknown outcome. */
   readonly outcome: AttemptOutcome;

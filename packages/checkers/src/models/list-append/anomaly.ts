@@ -17,7 +17,7 @@
  * - `G-nonadjacent`: a cycle with several anti-dependencies, no two of them adjacent (a long fork).
  * - `G2`: a cycle with two adjacent anti-dependencies (write skew). Snapshot isolation allows it.
  *
- * The last two are searched for only where there is no simpler cycle.
+ * `G-nonadjacent` and `G2` are searched for only if the history has no simpler cycle.
  */
 export type AnomalyKind =
   | 'internal'

@@ -37,7 +37,7 @@ export function forgottenCommit(
   return { ...result, reply: { ...result.reply, commitVersion: 0n, action: kvrpcpb.Action.LockNotExistRollback } };
 }
 
-/** `minCommitTsIgnored`: a commit sees every lock with a `min_commit_ts` of 0. */
+/** `minCommitTsIgnored`: a commit reads the `min_commit_ts` of every lock as 0. */
 export function allCommits(store: Store, view: MvccView): MvccView {
   if (store.txn.options.seededBugs.minCommitTsIgnored !== true) return view;
   const { reader } = view;

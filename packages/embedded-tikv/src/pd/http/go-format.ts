@@ -54,7 +54,10 @@ function twoDigits(value: number): string {
   return String(value).padStart(2, '0');
 }
 
-/** Gregorian date of a day counted from 1970-01-01, in years that begin in March so that the leap day comes last. */
+/**
+ * The Gregorian date of a day counted from 1970-01-01. The calculation uses years that begin in March, so that the leap
+ * day comes last.
+ */
 function civilDate(unixDay: number): [year: number, month: number, day: number] {
   const day = unixDay + 719_468;
   const era = Math.floor(day / 146_097);

@@ -14,7 +14,7 @@ const rules: MethodRules = { ...leaderEarly, errorType: keyspaceErrorType };
 
 function metaOf(keyspace: KeyspaceRecord): keyspacepb.KeyspaceMeta {
   return keyspacepb.KeyspaceMeta.fromPartial({
-    // PD omits the DEFAULT keyspace's id, 0. Protobuf encodes a zero inside a oneof, so the field is left unset.
+    // PD omits the DEFAULT keyspace's id, 0. Protobuf would encode a zero inside a oneof, so leave the field unset.
     keyspace: keyspace.id === 0 ? undefined : { $case: 'id', id: keyspace.id },
     name: keyspace.name,
     state: keyspacepb.KeyspaceState[keyspace.state],

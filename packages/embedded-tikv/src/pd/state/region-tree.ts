@@ -100,7 +100,7 @@ export class RegionTree {
     return previous;
   }
 
-  /** Regions that overlap [start, end) in key order. `limit` 0 or below: all of them. */
+  /** Regions that overlap [start, end) in key order. A `limit` of 0 or less means all. */
   scan(startKey: Uint8Array, endKey: Uint8Array, limit: number): RegionReport[] {
     const found: RegionReport[] = [];
     let at = Math.max(this.#indexAtOrBefore(startKey), 0);

@@ -32,7 +32,8 @@ export function footprintOf(command: Command, isExternal: IsExternal): Footprint
 }
 
 /**
- * Applies one command and returns its response, of whose header only the revision is set. 0 means the current revision.
+ * Applies one command and returns its response. The response's header has only the revision set, and a revision of 0
+ * means the current one.
  *
  * The effect depends only on the state, the command and its position. Reads are skipped if no caller waits for them.
  * The result is a promise if a disk engine must be read or many keys are deleted.

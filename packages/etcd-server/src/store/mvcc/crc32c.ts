@@ -21,7 +21,7 @@ export function crc32c(bytes: Uint8Array, crc = 0): number {
 const reversedPolynomial = 0x82f6_3b78;
 const tables = makeTables();
 
-/** Table n advances a byte by n further zero bytes. */
+/** Builds the slicing-by-8 tables. Table n holds the CRC of each byte followed by n zero bytes. */
 function makeTables(): Int32Array {
   const made = new Int32Array(8 * 256);
   for (let byte = 0; byte < 256; byte += 1) {

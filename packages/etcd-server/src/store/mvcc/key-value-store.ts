@@ -39,7 +39,7 @@ export class KeyValueStore {
   }
 
   /**
-   * Returns the revision at which to serve a read: `requested`, or `current` if that is not positive.
+   * Returns the revision at which to serve a read: `requested` if it is positive, and otherwise `current`.
    * @throws Refusal `future-revision` or `compacted`
    */
   readRevision(requested: bigint, current = this.revision): number {

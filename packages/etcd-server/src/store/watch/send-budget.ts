@@ -31,7 +31,10 @@ export class SendBudget {
     this.#used += bytesPerResponse + bytes;
   }
 
-  /** Resolves in the next iteration. Call it only while `isSpent`, and check again, because others may be waiting too. */
+  /**
+   * Resolves in the next event-loop iteration. Call it only while `isSpent`, and check `isSpent` again afterwards,
+   * because another waiter may have spent the new budget.
+   */
   renewed(): Promise<void> {
     return new Promise((resolve) => this.#waiting.push(resolve));
   }

@@ -127,13 +127,13 @@ export class WatchHub {
     return this.#revision;
   }
 
-  /** Takes the changes of the next revision, which must already be in the engine. Call `flush` in the same task. */
+  /** Queues the changes of the next revision, which must already be in the engine. Call `flush` in the same task. */
   changed(changes: readonly Change[]): void {
     this.#recent.add(changes);
     this.#pending.push(changes);
   }
 
-  /** Delivers the revisions that `changed` has taken. */
+  /** Delivers the revisions that `changed` has queued. */
   flush(): void {
     const revisions = this.#pending;
     if (revisions.length === 0) return;

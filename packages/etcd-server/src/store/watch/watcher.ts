@@ -21,8 +21,8 @@ export interface WatchTarget {
   /** Whether the client's send buffer is full. Its watchers then pause, and later catch up from history. */
   readonly isBlocked: boolean;
   /**
-   * Sends the changes of complete revisions, in order. `revision` is the store's current revision. Watchers that want the
-   * same changes get the same array. Returns the bytes of any previous values that it has sent with them.
+   * Sends the changes of complete revisions, in order. `revision` is the store's current revision. Watchers that want
+   * the same changes get the same array. Returns the bytes of any previous values that it has sent with them.
    */
   sendEvents(watcher: Watcher, changes: readonly Change[], revision: number): number | void;
   /** Reports that the watcher was cancelled because its next revision has been compacted. */

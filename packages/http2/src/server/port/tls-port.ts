@@ -120,7 +120,10 @@ function quoted(name: string | undefined = ''): string {
   return JSON.stringify(name.slice(0, 200).replaceAll('\n', ','));
 }
 
-/** A dual-stack port reports IPv4 addresses in IPv6 form. A client of a Unix socket is on this machine. */
+/**
+ * Returns the client's IP address, without the `::ffff:` prefix that a dual-stack port adds to IPv4 addresses. A client
+ * of a Unix socket counts as 127.0.0.1.
+ */
 function hostOf({ remoteAddress = '127.0.0.1' }: Socket): string {
   return remoteAddress.replace(/^::ffff:(?=\d+\.)/i, '');
 }

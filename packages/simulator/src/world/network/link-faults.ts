@@ -41,7 +41,10 @@ export class LinkFaults {
     this.#base = { ...calmLink, ...base };
   }
 
-  /** Calls `listener` whenever blocked traffic may flow again. Use it to call a memory network's `wake`. */
+  /**
+   * Calls `listener` whenever blocked traffic may flow again. It replaces any earlier listener. Use it to call a memory
+   * network's `wake`.
+   */
   onHeal(listener: () => void): void {
     this.#onHeal = listener;
   }

@@ -16,8 +16,8 @@ export interface InterleavingTestOptions extends ScheduleSource {
 }
 
 /**
- * Creates a test that tries many interleavings of a schedule's sessions. Throws ScheduleSyntaxError, also if the
- * schedule has no `always:` or `finally:` line to check.
+ * Creates a test that tries many interleavings of a schedule's sessions. Throws ScheduleSyntaxError if the schedule is
+ * invalid or cannot be interleaved, for example because it has no `always:` or `finally:` line to check.
  */
 export function interleavingTest(
   id: string,

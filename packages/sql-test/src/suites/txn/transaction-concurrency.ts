@@ -41,7 +41,7 @@ export const transactionConcurrency = [
       const waiting = B.start(lock);
       await t.expect.blocked(waiting, 'the lock of B');
       t.expect.affected(await C.query('UPDATE accounts SET balance = 0 WHERE id >= 2'), 4, 'the other rows');
-      // Outside of a transaction TiDB reads without a lock.
+      // Begin a transaction, because FOR UPDATE takes no lock outside one on TiDB.
       await C.query('BEGIN');
       const noWait = C.query(`${lock} NOWAIT`);
       await t.expect.rejects(noWait, t.perProduct({ tidb: 3572, mariadb: 1205 }), 'NOWAIT');

@@ -15,7 +15,10 @@ const terminalIntervalMs = 200;
 /** Without a terminal, the status is printed after this long without other output. */
 const maxSilenceMs = 5000;
 
-/** Shows the progress of a test run: a status line on a terminal, and elsewhere a line per test and during long tests. */
+/**
+ * Shows the progress of a test run. On a terminal it rewrites one status line. Elsewhere it prints a line per test, and
+ * the status periodically during long tests.
+ */
 export class TestProgress {
   readonly #output: ProgressOutput;
   readonly #clock: Clock;

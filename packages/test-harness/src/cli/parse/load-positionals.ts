@@ -5,7 +5,7 @@ import { isModulePath } from '../../plugin/load-module.js';
 
 /**
  * Loads the positional arguments for which `isFile` holds, and returns them in the order of the command line. The value
- * of a flag is never loaded, whatever it is called.
+ * of a flag is never loaded, even if `isFile` holds for it.
  *
  * A loaded file may define more flags, so a word that follows an unknown flag may be that flag's value. Such a word is
  * loaded only after all files that are certainly positional, and only if it is still not a known flag's value.

@@ -47,7 +47,7 @@ export function flawOfJson(line: Uint8Array): Flaw {
   return { at: 0, problem: 'invalid record' };
 }
 
-/** `JSON.parse` accepts any depth, but the parser that explains errors is recursive. */
+/** Reports excessive nesting. `JSON.parse` accepts any depth, but the parser that explains errors is recursive. */
 function nestingFlaw(text: string): Flaw | undefined {
   const maxDepth = 64;
   try {
@@ -63,7 +63,7 @@ const [tab, backslash] = [0x09, 0x5c];
 const escapes: Readonly<Record<string, number>> = { t: 0x09, n: 0x0a, r: 0x0d, '"': 0x22, '\\': 0x5c };
 
 /**
- * Parses a key, a tab and a value as raw bytes, with the escapes `\t`, `\r`, `\"`, `\\` and one for a line feed.
+ * Parses a key, a tab and a value as raw bytes, with the escapes `\t`, `\r`, `\"`, `\\` and `\n`.
  * `header` is the file's header, if it has one.
  */
 export function parseTabbedRecord(line: Uint8Array, header: Columns | undefined): Pair | undefined {

@@ -16,7 +16,7 @@ export interface PythonJobOptions extends Omit<PythonRunOptions, 'signal' | 'ser
 
 /**
  * Wraps a Python file as a job. A file that was found in a directory is skipped if it has no handler, and fails if it
- * does not load. For a file that the user named, both throw PluginLoadError.
+ * does not load. If the user named the file, the job throws PluginLoadError in both cases.
  */
 export function pythonJob({ path, found }: PythonFile, options: PythonJobOptions, deps: PythonRunDeps): Job {
   // If the user named a schema, all files share it and would see each other's tables, so each file must run alone.

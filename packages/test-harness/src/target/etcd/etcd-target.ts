@@ -88,7 +88,7 @@ export async function openEmbeddedEtcdTarget(
   };
 }
 
-/** Imports the etcd client on demand. */
+/** Imports the etcd client on demand, and returns a function that creates clients with a given timeout. */
 async function connector(endpoints: readonly string[], reads: EtcdReads, deps: EtcdTargetDeps, access: Access = {}) {
   const { createEtcdClient } = await import('@tikv-client/etcd-client');
   const { etcdRawTarget } = await import('./etcd-raw-target.js');

@@ -44,7 +44,7 @@ export class EtcdWorkload {
       return createEtcdClient({ endpoints, timeoutMs: 5_000 }, { clock, random, transport });
     });
     const time = (): number => clock.monotonic();
-    // Any other error means that the call was rejected or never sent.
+    // Every error except an undetermined outcome means that the call was rejected or never sent.
     const isRejection = (error: unknown): boolean => codeOf(error) !== undeterminedCode;
     this.#registers = new RevisionedRegisters({ time, recorder: new HistoryRecorder({ time }), isRejection });
   }

@@ -3,7 +3,7 @@ import type { ChannelOptions as GrpcChannelOptions } from '@grpc/grpc-js';
 
 /**
  * A resolved address for grpc-js. On its own, grpc-js caches DNS results for 30 seconds and cannot cancel a TCP
- * connection attempt. Passing it this object avoids both problems: it needs no DNS, and uses the object as the options
+ * connection attempt. This object avoids both problems: grpc-js then needs no DNS, and uses the object as the options
  * of `net.connect`, so `signal` destroys the socket in any phase.
  */
 export interface DialAddress {

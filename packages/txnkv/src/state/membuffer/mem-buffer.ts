@@ -97,8 +97,8 @@ export class MemBuffer {
   }
 
   /**
-   * Writes a value. Key and value are kept, not copied. Throws `TooLargeError`, or `InvalidArgumentError` for an empty value that is
-   * not allowed. Nothing has changed then.
+   * Writes a value. Key and value are kept, not copied. Throws `TooLargeError`, or `InvalidArgumentError` for an empty
+   * value that is not allowed. The buffer is unchanged after an error.
    */
   set(key: Uint8Array, value: Uint8Array, ...ops: FlagOp[]): void {
     if (value.length === 0 && this.#limits.allowEmptyValues !== true) {
@@ -125,7 +125,7 @@ export class MemBuffer {
   /** Creates a checkpoint, which `revertToCheckpoint` can return to any number of times. */
   checkpoint(): Checkpoint {
     const newest = this.#checkpoints.at(-1);
-    // Nothing has changed since.
+    // Reuse the newest checkpoint if nothing has changed since it was taken.
     if (newest?.position === this.#log.length) return newest;
     const checkpoint = Object.freeze({ position: this.#log.length });
     this.#checkpoints.push(checkpoint);

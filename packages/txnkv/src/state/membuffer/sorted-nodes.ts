@@ -87,7 +87,7 @@ export class SortedNodes<T extends Keyed> {
 
   /**
    * Iterates from `start` (inclusive) to `end` (exclusive, unbounded if empty), in either direction. After an insert or
-   * removal, it continues behind the node that it yielded last.
+   * removal, it continues after the node that it yielded last.
    */
   *range(start: Uint8Array, end: Uint8Array, reverse: boolean): Generator<T, void, undefined> {
     let last: T | undefined;

@@ -1,6 +1,6 @@
 /**
- * The parts of TiKV's raw commands that a recorder reads. The types are structural, so that the client's messages fit.
- * Field names are kvrpcpb's in camel case.
+ * A key-value pair in a raw request or response. The message types in this file have only the fields that a recorder
+ * reads. They are structural, so that the client's messages fit. Field names are kvrpcpb's in camel case.
  */
 export interface RawPairMessage {
   readonly key: Uint8Array;

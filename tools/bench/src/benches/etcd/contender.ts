@@ -7,7 +7,7 @@ import type { ToolLoad, Width } from './loads.js';
 import { megabytes } from './report.js';
 import { runTool } from './tool.js';
 
-/** Every member applies every put, and V8 has optimized that path after about 15,000 of them. */
+/** The operations of the warm-up. Every member applies every put, and V8 optimizes that path after about 15,000. */
 const warmOperations = Number(process.env['BENCH_WARM_OPERATIONS'] ?? 30_000);
 /** The first operations of the warm-up are measured separately, as the cost on a newly started server. */
 const coldOperations = 4_000;

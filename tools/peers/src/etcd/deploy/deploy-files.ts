@@ -134,7 +134,7 @@ export function manifestDeployment(server: ServerName, pd: string): Deployment {
       } else if (valueFrom?.fieldRef !== undefined) {
         env[name] = fields[valueFrom.fieldRef.fieldPath]!;
       } else {
-        // With `optional`, the kubelet would start the pod without the key.
+        // The reference must not be `optional`, or the kubelet would start the pod without the key.
         assert.deepEqual(valueFrom, { configMapKeyRef: { name: server, key: 'pd' } });
         env[name] = pd;
       }

@@ -104,7 +104,7 @@ async function moveAndReturn(
 /** Reads all keys from the store itself, and the lease of the event. */
 async function contentsOf(moves: SnapshotMoves): Promise<{ clusterId: string; kvs: unknown[]; lease: string }> {
   const json = await moves.etcdctl('get', '', '--prefix', '-w', 'json');
-  // Lease IDs have 64 bits.
+  // Quote the lease IDs before parsing, because a JavaScript number cannot hold their 64 bits.
   const { kvs } = JSON.parse(json.replaceAll(/"lease":(\d+)/g, '"lease":"$1"')) as {
     readonly kvs: readonly { readonly key: string; readonly lease?: string }[];
   };

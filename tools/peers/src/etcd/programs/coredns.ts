@@ -21,7 +21,7 @@ export function runCoreDns(): Promise<PeerResult> {
 
 async function startCoreDns(program: string, surroundings: ProgramSurroundings): Promise<RunningProgram> {
   const { endpoints, folder, etcdctl } = surroundings;
-  // Release the reservation first: it is a UDP socket on that port, and DNS queries use UDP.
+  // Release the port at once: its reservation is a UDP socket, and CoreDNS must bind the same UDP port.
   const reserved = await reservePort();
   reserved.release();
   const servers = endpoints.map((endpoint) => `http://${endpoint}`).join(' ');

@@ -40,7 +40,7 @@ export async function runProgram(
 ): Promise<PeerResult> {
   const { etcd, etcdctl } = buildEtcd();
   const folder = mkdtempSync(join(tmpdir(), 'peers-program-'));
-  // Some programs refuse to run as root.
+  // Some programs refuse to run as root, so other users need access to the folder.
   chmodSync(folder, 0o755);
   const servers = await EtcdServers.start({ name: 'etcd', command: [etcd] }, 3);
   let program: RunningProgram | undefined;

@@ -1,6 +1,6 @@
 /**
- * CRC-64/XZ (reflected ECMA-182 polynomial, initial value and final XOR all ones), implemented independently of the
- * server's.
+ * The lookup table of CRC-64/XZ (reflected ECMA-182 polynomial, initial value and final XOR all ones). This
+ * implementation is independent of the server's.
  */
 const table = Array.from({ length: 256 }, (_, index) => {
   let crc = BigInt(index);

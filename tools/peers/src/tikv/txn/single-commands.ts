@@ -15,7 +15,7 @@ import { createGrpcTransport } from '@tikv-client/transport';
 import { contextFromJson, requestFromJson, responseToJson } from './protobuf-json.js';
 
 /**
- * Any command whose request has a context and whose response may have a region error. The step selects it at run time.
+ * The request of any command that takes a context and may return a region error. A step names the command at run time.
  */
 type AnyRequest = { context?: kvrpcpb.Context | undefined };
 type AnyCommand = Command<AnyRequest, object>;

@@ -42,7 +42,7 @@ export interface TxnCaseList {
   readonly cases: readonly TxnCase[];
 }
 
-/** Steps that the runner performs itself. */
+/** Steps that the runner performs itself, and `locks`, which it sends to the other client. */
 export const runnerOperations: readonly string[] = [
   'split',
   'transferLeader',
@@ -69,7 +69,10 @@ export function sendsCommands({ steps }: TxnCase): boolean {
   return steps.some(({ op, by }) => by === undefined && (op === 'command' || op === 'locate'));
 }
 
-/** Validates the list. It reports bad citations, steps without an expectation, and matrix cells that no case covers. */
+/**
+ * Validates the list. It reports duplicate ids, bad citations, cases and `command` steps without an expectation, and
+ * matrix cells that no case covers.
+ */
 export function txnListProblems({ rules, matrix, cases }: TxnCaseList): string[] {
   const problems: string[] = [];
   const cited = new Set<string>();
