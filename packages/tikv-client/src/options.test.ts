@@ -66,7 +66,7 @@ describe('resolveTikvClientOptions', () => {
       pd,
       apiVersion: 'v1ttl',
       timeoutMs: 1000,
-      startTimeoutMs: 5000,
+      startTimeoutMs: 1000,
       attemptTimeoutMs: 5000,
       versionCheckTimeoutMs: 2000,
       safeTsIntervalMs: 2000,
