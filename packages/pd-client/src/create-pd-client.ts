@@ -66,7 +66,10 @@ export async function createPdClient(
   const parts: CallerDeps = { directory, clock, random, settings };
   const caller = new PdCaller(parts);
   try {
-    await discover(parts, caller, callOptions);
+    checkOptions(callOptions);
+    const hasLimit = callOptions?.timeoutMs !== undefined || callOptions?.deadline !== undefined;
+    const deadline = clock.monotonic() + Math.max(settings.timeoutMs, options.startTimeoutMs ?? 0);
+    await discover(parts, caller, hasLimit ? callOptions : { ...callOptions, deadline });
   } catch (error) {
     directory.close();
     throw error;
@@ -80,12 +83,9 @@ async function discover(
   caller: PdCaller,
   options: PdCallOptions | undefined,
 ): Promise<void> {
-  checkOptions(options);
   const startTimeoutMs = options?.timeoutMs ?? settings.startTimeoutMs;
   const started = clock.monotonic();
-  const hasLimit = options?.timeoutMs !== undefined || options?.deadline !== undefined;
-  const limits = hasLimit ? options : { ...options, timeoutMs: Math.max(settings.timeoutMs, startTimeoutMs) };
-  await caller.within(limits, async ({ deadline, signal }) => {
+  await caller.within(options, async ({ deadline, signal }) => {
     const backoffer = new Backoffer({ maxSleepMs: 0 }, { clock, random, signal });
     // Report a wrong address quickly, but wait for a cluster that responds and is not ready yet.
     const limit = () => (directory.hasResponded ? deadline : Math.min(deadline, started + startTimeoutMs));

@@ -19,7 +19,7 @@ export interface PdClientOptions {
    * @default no mapping
    */
   readonly addressMap?: AddressMap | undefined;
-  /** Default deadline of a PD call, and of connecting to a cluster that responds. At least 1. @default 15,000 */
+  /** Default deadline of a PD call, and of connecting unless `startTimeoutMs` is longer. At least 1. @default 15,000 */
   readonly timeoutMs?: number | undefined;
   /**
    * How long `createPdClient` tries while no member responds. A `timeoutMs` of that call overrides it, and a `deadline`
@@ -132,10 +132,8 @@ export function resolvePdClientOptions(options: PdClientOptions): PdClientSettin
     if (typeof values[field] !== 'boolean') throw new ConfigError(`pd.${field}`, 'must be a boolean');
   }
   const addresses = endpoints.map((endpoint, i) => parseEndpoint(endpoint, `pd.endpoints[${i}]`));
-  const settings = values as typeof defaults;
   return {
-    ...settings,
-    startTimeoutMs: options.startTimeoutMs ?? Math.min(settings.startTimeoutMs, settings.timeoutMs),
+    ...(values as typeof defaults),
     endpoints: [...new Set(addresses)],
     regionBreaker: regionBreaker === undefined ? undefined : resolveBreaker('pd.regionBreaker', regionBreaker),
     addressMap: addressMap === undefined ? undefined : resolveAddressMap(addressMap, 'pd.addressMap'),

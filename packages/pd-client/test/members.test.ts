@@ -75,6 +75,14 @@ describe('connecting', () => {
     await expect(connect(options)).rejects.toThrow(`no member responded after ${seconds}.0 s`);
   });
 
+  test('with a deadline, a short timeoutMs does not shorten the wait for silent members', async () => {
+    const { pd, blackHoles, clock, network, run } = await createWorld();
+    for (const address of pd.addresses) blackHoles.add(address);
+    const options = { endpoints: pd.addresses, timeoutMs: 1_000 };
+    const connecting = createPdClient(options, { transport: network, clock }, { deadline: clock.monotonic() + 10_000 });
+    await expect(run(connecting)).rejects.toThrow('no member responded after 5.0 s');
+  });
+
   test.each(['::1:2379', '::1', 'http://fe80::1:2379'])(
     'the error for %j shows the correct form',
     async (endpoints) => {

@@ -47,15 +47,15 @@ export interface TikvClientOptions {
   /** How keys appear in errors and spans, including those in the stores' messages. @default 'off' */
   readonly redactKeys?: RedactMode | undefined;
   /**
-   * Default deadline of a call, including `createTikvClient`. It covers connecting, every attempt and every backoff. At
-   * least 1.
+   * Default deadline of a call, including `createTikvClient` unless `startTimeoutMs` is longer. It covers connecting,
+   * every attempt and every backoff. At least 1.
    * @default 30000
    */
   readonly timeoutMs?: number | undefined;
   /**
    * How long `createTikvClient` tries while no PD member responds. A `timeoutMs` of that call overrides it. Raise it
    * for a program that starts before its cluster.
-   * @default 5000, or `timeoutMs` if that is less
+   * @default 5,000, or `timeoutMs` if that is less
    */
   readonly startTimeoutMs?: number | undefined;
   /** How long an attempt may go without progress. At least 1. @default 5000 */
