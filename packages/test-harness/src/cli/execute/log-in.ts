@@ -1,7 +1,7 @@
 import { systemClock } from '@tikv-client/runtime';
 import { openSqlServer, SqlError } from '@tikv-client/sql-session';
 import type { SqlServer, SqlServerOptions } from '@tikv-client/sql-session';
-import { loggedServer } from '@tikv-client/sql-session/internal';
+import { joinHostPort, loggedServer } from '@tikv-client/sql-session/internal';
 import type { CliIo } from '../io.js';
 import { addPassword } from '../plan/choose-target.js';
 import type { SqlTarget } from '../plan/choose-target.js';
@@ -27,7 +27,7 @@ export async function logIn(
     if (error.errno !== 1045 || !mayPrompt) throw new UsageError(describeLoginError(error, target), { cause: error });
   }
   const { default: prompt } = await import('@inquirer/password');
-  const password = await prompt({ message: `Password for ${options.user} at ${options.host}:${options.port}` });
+  const password = await prompt({ message: `Password for ${options.user} at ${addressOf(options)}` });
   addPassword(io, options.user, password);
   return logIn({ ...target, options: { ...options, password } }, io);
 }
@@ -43,13 +43,18 @@ async function openAndProbe(options: SqlServerOptions): Promise<SqlServer> {
   }
 }
 
+/** The server's `host:port`. */
+export function addressOf({ host = '127.0.0.1', port = 4000 }: SqlServerOptions): string {
+  return joinHostPort({ host, port });
+}
+
 /** Explains why a login failed and what to do about it. */
 export function describeLoginError(
   { errno, serverMessage }: Pick<SqlError, 'errno' | 'serverMessage'>,
   { options, isExplicit }: Pick<SqlTarget, 'options' | 'isExplicit'>,
 ): string {
-  const { host, port, user, password = '', database } = options;
-  const address = `${host}:${port}`;
+  const { host, user, password = '', database } = options;
+  const address = addressOf(options);
   if (errno === 2003 && !isExplicit)
     return `this command needs a SQL server, and cannot connect to TiDB's default address ${address}: start one (tiup playground), or pass --target mysql://root@127.0.0.1:3306. These commands need no server: "demo", "workload bank", "run workloads --target tikv"`;
   if (errno === 2003) return `cannot connect to ${address}: start the server, or check --target or --host`;

@@ -6,7 +6,7 @@ import type { FaultInjection } from '../../target/faults/real-faults.js';
 import { startServer } from '../../target/faults/started-server.js';
 import type { CliIo } from '../io.js';
 import type { SqlTarget } from '../plan/choose-target.js';
-import { logIn } from './log-in.js';
+import { addressOf, logIn } from './log-in.js';
 
 /** An open SQL server. Disposing it also stops its proxy, and the server itself if the harness started it. */
 export interface OpenedSqlTarget extends AsyncDisposable {
@@ -22,8 +22,8 @@ export async function openSqlTarget(
   io: CliIo,
 ): Promise<OpenedSqlTarget> {
   const { options, start } = target;
-  const { host = '127.0.0.1', port = 4000 } = options;
-  const address = `${host.includes(':') ? `[${host}]` : host}:${port}`;
+  const { host = '127.0.0.1' } = options;
+  const address = addressOf(options);
   const resources: AsyncDisposable[] = [];
   const keep = <Resource extends AsyncDisposable>(resource: Resource): Resource => {
     resources.push(resource);

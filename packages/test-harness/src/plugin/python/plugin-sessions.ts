@@ -1,10 +1,11 @@
 import type { Clock } from '@tikv-client/runtime';
 import { SqlError } from '@tikv-client/sql-session';
 import type { SqlConnection, SqlResult, SqlServer, SqlServerOptions, StepOutcome } from '@tikv-client/sql-session';
-import { SessionStep, splitHostPort } from '@tikv-client/sql-session/internal';
+import { SessionStep } from '@tikv-client/sql-session/internal';
 import type { StatementRecord, TestResult } from '@tikv-client/sql-test';
 import { describeAnswer, noteWaits } from '@tikv-client/sql-test/internal';
 import type { Heal, OpenStatement, StepLog, TestFaults } from '@tikv-client/sql-test/internal';
+import { pluginAddress } from './plugin-address.js';
 import { wireValue } from './wire-value.js';
 import type { WireValue } from './wire-value.js';
 
@@ -172,10 +173,8 @@ export class PluginSessions {
       if (server !== undefined) return server;
       throw new Error('no server to connect to: specify one with --target mysql://user@host:port/database');
     }
-    const { host, port } = splitHostPort(wanted.host ?? '127.0.0.1');
     const options: SqlServerOptions = {
-      host,
-      port: port ?? wanted.port ?? 4000,
+      ...pluginAddress(wanted.host, wanted.port),
       user: wanted.user ?? undefined,
       password: wanted.password ?? undefined,
     };
