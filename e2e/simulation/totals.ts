@@ -134,7 +134,7 @@ export class Totals {
         `${n('restoresToSource')} restores to the same cluster and ${n('restoresToStandby')} to another ` +
         `(${n('resumedRestores')} of both after a failure), ${n('rawRestores')} raw restores`,
       `${n('scans')} scans and ${n('snapshots')} long snapshots complete, ${n('readsBehindGc')} commands failed behind garbage collection`,
-      `${n('gcRounds')} collections and ${n('foreignGcRounds')} foreign ones, ${n('promisedReads')} reads of promised history, ` +
+      `${n('gcRounds')} collections and ${n('foreignGcRounds')} foreign ones, ${n('promisedReads')} reads of protected history, ` +
         `${n('holdsAcrossRestarts')} collectors restarted within their hold`,
       `${n('copiesChecked')} copies checked, ${n('resumedConsumers')} consumers resumed, ${n('recopies')} copied again, ` +
         `${n('positionsRejected')} foreign positions rejected; ${n('committed')} transactions committed`,

@@ -25,11 +25,11 @@ const plainPasswords = {
   matches: async (password: string, hash: string) => hash === `plain ${password}`,
 };
 
-/** The front ends of one store, each on a machine with a wrong clock. */
+/** The front ends of one etcd store in TiKV. Each runs on a machine whose clock is offset and drifts. */
 export class FrontEnds implements MachineProgram {
   /** Rejects if a front end finds its store unusable. No fault justifies that. */
   readonly failure: Promise<never>;
-  /** Whether a front end that starts now restarts until it can serve a store, instead of creating one. */
+  /** If true, a front end does not create a missing etcd store, but retries its start until it can serve one. */
   awaitsRestore = false;
   readonly #world: World;
   readonly #cluster: EmbeddedCluster;

@@ -6,9 +6,9 @@ import type { Pairs } from './commit-log.js';
 const invariants = {
   read: 'a read is complete or fails',
   restore: 'a successful restore equals its source',
-  history: 'promised history is readable, or its loss is reported',
+  history: 'history that a GC hold protects is readable, or its loss is reported',
   copy: "a consumer's copy is exact, or it got an error",
-  progress: 'a procedure fails only for a cause, and succeeds once the faults have ended',
+  progress: 'a procedure fails only with an expected error, and succeeds once the faults have ended',
 } as const;
 
 type InvariantName = keyof typeof invariants;
@@ -37,7 +37,7 @@ export class Findings {
     });
   }
 
-  /** Runs the waiting comparisons. The commit logs must be settled. */
+  /** Runs the waiting comparisons. `isSettled` must be true for each commit log. */
   compare(): void {
     for (const comparison of this.#comparisons.splice(0)) comparison();
   }

@@ -6,7 +6,7 @@ import { scenarios } from '../../simulation/scenarios.js';
 import { Totals } from '../../simulation/totals.js';
 import { blockTimeoutMs, isSoak, testedSeeds } from '../../simulation/test/run-block.js';
 
-/** The other simulation tests run on main. */
+/** The other simulation tests cover the TiKV version `main`. */
 const released = tikvVersions.filter((version) => version !== 'main');
 
 const soakSeeds = 2;

@@ -107,7 +107,7 @@ describe('BatchCommands', () => {
     await sim.close();
   });
 
-  test('raw, split, delete range and health commands in one frame; Empty echoes; an unknown command gets an empty response', async () => {
+  test('in one frame, raw, DeleteRange and health commands get responses, Empty is echoed, an unknown command gets an empty response, and GC gets none', async () => {
     const sim = await SimCluster.start();
     const context = sim.context('k');
     const batch = openBatch(sim, context.peer?.storeId ?? 0n);
@@ -223,7 +223,7 @@ describe('faults', () => {
     });
   }
 
-  test('entries of BatchCommands: dropped, delayed, duplicated one by one; error ends the stream', async () => {
+  test('drop and duplicate faults affect single BatchCommands entries, and an error fault closes the stream', async () => {
     const sim = await SimCluster.start();
     const context = sim.context('k');
     const store = context.peer?.storeId ?? 0n;

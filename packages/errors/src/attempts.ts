@@ -10,7 +10,10 @@ export interface FailedAttempt {
   readonly time: number;
 }
 
-/** The kind of failure that used up a backoff budget. Each corresponds to a sentinel error of client-go. */
+/**
+ * The kind of failure that used up a backoff budget. Except for `etcdUnavailable`, each corresponds to a sentinel error
+ * of client-go.
+ */
 export type RetryReason =
   | 'tikvServerTimeout'
   | 'tiflashServerTimeout'
@@ -78,7 +81,7 @@ export interface DeadlineExceededFields {
   readonly attempts?: readonly FailedAttempt[] | undefined;
 }
 
-/** A call's deadline passed. Any call with `timeoutMs` can throw it. `attempts` shows what the call was waiting for. */
+/** A call's deadline passed. Any call with `timeoutMs` can throw it. `attempts` lists its last failed attempts. */
 export class DeadlineExceededError extends TikvError {
   static readonly codes = ['DEADLINE_EXCEEDED'] as const;
   static {

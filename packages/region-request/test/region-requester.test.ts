@@ -116,7 +116,7 @@ describe('region errors', () => {
     expect(cluster.lookups).toHaveLength(1);
   });
 
-  test('an outdated PD does not keep the client from the current regions', async () => {
+  test('the client finds the new region after a split even if PD still reports the old one', async () => {
     const { cluster, cache, get, outcome } = setUp();
     await outcome(get('a'));
     cluster.freezePd();

@@ -34,7 +34,7 @@ interface FakeRegion {
 }
 
 /**
- * Stores 1 to 3 with scripted replies, and a PD over a list of regions. Peer ids are region × 10 + store. Without a
+ * A fake cluster: three stores (ids 1 to 3) with scripted replies, and a PD that serves a list of regions. Peer ids are region × 10 + store. Without a
  * script, each store responds as a real one would: with not_leader or epoch_not_match according to the list of regions,
  * and otherwise with an empty response.
  */

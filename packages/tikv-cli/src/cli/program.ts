@@ -178,7 +178,7 @@ function keyCommands(): Definition[] {
       flags: [
         flag(
           '--after <position>',
-          'Start after the position of an earlier watch, a PD timestamp, or a time such as 2026-01-31T12:00:00Z (default: now)',
+          'Start after a position that an earlier watch printed, a PD timestamp, or a time such as 2026-01-31T12:00:00Z (default: now)',
           parseFeedStart,
         ),
         flag('--limit <n>', 'Exit after the batch that contains the nth change (default: never)', parseCount),
@@ -186,7 +186,7 @@ function keyCommands(): Definition[] {
         flag('--no-previous', 'Neither print nor buffer replaced values (default)'),
         flag(
           '--buffer <size>',
-          'Keep this much of unprinted changes in memory. The largest transaction must fit',
+          'Memory limit for changes that are not printed yet. The largest transaction must fit, and so must all that are open at one time',
           parseSize,
         ).default(64 * 2 ** 20, '64MiB'),
         flag(
@@ -233,7 +233,7 @@ function clusterCommands(): Definition[] {
       group,
       summary: 'Collect old versions once',
       details:
-        'It advances the GC safe point of the whole cluster, for all keyspaces, which cannot be undone. It does not run beside TiDB.',
+        'It advances the GC safe point of the whole cluster, for all keyspaces, which cannot be undone. It fails on a cluster with TiDB, which collects garbage itself.',
       flags: [
         flag(
           '--keep <duration>',

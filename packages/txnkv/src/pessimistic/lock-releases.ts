@@ -61,8 +61,8 @@ export class LockReleases {
   }
 
   /**
-   * Releases the locks on `keys` that were taken at or before `forUpdateTs`. `outcomeUnknown` means that their lock
-   * request got no response.
+   * Releases the locks on `keys` that were taken at or before `forUpdateTs`. Fair locking uses a fresh timestamp
+   * instead. `outcomeUnknown` means that their lock request got no response.
    */
   start(keys: readonly Uint8Array[], forUpdateTs: bigint, outcomeUnknown = false): void {
     const { clock, settings, timestamps, background } = this.#components;
@@ -85,7 +85,8 @@ export class LockReleases {
           resolve();
         }
       });
-      // The locks are left to expire, as no heartbeat renews them once the transaction has finished.
+      // The release is skipped at the limit of background tasks, or if the client is closed. The locks then expire, as
+      // no heartbeat renews them once the transaction has finished.
       if (!started) resolve();
     });
   }

@@ -29,7 +29,7 @@ export interface KubernetesFigures {
   readonly failures: number;
 }
 
-/** The counts at a size in percent. Rates are the same at every size. */
+/** The numbers of objects, resources, watchers and leases at `size` percent of the full benchmark. Rates are the same at every size. */
 export function shapeAt(size: number): Record<'objects' | 'resources' | 'watchers' | 'leases', number> {
   return { objects: 1_000 * size, resources: 3 * size, watchers: 10 * size, leases: 10 * size };
 }

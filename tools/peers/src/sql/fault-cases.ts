@@ -8,7 +8,7 @@ import { harnessFolder, runHarness } from './run-harness.js';
 import type { HarnessResult } from './run-harness.js';
 import type { SqlCase } from './sql-case.js';
 
-/** Runs the manual's TypeScript and Python tests that kill their server, exactly as printed. */
+/** Runs the JavaScript and Python examples in `docs/testing` that kill their server, without changing them. */
 async function runKillers(product: DatabaseProduct, flushAtCommit: 0 | 1): Promise<readonly HarnessResult[]> {
   await using server = await DatabaseServer.start({ product, flushAtCommit });
   // From here on, the harness starts the server.
@@ -35,7 +35,7 @@ async function runKillers(product: DatabaseProduct, flushAtCommit: 0 | 1): Promi
 
 export const faultCases = (product: DatabaseProduct): readonly SqlCase[] => [
   {
-    id: 'tests in TypeScript and Python kill the server that --start starts, and find what they committed',
+    id: 'JavaScript and Python tests kill the server started by --start, and their committed rows survive the restart',
     async run() {
       const results = await runKillers(product, 1);
       deepEqual(

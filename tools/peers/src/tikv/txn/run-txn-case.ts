@@ -185,8 +185,8 @@ class CaseRun {
 }
 
 /**
- * Whether the second client performs a step. It lists locks and fetches timestamps, so that such cases work with every
- * client under test.
+ * Whether the second client performs a step. That client always lists locks and fetches named timestamps, so that cases
+ * with those steps work with every client under test.
  */
 function needsOther({ by, op, names }: TxnStep): boolean {
   return by === 'other' || op === 'locks' || (op === 'tso' && names !== undefined);

@@ -12,8 +12,8 @@ const keys = 10_000;
  */
 const gcLifeTimeMs = 10_000;
 /**
- * The heap limit of the cluster's process in MB. Exceeding it crashes the process. Without garbage collection, each
- * transaction would retain 1 KB.
+ * The heap limit of the cluster's process in MB. Exceeding it crashes the process. Without MVCC garbage collection,
+ * each transaction would retain 1 KB.
  */
 const heapLimitMb = 256;
 /**
