@@ -262,3 +262,12 @@ function rejectUnknown(options: object, names: ReadonlySet<string>, prefix: stri
     if (!names.has(name)) throw ConfigError.unknown(`${prefix}${name}`, names, depNames);
   }
 }
+
+/** The options that every connection to PD or a store shares. */
+export function connectionOptions({
+  channel,
+  tls,
+  addressMap,
+}: TikvClientOptions): Pick<StoreRpcOptions, 'channel' | 'addressMap'> {
+  return { channel: tls === undefined ? { ...channel } : { ...channel, tls }, addressMap };
+}

@@ -1,15 +1,14 @@
-import { defaultKeyspaceName, keyspacePrefixLength } from '@tikv-client/codec';
+import { keyspacePrefixLength } from '@tikv-client/codec';
 import type { KeyMode } from '@tikv-client/codec';
-import { ClosedError, ConfigError, DeadlineExceededError, InvalidArgumentError } from '@tikv-client/errors';
-import { createPdClient } from '@tikv-client/pd-client';
+import { ClosedError, ConfigError, InvalidArgumentError } from '@tikv-client/errors';
 import type { Keyspace, PdClient } from '@tikv-client/pd-client';
 import type { RawClient } from '@tikv-client/rawkv';
 import { observeGauges } from '@tikv-client/region-request';
 import { ResourceControl } from '@tikv-client/resource-control';
-import type { StoreRpc, StoreRpcOptions } from '@tikv-client/rpc';
+import type { StoreRpc } from '@tikv-client/rpc';
 import { createStoreRpc } from '@tikv-client/rpc';
 import type { CallOptions, Clock, Logger, Random } from '@tikv-client/runtime';
-import { jsonReady, resolveCall, silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
+import { jsonReady, resolveCall } from '@tikv-client/runtime';
 import { SafeTimestamps, createTxnClient } from '@tikv-client/txnkv';
 import type {
   BeginOptions,
@@ -22,13 +21,11 @@ import type {
   TxnClient,
 } from '@tikv-client/txnkv';
 import type { MinimalTransport } from '@tikv-client/transport';
-import { createGrpcTransport } from '@tikv-client/transport';
 import { AdminClient } from './admin/admin-client.js';
 import { rejectUnencodedSplitKeys } from './admin/split-keys.js';
 import type { TikvClientSnapshot } from './client-snapshot.js';
 import { toDrainMs } from './close-options.js';
 import type { CloseOptions } from './close-options.js';
-import { checkClientDeps } from './deps.js';
 import type { TikvClientDeps } from './deps.js';
 import { ClientFeeds } from './feed/client-feeds.js';
 import { resolveCollectorOptions } from './gc/collector-options.js';
@@ -39,20 +36,16 @@ import { startCollector } from './gc/running-collector.js';
 import { healthFeedbackQuery } from './health/health-feedback-query.js';
 import type { TikvHealth } from './health/health.js';
 import { checkHealth } from './health/health.js';
-import { useKeyspace } from './keyspace/use-keyspace.js';
 import { groupSource } from './mode/group-source.js';
 import type { ModeParts, ModeRequester } from './mode/mode-requester.js';
 import { createModeRequester } from './mode/mode-requester.js';
-import type { ApiVersion, ResolvedTikvClientOptions, TikvClientOptions } from './options.js';
+import type { ApiVersion, ResolvedTikvClientOptions } from './options.js';
 import { callOptionNames, checkOptionNames } from './option-names.js';
-import { resolveTikvClientOptions } from './options.js';
+import { connectionOptions } from './options.js';
 import { scatterRegions, splitRegionsAt } from './regions/split-regions.js';
 import { safeTsSource } from './safe-ts/safe-ts-source.js';
 import { rowStores } from './stores/row-stores.js';
 import { Telemetry } from './telemetry/telemetry.js';
-import { fetchApiVersion, resolveApiVersion } from './server-config/api-version.js';
-import { apiV1Guard, probeApiVersion } from './server-config/api-version-probe.js';
-import { mappedHttpGet, systemHttpGet } from './server-config/http-get.js';
 import { broadcastStatus } from './txn/broadcast-status.js';
 import { gcSafePoint } from './txn/gc-safe-point.js';
 import { ClusterFeatures } from './versions/cluster-features.js';
@@ -458,92 +451,6 @@ export class TikvClient {
     );
     return { mode, client };
   }
-}
-
-/**
- * Connects to a TiKV cluster, given options or a connection URL such as `tikv://pd1,pd2?keyspace=shop`.
- * `callOptions` apply only to connecting, and its `timeoutMs` overrides that of `options`.
- *
- * @example
- * ```ts
- * await using client = await createTikvClient({ pd: '127.0.0.1:2379' });
- * await client.runTransaction(async (txn) => txn.put('greeting', 'hello'));
- * ```
- *
- * @throws ConfigError for an invalid option, a mismatched API version, or a missing or disabled keyspace
- * @throws ClusterMismatchError if the endpoints belong to different clusters
- * @throws PdError or DeadlineExceededError if no PD member responds in time
- */
-export async function createTikvClient(
-  options: TikvClientOptions | string | URL,
-  deps: TikvClientDeps = {},
-  callOptions?: CallOptions,
-): Promise<TikvClient> {
-  const resolved = resolveTikvClientOptions(options);
-  checkClientDeps(deps);
-  if (callOptions !== undefined) checkOptionNames(callOptions, callOptionNames);
-  const { tls, pdClient, timeoutMs, versionCheckTimeoutMs } = resolved;
-  const { clock = systemClock, random = systemRandom, logger = silentLogger } = deps;
-  const transport = deps.transport ?? createGrpcTransport({ clock, logger });
-  const httpGet = deps.http ?? (deps.transport === undefined ? systemHttpGet(tls) : undefined);
-  const http = mappedHttpGet(httpGet, resolved.addressMap);
-  const defaultTimeoutMs = Math.max(timeoutMs, resolved.startTimeoutMs);
-  const { deadline, signal } = resolveCall(clock, callOptions, defaultTimeoutMs, InvalidArgumentError.of);
-  const startTimeoutMs = callOptions?.timeoutMs ?? resolved.startTimeoutMs;
-  const pd = await createPdClient(
-    { ...pdClient, startTimeoutMs, endpoints: resolved.pd, ...connectionOptions(resolved) },
-    { transport, clock, random, logger },
-    { deadline, signal },
-  );
-  try {
-    let running: ApiVersion | undefined;
-    let { interceptors } = deps;
-    if (versionCheckTimeoutMs > 0 && (http !== undefined || resolved.apiVersion === undefined)) {
-      const checkLimits = (): { deadline: number; signal: typeof signal } => ({
-        deadline: Math.min(deadline, clock.monotonic() + versionCheckTimeoutMs),
-        signal,
-      });
-      // With a custom transport, a client connects even if PD's leader is unreachable. `apiV1Guard` then checks the
-      // version later.
-      const stores = await (http === undefined
-        ? pd.getAllStores(checkLimits()).catch(noStoresIfLate)
-        : pd.getAllStores({ deadline, signal }));
-      const limits = checkLimits();
-      // Half of the time is kept for the gRPC ports, in case a firewall drops the packets to the status ports.
-      const httpMs = Math.max(0, limits.deadline - clock.monotonic()) / 2;
-      if (http !== undefined) {
-        running = await fetchApiVersion(stores, http, httpMs, { clock, logger, tls: tls !== undefined, signal });
-      }
-      if (running === undefined) {
-        const rpc = createStoreRpc(connectionOptions(resolved), { transport, clock, logger: silentLogger });
-        running = await probeApiVersion(stores, rpc, limits, logger).finally(() => rpc.close());
-      }
-      if ((running ?? resolved.apiVersion) === undefined) interceptors = [...(interceptors ?? []), apiV1Guard()];
-    }
-    const apiVersion = resolveApiVersion(resolved, running);
-    const keyspace =
-      apiVersion === 'v2'
-        ? await useKeyspace(pd, resolved.keyspace ?? defaultKeyspaceName, { deadline, signal })
-        : undefined;
-    const allDeps = { ...deps, interceptors, http, clock, random, logger, transport };
-    return new TikvClient(pd, apiVersion, keyspace, resolved, allDeps);
-  } catch (error) {
-    pd.close();
-    throw error;
-  }
-}
-
-function noStoresIfLate(error: unknown): [] {
-  if (error instanceof DeadlineExceededError) return [];
-  throw error;
-}
-
-function connectionOptions({
-  channel,
-  tls,
-  addressMap,
-}: TikvClientOptions): Pick<StoreRpcOptions, 'channel' | 'addressMap'> {
-  return { channel: tls === undefined ? { ...channel } : { ...channel, tls }, addressMap };
 }
 
 function count(counts: Record<string, number>, name: string): void {
