@@ -13,7 +13,7 @@ export interface Release {
   /** The version that stores and PD report. */
   readonly version: string;
 
-  /** `PessimisticRollback` without keys removes the transaction's locks in the whole region. Otherwise it does nothing. */
+  /** `PessimisticRollback` without keys removes the transaction's locks in the whole region. Otherwise it panics. */
   readonly rollsBackWithoutKeys: boolean;
   /** `ScanLock` returns in-memory pessimistic locks too. */
   readonly scansMemoryLocks: boolean;

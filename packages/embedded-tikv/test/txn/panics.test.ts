@@ -25,7 +25,34 @@ const rawPut = (cf: string, at: Uint8Array, value: Uint8Array): Promise<kvrpcpb.
 
 type Row = [title: string, command: string, cause: string, send: () => Promise<unknown>, EmbeddedClusterOptions?];
 
+const noKeys = 'write lock is expected';
+
 const rows: Row[] = [
+  ...(['6.5', '7.1', '7.5'] as const).map((version): Row => [
+    `a pessimistic rollback without keys on ${version}`,
+    'KVPessimisticRollback',
+    noKeys,
+    () => txn.call(commands.KVPessimisticRollback, 'a', { startVersion: 10n, forUpdateTs: 10n }),
+    { version },
+  ]),
+  ['an empty prewrite', 'KvPrewrite', noKeys, () => txn.call(commands.KvPrewrite, 'a', { startVersion: 10n })],
+  ['an empty flush', 'KvFlush', noKeys, () => txn.call(commands.KvFlush, 'a', { startTs: 10n, generation: 1n })],
+  ['an empty lock request', 'KvPessimisticLock', noKeys, () => txn.call(commands.KvPessimisticLock, 'a', {})],
+  ['an empty commit', 'KvCommit', noKeys, () => txn.call(commands.KvCommit, 'a', { commitVersion: 20n })],
+  ['an empty rollback', 'KvBatchRollback', noKeys, () => txn.call(commands.KvBatchRollback, 'a', {})],
+  [
+    'an empty secondary check',
+    'KvCheckSecondaryLocks',
+    noKeys,
+    () => txn.call(commands.KvCheckSecondaryLocks, 'a', {}),
+  ],
+  ['an empty atomic batch put', 'RawBatchPut', noKeys, () => txn.call(commands.RawBatchPut, 'a', { forCas: true })],
+  [
+    'an empty atomic batch delete',
+    'RawBatchDelete',
+    noKeys,
+    () => txn.call(commands.RawBatchDelete, 'a', { forCas: true }),
+  ],
   ['a delete in lock', 'RawDelete', 'memcomparable', () => txn.call(commands.RawDelete, 'a', { key, cf: 'lock' })],
   [
     'an atomic batch delete in lock',

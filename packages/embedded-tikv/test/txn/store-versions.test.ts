@@ -88,13 +88,14 @@ const rows: [behaviour: string, since: TikvVersion, has: (txn: TxnClient) => Pro
         ?.mismatchPeerId !== undefined,
   ],
   [
-    'PessimisticRollback without keys releases locks',
+    'PessimisticRollback without keys releases locks instead of panicking',
     '8.1',
     async (txn) => {
       await txn.lock(['a'], 10n);
-      const response = await txn.call(commands.KVPessimisticRollback, 'a', { startVersion: 10n, forUpdateTs: 10n });
-      expect(response).toMatchObject({ regionError: undefined, errors: [] });
-      return txn.sim.cluster.locks().length === 0;
+      await txn.call(commands.KVPessimisticRollback, 'a', { startVersion: 10n, forUpdateTs: 10n });
+      const released = txn.sim.cluster.locks().length === 0;
+      expect(txn.sim.cluster.violations().map(({ kind }) => kind)).toEqual(released ? [] : ['panic']);
+      return released;
     },
   ],
   [

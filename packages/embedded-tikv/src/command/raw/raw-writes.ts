@@ -21,6 +21,7 @@ import type { Rejection, Reject } from '../rejection.js';
 import { rawEngineBound, rawEngineKey } from './raw-key.js';
 import { pointGet } from './raw-reads.js';
 import { encodeRawValue } from '../../store/raw-value.js';
+import { noKeysPanic } from '../txn/request-panics.js';
 import { rawWritePanic } from './raw-write-panic.js';
 import { writeRaw } from './write-raw.js';
 
@@ -197,7 +198,7 @@ function write(
   { done, reject }: Callbacks,
   stamp: Stamp = 'timestamp',
 ): void {
-  const rejection = checkBusy(store, context) ?? byPanic(rawWritePanic(batch));
+  const rejection = checkBusy(store, context) ?? byPanic((latched && noKeysPanic(latched)) ?? rawWritePanic(batch));
   if (rejection !== undefined) return reject(rejection);
   const written: CommandDone = (regionError) => {
     if (regionError === undefined) done({ regionError: undefined, error: '' });

@@ -12,7 +12,7 @@ import type { Store } from '../../store/store.js';
 import { keyText } from '../../store/txn/key-text.js';
 import type { WaitOutcome } from '../../store/txn/wait/lock-waits.js';
 import { applyAction, wakeWaiters } from './apply-action.js';
-import { lockOpPanic } from './request-panics.js';
+import { lockOpPanic, noKeysPanic } from './request-panics.js';
 import { onlyAlmostFull } from './writes.js';
 import { raiseMaxTs } from './raise-max-ts.js';
 import { keysOutside, checkMode, checkSize, tryRead, viewOf } from './txn-request.js';
@@ -30,6 +30,7 @@ export const kvPessimisticLock: CommandHandler<Request, Response> = (store, requ
     checkMode(store, context, { keys }, 'acquire_pessimistic_lock') ??
     checkSize(keys) ??
     checkBusy(store, context) ??
+    byPanic(noKeysPanic(keys)) ??
     (reads(request) ? raiseMaxTs(store, 'KvPessimisticLock', request.forUpdateTs, context) : undefined);
   if (rejection === undefined) new LockAttempt(store, request, keys, done, reject).start();
   else reject(rejection);

@@ -73,8 +73,8 @@ const rollBackKeys = txnWrite<PessimisticRollback, kvrpcpb.PessimisticRollbackRe
 });
 
 /**
- * Rolls back the given keys. Without keys, newer TiKV versions release all of the transaction's pessimistic locks in
- * the region.
+ * Rolls back the given keys. Without keys, TiKV 7.6 and later release all of the transaction's pessimistic locks in
+ * the region, and earlier versions panic.
  */
 export const kvPessimisticRollback: CommandHandler<PessimisticRollback, kvrpcpb.PessimisticRollbackResponse> = (
   store,

@@ -9,6 +9,11 @@ interface WithMutations {
   readonly mutations: readonly kvrpcpb.Mutation[];
 }
 
+/** A real store's scheduler panics on a write command that has no key to latch, before it looks at the region. */
+export function noKeysPanic(keys: readonly unknown[]): string | undefined {
+  return keys.length > 0 ? undefined : 'write lock is expected for a command without keys';
+}
+
 /**
  * Why a real store panics on the operations of a pessimistic lock request, if it does. An older TiKV version decodes an
  * unknown operation as `Put`, which is invalid in this request.

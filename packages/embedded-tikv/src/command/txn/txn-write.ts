@@ -13,6 +13,7 @@ import type { Release } from '../../version/release.js';
 import { applyAction, wakeWaiters } from './apply-action.js';
 import { raiseMaxTs } from './raise-max-ts.js';
 import type { MaxTsCommand } from './raise-max-ts.js';
+import { noKeysPanic } from './request-panics.js';
 import { keysOutside, checkMode, checkSize, tryRead } from './txn-request.js';
 
 interface TxnRequest {
@@ -48,6 +49,7 @@ export function txnWrite<Req extends TxnRequest, Res>(command: TxnWrite<Req, Res
         ? undefined
         : (checkMode(store, context, { keys }, command.checkedAs) ?? checkSize(keys))) ??
       checkBusy(store, context) ??
+      byPanic(noKeysPanic(keys)) ??
       (reads === undefined ? undefined : raiseMaxTs(store, reads.as, reads.at(request), context));
     if (rejection === undefined) runLatched(store, request, keys, command, done, reject);
     else reject(rejection);
