@@ -77,6 +77,8 @@ class Front implements Http2Front {
   }
 
   close(): void {
+    // A destroyed socket emits 'close' later. Until then its connection would process input that was already read.
+    for (const served of this.#served) served.close('the server is closed');
     this.#deadlines.close();
     this.#owingTimer?.cancel();
   }
@@ -148,12 +150,15 @@ class ServedSocket {
     this.#link.start(
       connection,
       () => this.#session.onProgress(),
-      () => {
-        this.#handshake.cancel();
-        this.#silence.close();
-        connection.abandon('the client disconnected');
-      },
+      () => this.close('the client disconnected'),
     );
+  }
+
+  /** Stops the timers, cancels the calls, and ignores further input. Idempotent. */
+  close(reason: string): void {
+    this.#handshake.cancel();
+    this.#silence.close();
+    this.#session.connection.abandon(reason);
   }
 
   answerOwedPing(): void {

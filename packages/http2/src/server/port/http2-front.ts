@@ -10,7 +10,7 @@ export interface Http2Front {
   inject(socket: Socket): void;
   /** Sends GOAWAY on every connection. Each one closes after its last call. */
   drain(): void;
-  /** Releases resources after all sockets have been closed. */
+  /** Releases resources. All sockets have been destroyed, but they may not have emitted 'close' yet. */
   close(): void;
 }
 
