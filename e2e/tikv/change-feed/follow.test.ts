@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { Simulated } from '../hostile/simulated.js';
 import { ForeignTxn } from '../txn/foreign-txn.js';
 import { failure, put, withTxn } from '../txn/txn-setup.js';
+import { describeChange } from './follower.js';
 import { Mirror } from './mirror.js';
 
 const range = { start: 'a', end: 'd' };
@@ -36,6 +37,33 @@ describe('follow', () => {
       },
       { txn: { allowEmptyValues: true } },
     ));
+
+  test.each(['deleteRange', 'unsafeDestroyRange'] as const)(
+    'keeps the keys that %s removed until it copies again',
+    (call) =>
+      withTxn(async ({ client, other, setup }) => {
+        const mirror = new Mirror(range);
+        await put(other, { a: '1', b: '1' });
+        await mirror.sync(client);
+        await (call === 'deleteRange' ? other.txn.deleteRange(range) : other.admin.unsafeDestroyRange(range));
+        await put(other, { c: '1' });
+        // `mirror.sync` would fail here, because it compares the copy with a snapshot.
+        const [deletedAt, stop, keys] = [await other.pd.getTimestamp(), new AbortController(), [...mirror.copy.keys()]];
+        await failure(
+          client.txn.follow(range, {
+            after: mirror.position,
+            clear: () => keys.splice(0),
+            apply: ({ changes }) => keys.push(...changes.map(describeChange)),
+            save: () => undefined,
+            onSynced: (timestamp) => timestamp > deletedAt && stop.abort(),
+            signal: stop.signal,
+          }),
+        );
+        expect([stop.signal.aborted, keys, setup.warnings]).toEqual([true, ['a', 'b', 'c=1'], []]);
+        await mirror.sync(client, { after: undefined });
+        expect([...mirror.copy.keys()]).toEqual(['c']);
+      }),
+  );
 
   test('starts after a bare timestamp without a copy', () =>
     withTxn(async ({ client, other }) => {

@@ -209,7 +209,10 @@ export class RawClient {
     await this.#batches.delete(doomed, this.#family(options, 'delete'), this.#limits(options, callOptionNames));
   }
 
-  /** Deletes all keys of the range, region by region in ascending order; stops at the first failure. */
+  /**
+   * Deletes all keys of the range, region by region in ascending order, and stops at the first failure. Change feeds do
+   * not report the deletion. If the range is watched, scan it and use `batchDelete`.
+   */
   async deleteRange(range: RawRange, options?: RawCallOptions): Promise<void> {
     const cf = this.#family(options);
     const bounds = toRange(range);

@@ -81,7 +81,7 @@ export class RawPrefix<V, K extends string | TupleKey = string> extends PrefixVi
     await this.#raw.delete(this.keyOf(key), options);
   }
 
-  /** Deletes every key under the prefix, region by region. */
+  /** Deletes every key under the prefix with `deleteRange`, region by region. Change feeds do not report the deletion. */
   async deleteAll(options?: RawCallOptions): Promise<void> {
     await this.#raw.deleteRange(this.range, options);
   }

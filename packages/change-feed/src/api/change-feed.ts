@@ -77,6 +77,8 @@ export interface ChangeFeedSnapshot {
 /**
  * The changes to a range of keys, in commit order, for one `for await` loop. Leaving the loop closes the feed.
  *
+ * TiKV does not report range deletions, so a feed misses `deleteRange` and `unsafeDestroyRange` without an error.
+ *
  * The feed retries splits, merges, leader changes and outages without a limit. The loop throws:
  *
  * - `TxnAbortedByGcError` if garbage collection may have removed changes that the feed still had to read

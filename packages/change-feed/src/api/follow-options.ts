@@ -38,7 +38,10 @@ export interface FollowOptions<C = Change> extends Pick<WatchOptions, 'previous'
   readonly save?: ((position: string) => unknown) | undefined;
   /** The last saved position. A bare timestamp asserts that the copy equals a snapshot at it. @default copy first */
   readonly after?: string | bigint | undefined;
-  /** Called whenever the copy equals a snapshot of the range at `timestamp`: after a copy, and about once a second. */
+  /**
+   * Called whenever the copy equals a snapshot of the range at `timestamp`: after a copy, and about once a second. The
+   * exception is a range deletion: TiKV does not report `deleteRange` or `unsafeDestroyRange`, so the copy keeps those keys.
+   */
   readonly onSynced?: ((timestamp: bigint) => unknown) | undefined;
   /**
    * Keeps garbage collection from passing the saved position, even after `follow` has ended. @default a temporary hold
