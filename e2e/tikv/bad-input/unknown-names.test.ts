@@ -58,6 +58,7 @@ describe('a misspelt name is rejected, not ignored', () => {
       health: (options) => client.health(options),
       minSafeTs: (options) => client.minSafeTs(options),
       startGarbageCollector: (options) => client.startGarbageCollector(options),
+      'admin.detectApiVersion': (options) => client.admin.detectApiVersion(options),
       'admin.findTidb': (options) => client.admin.findTidb(options),
       'admin.unprotectHistory': (options) => client.admin.unprotectHistory('a', options),
       'view.scan': (options) => client.raw.prefix('p', { key: tuple('string') }).scan(options),

@@ -1,4 +1,4 @@
-import type { EmbeddedClusterOptions } from '@tikv-client/embedded-tikv';
+import type { EmbeddedCluster, EmbeddedClusterOptions } from '@tikv-client/embedded-tikv';
 import type { ApiVersion, Clock, TikvClient } from 'tikv-client';
 import { Simulated } from '../hostile/simulated.js';
 import { commandFor } from './run-command.js';
@@ -6,6 +6,7 @@ import type { Tikv } from './run-command.js';
 
 /** A client and the command, connected to one cluster on simulated time. */
 export interface SimulatedSetup {
+  readonly cluster: EmbeddedCluster;
   readonly client: TikvClient;
   readonly clock: Clock;
   readonly tikv: Tikv;
@@ -22,5 +23,5 @@ export async function onSimulatedTime(
   const run = commandFor(`tikv://${cluster.pdEndpoints.join(',')}?apiVersion=${apiVersion}`);
   const deps = { clock, transport: network.from('command'), random: sim.random.fork('command') };
   const tikv: Tikv = async (args, more) => run(args, { ...more, deps: { ...deps, ...more?.deps } });
-  await sim.run(body({ client: await sim.client({ apiVersion }), clock, tikv }));
+  await sim.run(body({ cluster, client: await sim.client({ apiVersion }), clock, tikv }));
 }

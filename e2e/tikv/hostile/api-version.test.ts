@@ -32,6 +32,30 @@ test('a client that connected before its stores works on an API v1 cluster, afte
   expect([simulated.tap.count('RawChecksum'), simulated.tap.count('KvPrewrite') >= 2]).toEqual([checks, true]);
 });
 
+test("a wrong apiVersion 'v1' that no store could check at first writes nothing", async () => {
+  const simulated = await Simulated.start({ stores: 1, apiVersion: 'v2' });
+  const { cluster, clock, network } = simulated;
+  await simulated.run(cluster.stopStore(1n));
+  const deps = { clock, transport: network.from('client'), http: () => Promise.reject(new Error('refused')) };
+  const client = await simulated.run(createTikvClient({ pd: cluster.pdEndpoints, apiVersion: 'v1' }, deps));
+  onTestFinished(() => simulated.run(client.close()));
+  await simulated.run(cluster.startStore(1n));
+  const write = simulated.run(client.runTransaction(async (txn) => txn.put('tenant/1', 'x')));
+  await expect(write).rejects.toThrow("the cluster runs 'v2'");
+});
+
+test.each(['v1ttl', 'v2'] as const)(
+  'a client that assumes API v1 destroys no range under API %s',
+  async (apiVersion) => {
+    const simulated = await Simulated.start({ stores: 1, apiVersion });
+    const client = await simulated.client();
+    const destroyed = simulated.run(client.admin.unsafeDestroyRange({ start: 'a', end: 'z' }));
+    await expect(destroyed).rejects.toMatchObject({ code: 'CONFIG', field: 'apiVersion' });
+    expect(simulated.tap.count('UnsafeDestroyRange')).toBe(0);
+    expect([client.apiVersion, await simulated.run(client.admin.detectApiVersion())]).toEqual(['v1', apiVersion]);
+  },
+);
+
 test('a client that connected before its stores writes nothing to an API v2 cluster', async () => {
   const { simulated, write } = await connectEarly('v2');
   await expect(write()).rejects.toThrow(ConfigError);

@@ -74,7 +74,10 @@ export async function createTikvClient(
         const rpc = createStoreRpc(connectionOptions(resolved), { transport, clock, logger: silentLogger });
         running = await probeApiVersion(stores, rpc, limits, logger).finally(() => rpc.close());
       }
-      if ((running ?? resolved.apiVersion) === undefined) interceptors = [...(interceptors ?? []), apiV1Guard()];
+      // Only a wrong 'v1' needs a guard. The stores reject the requests that another wrong version would change.
+      if (running === undefined && (resolved.apiVersion ?? 'v1') === 'v1') {
+        interceptors = [...(interceptors ?? []), apiV1Guard()];
+      }
     }
     const apiVersion = resolveApiVersion(resolved, running);
     const keyspace =

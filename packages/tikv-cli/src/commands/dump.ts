@@ -114,6 +114,9 @@ function checkSameDump(
   };
   if (header.clusterId !== client.clusterId) reject(`of cluster ${header.clusterId}, not ${client.clusterId}`);
   if (header.keyspace !== placeOf(client).keyspace) reject(`of another keyspace (${header.keyspace ?? 'none'})`);
+  if (header.apiVersion !== client.apiVersion) {
+    reject(`made for API ${header.apiVersion}, but the cluster runs ${client.apiVersion}. Start a new dump`);
+  }
   if ((header.data === 'raw') !== raw) reject(`of ${kindNames[header.data]} keys. ${raw ? 'Remove' : 'Add'} --raw`);
   if (at !== undefined && at !== header.timestamp) reject(`at timestamp ${header.timestamp}, not ${at}`);
   if (range !== undefined && !(equalBytes(range.start, header.start) && equalBytes(range.end, header.end))) {

@@ -13,7 +13,7 @@ export interface HoldsFlags {
 /** Lists the holds on garbage collection in the whole cluster, or removes the holds with one id. */
 export async function holds(context: Context, { remove }: HoldsFlags): Promise<void> {
   const { call, print } = context;
-  const { admin } = await context.connect();
+  const { admin } = await context.connectToPd();
   const listed = remove === undefined ? await admin.holds(call) : await admin.removeHold(remove, call);
   if (listed.length === 0) {
     if (remove === undefined) return print.note('No holds');

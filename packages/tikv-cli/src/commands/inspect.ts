@@ -49,7 +49,7 @@ export async function locks(context: Context, flags: LocksFlags): Promise<void> 
 
 /** Checks PD and every store. It fails unless all of them respond. */
 export async function health(context: Context): Promise<void> {
-  const client = await context.connect();
+  const client = await context.connectToPd();
   const { clusterId, apiVersion } = client;
   const report = await client.health(context.call);
   const rows = [

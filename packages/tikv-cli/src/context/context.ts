@@ -1,5 +1,5 @@
 import { systemClock, systemRandom } from '@tikv-client/runtime';
-import { createTikvClient } from 'tikv-client';
+import { ConfigError, createTikvClient } from 'tikv-client';
 import type { Clock, TikvClient, TikvClientDeps } from 'tikv-client';
 import { Formats } from '../format/formats.js';
 import type { FormatFlags } from '../format/formats.js';
@@ -40,8 +40,27 @@ export class Context {
     this.#flags = flags;
   }
 
-  /** Connects on first use. Commands validate their arguments before they call it. `io.deps` overrides `defaults`. */
+  /**
+   * Connects on first use, and waits until a store has reported the API version. That version decides what a dump saves
+   * and which safety checks apply, so neither the client's fallback nor the URL is trusted. Commands validate their
+   * arguments before they call it. `io.deps` overrides `defaults`.
+   */
   async connect(defaults?: TikvClientDeps): Promise<TikvClient> {
+    if (this.#client !== undefined) return this.#client;
+    const client = await this.connectToPd(defaults);
+    const options = clientOptions(this.#flags, this.io.env ?? {});
+    const apiVersion = await client.admin.detectApiVersion({ ...this.call, timeoutMs: options.timeoutMs });
+    if (apiVersion === client.apiVersion) return client;
+    if (options.apiVersion !== undefined) {
+      throw new ConfigError('apiVersion', `is '${options.apiVersion}', but the cluster runs '${apiVersion}'`);
+    }
+    await client.close();
+    this.#client = await createTikvClient({ ...options, apiVersion }, { ...defaults, ...this.io.deps }, this.call);
+    return this.#client;
+  }
+
+  /** Connects even if no store responds. The client's API version may be wrong, so do not read or write keys with it. */
+  async connectToPd(defaults?: TikvClientDeps): Promise<TikvClient> {
     const deps = { ...defaults, ...this.io.deps };
     this.#client ??= await createTikvClient(clientOptions(this.#flags, this.io.env ?? {}), deps, this.call);
     return this.#client;

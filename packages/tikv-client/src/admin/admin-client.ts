@@ -18,6 +18,8 @@ import type { Bytes, TxnClient, TxnRange } from '@tikv-client/txnkv';
 import type { ModeParts, ModeRequester } from '../mode/mode-requester.js';
 import { callOptionNames, checkOptionNames } from '../option-names.js';
 import type { ApiVersion } from '../options.js';
+import { resolveApiVersion } from '../server-config/api-version.js';
+import { probeStore, waitForApiVersion } from '../server-config/api-version-probe.js';
 import { listRegions } from '../regions/list-regions.js';
 import type { RegionPlace } from '../regions/list-regions.js';
 import { scatterRegions, splitRegionsAt, waitUntilReported } from '../regions/split-regions.js';
@@ -121,17 +123,30 @@ export class AdminClient {
   }
 
   /**
+   * Requests the API version from the stores, and waits until one reports it. `client.apiVersion` can differ, because it
+   * is the option or the fallback `'v1'` if no store responded when the client connected.
+   * @default timeoutMs 30000
+   */
+  async detectApiVersion(options: CallOptions = {}): Promise<ApiVersion> {
+    checkOptionNames(options, callOptionNames);
+    return this.#counted(async () => waitForApiVersion(this.#parts, this.#limits(options, queryTimeoutMs)));
+  }
+
+  /**
    * Immediately frees a range's disk space on every store by deleting its files and remaining keys. It bypasses Raft,
    * transactions and snapshots. **Never use the range again**, because its replicas may differ afterwards. Use
    * `deleteRange` for a range that stays in use. Both `start` and `end` are required. It works on transactional data,
    * and on raw data under API v2 (`{ data: 'raw' }`).
+   *
+   * Change feeds do not report the deletion, so a copy that `follow` maintains keeps the keys.
    *
    * A write that a replica applies after the call survives there. Followers apply an acknowledged write up to 2 s after
    * their leader, and much later if they lag, so wait minutes after the last write or repeat the call then. This
    * client's background commits are finished first. Those of other clients are not.
    *
    * Rejects with a `ServerError` that names the stores that failed, after the others have succeeded. Call it again
-   * until it resolves.
+   * until it resolves. Rejects with `ConfigError`, and destroys nothing, if the stores run another API version than the
+   * client.
    * @default timeoutMs 300000
    */
   async unsafeDestroyRange(range: TxnRange, options: AdminRangeOptions = {}): Promise<void> {
@@ -143,8 +158,7 @@ export class AdminClient {
       throw new InvalidArgumentError('range.end', 'set: a range to destroy needs both start and end');
     const codec = this.#codec(options);
     if (codec.mode === 'raw' && codec.apiVersion !== 'v2') {
-      const limit =
-        'transactional, or raw under API v2, because API v1 stores raw keys in another form. Use raw.deleteRange';
+      const limit = "'txn', or 'raw' under API v2, because API v1 stores raw keys in another form. Use raw.deleteRange";
       throw new InvalidArgumentError('options.data', limit, 'raw');
     }
     const command = commands.UnsafeDestroyRange;
@@ -152,11 +166,17 @@ export class AdminClient {
     const limits = this.#limits(options, destroyTimeoutMs);
     await this.#counted(async () => {
       if (codec.mode === 'txn') await this.#finishOwnCommits({ start: startKey, end: endKey }, limits);
-      await callEveryStore(this.#parts, command.name, limits, async (store) => {
+      const { apiVersion, rpc } = this.#parts;
+      const versions = await callEveryStore(this.#parts, command.name, limits, async (store) => {
+        // Stores do not check this request's API version, and an API v1 range can span all keyspaces of API v2.
+        const running = await probeStore(rpc, store, limits);
+        if (running !== apiVersion) return running;
         const request = { context: undefined, startKey: encoded.startKey, endKey: encoded.endKey };
         const { error } = await callStore(this.#parts, store, command, request, limits);
         if (error !== '') throw new ServerError({ command: command.name, message: error, address: store.address });
+        return running;
       });
+      for (const running of versions) resolveApiVersion({ apiVersion }, running);
     });
   }
 

@@ -1,4 +1,4 @@
-import { ConfigError } from '@tikv-client/errors';
+import { ClosedError, ConfigError, DeadlineExceededError, ServerError } from '@tikv-client/errors';
 import { commands, kvrpcpb } from '@tikv-client/kvproto';
 import type { metapb } from '@tikv-client/kvproto';
 import { storeEngine } from '@tikv-client/region-cache';
@@ -7,8 +7,13 @@ import type { StoreRpc } from '@tikv-client/rpc';
 import type { CallLimits, Logger } from '@tikv-client/runtime';
 import type { ApiVersion } from '../options.js';
 import { callStore } from '../stores/call-stores.js';
+import type { StoreAccess } from '../stores/call-stores.js';
+import { rowStores } from '../stores/row-stores.js';
 
 const command = commands.RawChecksum;
+/** The timeout of the first round of probes. It doubles with each round, so that a slow store can respond. */
+const firstRoundMs = 1000;
+const pauseMs = 200;
 
 /**
  * Builds a request with the API version `V1TTL`, which no store accepts in a request. A store rejects it before it
@@ -24,6 +29,40 @@ function versionIn({ error, regionError }: kvrpcpb.RawChecksumResponse): ApiVers
   return /\bstorage: (v1|v1ttl|v2),/.exec(error.toLowerCase())?.[1] as ApiVersion | undefined;
 }
 
+/** Requests the API version from one store, without retries. */
+export async function probeStore(
+  rpc: Pick<StoreRpc, 'send'>,
+  store: metapb.Store,
+  limits: CallLimits,
+): Promise<ApiVersion> {
+  const version = versionIn(await callStore({ rpc }, store, command, probeRequest(), limits));
+  if (version !== undefined) return version;
+  const message = 'the store did not report its API version';
+  throw new ServerError({ command: command.name, message, address: store.address });
+}
+
+/** Probes all stores until one reports the API version. Rejects with `DeadlineExceededError` if none does. */
+export async function waitForApiVersion({ pd, rpc, clock }: StoreAccess, limits: CallLimits): Promise<ApiVersion> {
+  const { deadline, signal } = limits;
+  for (let roundMs = firstRoundMs; ; roundMs *= 2) {
+    const stores = await rowStores(pd, limits);
+    const round = { deadline: Math.min(deadline, clock.monotonic() + roundMs), signal };
+    try {
+      return await Promise.any(stores.map(async (store) => probeStore(rpc, store, round)));
+    } catch (error) {
+      signal?.throwIfAborted();
+      const reasons = (error as AggregateError).errors as Error[];
+      const closed = reasons.find((reason) => reason instanceof ClosedError);
+      if (closed !== undefined) throw closed;
+      if (clock.monotonic() + 2 * pauseMs >= deadline) {
+        const attempts = reasons.map((reason) => ({ kind: undefined, reason, time: clock.now() }));
+        throw new DeadlineExceededError({ what: 'the detection of the API version', attempts });
+      }
+    }
+    await clock.sleep(pauseMs, signal);
+  }
+}
+
 /** Detects the API version through the stores' gRPC ports. Resolves to `undefined` if no store reports it before the deadline. */
 export async function probeApiVersion(
   stores: readonly metapb.Store[],
@@ -31,11 +70,7 @@ export async function probeApiVersion(
   limits: CallLimits,
   logger: Logger,
 ): Promise<ApiVersion | undefined> {
-  const probe = async (store: metapb.Store): Promise<ApiVersion> => {
-    const version = versionIn(await callStore({ rpc }, store, command, probeRequest(), limits));
-    if (version === undefined) throw new Error(`store ${store.id} did not report its API version`);
-    return version;
-  };
+  const probe = async (store: metapb.Store): Promise<ApiVersion> => probeStore(rpc, store, limits);
   try {
     return await Promise.any(stores.filter((store) => storeEngine(store) === 'tikv').map(probe));
   } catch (error) {
@@ -46,7 +81,7 @@ export async function probeApiVersion(
 }
 
 /**
- * Holds back the requests of a client that assumes API v1 because it could not detect the version when it connected,
+ * Holds back the requests of an API v1 client that could not detect the version when it connected,
  * until a store has confirmed that version. This is needed because an API v2 store accepts v1 transactions on keys that
  * begin with `m` or `t`, and stores them outside every keyspace.
  */
@@ -67,7 +102,7 @@ export function apiV1Guard(): RpcInterceptor {
       const found = running === undefined ? 'the stores do not report theirs' : "the cluster runs 'v2'";
       throw new ConfigError(
         'apiVersion',
-        `is 'v1' because it could not be detected, but ${found}; set it, and connect again`,
+        `is 'v1', which no store confirmed when the client connected, and ${found}; set the right version, and connect again`,
       );
     },
   };
