@@ -90,6 +90,7 @@ export class CommitLog {
     const known = this.#undecided.get(startVersion) ?? { primary: Uint8Array.from(primaryLock), writes: new Map() };
     this.#undecided.set(startVersion, known);
     for (const { op, key, value } of mutations) {
+      if (op === kvrpcpb.Op.Lock) continue;
       known.writes.set(textOf(key.subarray(this.#keyspaceBytes)), op === kvrpcpb.Op.Del ? undefined : textOf(value));
     }
   }

@@ -22,11 +22,14 @@ export async function restoreToSource(run: Run, host: Host, backup: Backup): Pro
 
 /** Restores into an emptied range, or over the existing keys. After a failure it does what the command advises. */
 export async function restore(run: Run, host: Host, target: Site, backup: Backup): Promise<void> {
-  const overwrites = host.random.below(3) === 0;
+  const variant = host.random.below(3);
+  const overwrites = variant === 0;
+  // Without its read-back, only this scenario's check finds a block that the restore has lost.
+  const unchecked = variant === 1 ? ['--allow-changes'] : [];
   if (!overwrites) await untilDone(run, host, target, () => ['delete', '--prefix', dataPrefix, '--yes']);
   const before = await timestampOf(run, target);
   const flags = (attempt: number): string[] => (overwrites ? ['--overwrite'] : attempt > 1 ? ['--resume'] : []);
-  const args = (attempt: number): string[] => ['restore', backup.file, ...flags(attempt)];
+  const args = (attempt: number): string[] => ['restore', backup.file, ...flags(attempt), ...unchecked];
   const { attempts } = await untilDone(run, host, target, args, { stdin: backup.stdin });
   const after = await timestampOf(run, target);
   const expected = (): Pairs =>

@@ -18,7 +18,7 @@ export interface Result {
 }
 
 export interface RunOptions extends Pick<CommandIo, 'signal' | 'deps'> {
-  readonly stdin?: string | Uint8Array;
+  readonly stdin?: string | Uint8Array | AsyncGenerator<Uint8Array>;
   readonly isTerminal?: boolean;
   /** Called before a chunk is recorded. It may wait or throw. */
   readonly onStdout?: (chunk: string) => Promise<void> | void;
@@ -36,7 +36,7 @@ export function commandFor(url: string): Tikv {
     const code = await runTikvCommand(typeof args === 'string' ? args.split(' ') : args, {
       ...rest,
       env: { TIKV_URL: url },
-      stdin: Readable.from([Buffer.from(stdin)]),
+      stdin: typeof stdin === 'object' && 'next' in stdin ? stdin : Readable.from([Buffer.from(stdin)]),
       stdout: {
         isTerminal,
         async write(chunk) {

@@ -302,12 +302,18 @@ function dumpCommands(): Definition[] {
       group,
       summary: 'Write the keys of a dump to a cluster',
       details:
-        "A file is verified completely before the first write. By default, the dump's range must be empty in the cluster.",
+        "A file is verified completely before the first write. By default, the dump's range must be empty in the cluster. The restore succeeds only if it can read the keys back afterwards.",
       args: { '<file>': 'The dump, or - for standard input' },
       flags: [
-        flag('--check', 'Only verify the dump. No cluster is needed').conflicts(['resume', 'overwrite', 'force']),
+        flag('--check', 'Only verify the dump. No cluster is needed').conflicts([
+          'resume',
+          'overwrite',
+          'allowChanges',
+          'force',
+        ]),
         flag('--resume', 'Continue an interrupted restore, after checking that the range holds only its keys'),
         flag('--overwrite', 'Replace existing values. Keys that the dump lacks are kept').conflicts('resume'),
+        flag('--allow-changes', 'Let other clients change or delete restored keys meanwhile. Nothing is read back'),
         flag('--raw', 'Fail unless the dump holds raw keys (default: restore the kind that it holds)'),
         forceFlag(),
         keyFormatFlag(),

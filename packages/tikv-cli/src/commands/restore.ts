@@ -6,6 +6,7 @@ import type { DumpPosition } from '../dump/dump-format.js';
 import { openSource } from '../dump/named-pipe.js';
 import { readDump } from '../dump/read-dump.js';
 import type { DumpEntry } from '../dump/read-dump.js';
+import { RestoreUndoneError } from '../dump/restore-check.js';
 import { RestoreTarget } from '../dump/restore-target.js';
 import type { TargetFlags } from '../dump/restore-target.js';
 import { describeContents, describeSource, summaryOf } from '../dump/summary.js';
@@ -18,7 +19,7 @@ export interface RestoreFlags extends TargetFlags {
   readonly raw?: boolean;
 }
 
-/** Verifies a dump and writes its pairs, one block after another. */
+/** Verifies a dump, writes its pairs one block after another, and reads them back. */
 export async function restore(context: Context, name: string, flags: RestoreFlags): Promise<void> {
   const { formats, print } = context;
   const path = name === '/dev/stdin' ? '-' : name;
@@ -46,8 +47,9 @@ export async function restore(context: Context, name: string, flags: RestoreFlag
       'If deleteRange or unsafeDestroyRange emptied this range, change feeds have missed the deletions. Make their consumers copy it again',
     );
   }
+  const verb = flags.allowChanges === true ? 'Wrote' : 'Restored';
   const outcome = [
-    `Restored ${describeContents({ ...position, keys: position.keys - expired, bytes: position.bytes - expiredBytes })}`,
+    `${verb} ${describeContents({ ...position, keys: position.keys - expired, bytes: position.bytes - expiredBytes })}`,
     ...(present > 0 ? [`${formatCount(present, 'key')} already present`] : []),
     ...(expired > 0 ? [`skipped ${formatCount(expired, 'expired key')}`] : []),
   ];
@@ -96,7 +98,7 @@ async function write(
     }
     return { position: last, target: target! };
   } catch (error) {
-    if (target?.hasSentWrites === true) {
+    if (target?.hasSentWrites === true && !(error instanceof RestoreUndoneError)) {
       const flag = flags.overwrite === true ? '--overwrite' : '--resume';
       const written = `at least ${formatCount(target.written, 'key')} written`;
       print.warn(`the restore is incomplete, with ${written}. Repeat the command with ${flag} to finish it`);

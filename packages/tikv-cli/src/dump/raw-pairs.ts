@@ -10,6 +10,8 @@ import { inBlocks } from './blocks.js';
 import type { DumpPair } from './dump-format.js';
 
 const maxSeconds = 2n ** 64n - 1n;
+/** Stores count whole seconds, so a restored key can vanish this much before the expiry that its dump gives. */
+export const expiryToleranceSeconds = 2n;
 
 /** PD's time in whole seconds since the Unix epoch. */
 export async function nowSeconds(client: TikvClient, { call }: Context): Promise<bigint> {

@@ -8,8 +8,9 @@ import { sendRawWrite } from '../guard/send-raw-write.js';
 import { isolateLargePairs } from './blocks.js';
 import { sizeOf } from './dump-format.js';
 import type { DumpHeader, DumpPair, DumpPosition } from './dump-format.js';
-import { nowSeconds, scanRaw } from './raw-pairs.js';
+import { expiryToleranceSeconds, nowSeconds, scanRaw } from './raw-pairs.js';
 import { RemainingPairs } from './remaining-pairs.js';
+import { RestoreCheck } from './restore-check.js';
 import { scanCurrent } from './scan-current.js';
 
 /** The flags that decide what a restore may change. */
@@ -17,10 +18,8 @@ export interface TargetFlags {
   readonly resume?: boolean;
   readonly overwrite?: boolean;
   readonly force?: boolean;
+  readonly allowChanges?: boolean;
 }
-
-/** Stores count whole seconds, so a restored key can vanish this much before the expiry that its dump gives. */
-const expiryToleranceSeconds = 2n;
 
 /**
  * The key range that a dump is restored to. Without `overwrite`, nothing is written until all existing data in the
@@ -38,19 +37,28 @@ export class RestoreTarget {
   readonly #isRaw: boolean;
   /** Undefined with `overwrite`. */
   readonly #remaining: RemainingPairs | undefined;
+  /** Undefined with `allowChanges`. */
+  readonly #check: RestoreCheck | undefined;
 
-  private constructor(context: Context, client: TikvClient, isRaw: boolean, remaining: RemainingPairs | undefined) {
+  private constructor(
+    context: Context,
+    client: TikvClient,
+    isRaw: boolean,
+    flags: TargetFlags,
+    remaining?: RemainingPairs,
+  ) {
     this.#context = context;
     this.#client = client;
     this.#isRaw = isRaw;
     this.#remaining = remaining;
+    this.#check = flags.allowChanges === true ? undefined : new RestoreCheck(context, client, isRaw);
   }
 
   /** Connects and runs the safety checks. Rejects if the range is not empty, unless a flag allows that. */
   static async open(context: Context, header: DumpHeader, flags: TargetFlags): Promise<RestoreTarget> {
     const raw = header.data === 'raw';
     const client = await connectForWrite(context, header, { raw, force: flags.force === true });
-    if (flags.overwrite === true) return new RestoreTarget(context, client, raw, undefined);
+    if (flags.overwrite === true) return new RestoreTarget(context, client, raw, flags);
     const remaining = new RemainingPairs((raw ? scanRaw : scanCurrent)(context, header), (key) => {
       const found = `${escapeBytes(key)} in ${describePlace(placeOf(client))}`;
       const problem =
@@ -60,7 +68,7 @@ export class RestoreTarget {
       return new CommandError('unsafe', `${problem} --overwrite to replace the keys that the dump contains`);
     });
     if (flags.resume !== true) await remaining.assertNoMore();
-    return new RestoreTarget(context, client, raw, remaining);
+    return new RestoreTarget(context, client, raw, flags, remaining);
   }
 
   /** Throws if the dump has a key with an expiry up to this position, and the cluster cannot expire keys. */
@@ -73,28 +81,34 @@ export class RestoreTarget {
   /** Writes the pairs of the dump's next block that the target lacks, or all of them with `overwrite`. */
   async write(block: readonly DumpPair[]): Promise<void> {
     const missing = (await this.#remaining?.of(block, { allowGaps: this.#isRaw })) ?? block;
-    if (missing.length === 0) return;
-    if (this.#isRaw) return this.#writeRaw(missing);
+    if (this.#isRaw) {
+      if (missing.length > 0) await this.#writeRaw(missing);
+      return this.#check?.add(block);
+    }
+    this.#check?.add(block.slice(0, block.length - missing.length));
     for (const pairs of isolateLargePairs(missing)) await this.#commit(pairs);
   }
 
-  /** Throws if the target had keys after the dump's last one. */
+  /** Throws if the target had keys after the dump's last one, or no longer holds the dump's pairs. */
   async finish(): Promise<void> {
     await this.#remaining?.assertNoMore();
+    await this.#check?.readBack();
   }
 
   async #commit(pairs: readonly DumpPair[]): Promise<void> {
     // An insert fails if another client has written the key since the range was compared.
     const method = this.#remaining === undefined ? 'put' : 'insert';
     this.hasSentWrites = true;
-    await this.#client.runTransaction((txn) => {
+    await this.#client.runTransaction(async (txn) => {
+      await this.#check?.fence(txn);
       for (const { key, value } of pairs) txn[method](key, value);
-      return Promise.resolve();
     }, this.#context.call);
     this.written += pairs.length;
+    this.#check?.add(pairs);
   }
 
   async #writeRaw(pairs: readonly DumpPair[]): Promise<void> {
+    await this.#check?.checkLast();
     const now = await nowSeconds(this.#client, this.#context);
     const live = pairs
       .map(({ key, value, expiresAtSeconds: at }) => ({ key, value, ttlSeconds: at === undefined ? at : at - now }))
