@@ -5,7 +5,7 @@ export { holdersOf } from './mvcc/shared-locks.js';
 export { lockInfoOf } from './mvcc/lock-info.js';
 export { keyErrors } from './mvcc/key-errors.js';
 export type { Conflict, ConflictReason, PessimisticLockNotFoundReason } from './mvcc/key-errors.js';
-export type { LockView, MvccView } from './mvcc/mvcc-view.js';
+export type { LegacyRules, LockView, MvccView } from './mvcc/mvcc-view.js';
 export type { ActionResult, AcquiredLock, GuardedLock, LockWait, ReleasedLock } from './mvcc/action-result.js';
 export { commit } from './commit/commit.js';
 export { prewrite } from './prewrite/prewrite.js';

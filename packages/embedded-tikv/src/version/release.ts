@@ -19,6 +19,13 @@ export interface Release {
   readonly scansMemoryLocks: boolean;
   /** `Prewrite` checks `for_update_ts_constraints`. Otherwise it ignores the field. */
   readonly checksForUpdateTsConstraints: boolean;
+  /**
+   * Stores never recognise a pessimistic lock as stale. A fair lock request that arrives after its transaction's commit
+   * leaves a lock, and rolling that lock back panics.
+   */
+  readonly trustsPessimisticLocks: boolean;
+  /** Committing a pessimistic lock writes a `Lock` record. Otherwise it only removes the lock. */
+  readonly commitsPessimisticLocks: boolean;
   /** Stores remember recently committed transactions, to recognise a late duplicate of a prewrite. */
   readonly hasTxnStatusCache: boolean;
   /** Stores serve `BroadcastTxnStatus`. */
@@ -118,6 +125,8 @@ const v6_5: Release = {
   rollsBackWithoutKeys: false,
   scansMemoryLocks: false,
   checksForUpdateTsConstraints: false,
+  trustsPessimisticLocks: true,
+  commitsPessimisticLocks: true,
   hasTxnStatusCache: false,
   hasBroadcastTxnStatus: false,
   attachesHealthFeedback: false,
@@ -171,6 +180,7 @@ const v7_1: Release = {
   version: '7.1.6',
   filtersFeedByRange: true,
   checksForUpdateTsConstraints: true,
+  commitsPessimisticLocks: false,
   checksBusyThreshold: true,
   hasResourceControl: true,
   hasGetClusterInfo: true,
@@ -185,6 +195,7 @@ const v7_5: Release = {
   version: '7.5.7',
   hasEventFeedV2: true,
   hasBatchUnitCosts: true,
+  trustsPessimisticLocks: false,
   hasTxnStatusCache: true,
   hasKeyspaceSafePoints: true,
   hasGetMinTs: true,

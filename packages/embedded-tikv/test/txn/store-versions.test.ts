@@ -42,6 +42,20 @@ async function inBatch(
   return tikvpb.BatchCommandsResponse.decode(response);
 }
 
+/** Commits transaction 10, and then delivers a fair lock request that it sent before the commit. */
+async function lateFairLock(txn: TxnClient): Promise<void> {
+  await txn.put({ a: '1' }, 10n, 20n);
+  const wakeUpMode = kvrpcpb.PessimisticLockWakeUpMode.WakeUpModeForceLock;
+  expect((await txn.lock(['a'], 10n, { wakeUpMode, minCommitTs: 11n })).errors).toEqual([]);
+}
+
+/** Whether a check reported the commit of `lateFairLock`. If not, it must have been recorded as a panic. */
+function foundCommit(txn: TxnClient, commitTs: bigint): boolean {
+  const panic = { kind: 'panic', message: expect.stringContaining('txn record found but not expected') as unknown };
+  expect(txn.sim.cluster.violations()).toMatchObject(commitTs === 20n ? [] : [panic]);
+  return commitTs === 20n;
+}
+
 const rows: [behaviour: string, since: TikvVersion, has: (txn: TxnClient) => Promise<boolean>][] = [
   [
     'a prewrite checks for_update_ts_constraints',
@@ -62,6 +76,50 @@ const rows: [behaviour: string, since: TikvVersion, has: (txn: TxnClient) => Pro
     async (txn) => {
       txn.sim.cluster.slowStore(1n, 50);
       return (await txn.get('a', 5n, { busyThresholdMs: 10 })).regionError?.serverIsBusy !== undefined;
+    },
+  ],
+  [
+    'committing a late fair lock keeps the committed value',
+    '7.1',
+    async (txn) => {
+      await lateFairLock(txn);
+      await txn.call(commands.KvResolveLock, 'a', { keys: [key], startVersion: 10n, commitVersion: 20n });
+      return (await txn.read('a', 30n)) === '1';
+    },
+  ],
+  [
+    'a status check survives a late fair lock',
+    '7.5',
+    async (txn) => {
+      await lateFairLock(txn);
+      const request = { context: undefined, primaryKey: key, lockTs: 10n, currentTs: await txn.issuedTs() };
+      return foundCommit(txn, (await txn.call(commands.KvCheckTxnStatus, 'a', request)).commitVersion);
+    },
+  ],
+  [
+    'a check of secondary locks survives a late fair lock',
+    '7.5',
+    async (txn) => {
+      await lateFairLock(txn);
+      const { commitTs } = await txn.call(commands.KvCheckSecondaryLocks, 'a', { keys: [key], startVersion: 10n });
+      return foundCommit(txn, commitTs);
+    },
+  ],
+  [
+    'a status check removes a pessimistic lock that names another primary',
+    '7.5',
+    async (txn) => {
+      await txn.lock(['a'], 10n, { primaryLock: utf8('b') });
+      const request = {
+        context: undefined,
+        primaryKey: key,
+        lockTs: 10n,
+        verifyIsPrimary: true,
+        rollbackIfNotExist: true,
+      };
+      const { error } = await txn.call(commands.KvCheckTxnStatus, 'a', request);
+      expect(txn.sim.cluster.locks()).toHaveLength(error?.primaryMismatch === undefined ? 0 : 1);
+      return error === undefined;
     },
   ],
   [

@@ -15,7 +15,10 @@ export interface CommitKey {
   readonly role?: kvrpcpb.CommitRole | undefined;
 }
 
-/** Commits one key of a transaction, or returns the error. A pessimistic lock is removed without a commit record. */
+/**
+ * Commits one key of a transaction, or returns the error. From TiKV 7.1 on, a pessimistic lock is removed without a
+ * commit record.
+ */
 export function commitKey(
   reader: MvccReader,
   writer: MvccWriter,
@@ -39,6 +42,8 @@ export function commitKey(
     return equalBytes(key.raw, lock.primary) ? error : withMvccInfo(error, reader, key);
   }
   if (lock.kind !== 'pessimistic') writeCommit(writer, key, lock, commitTs);
+  else if (reader.legacy?.commitsPessimisticLocks === true)
+    writeCommit(writer, key, { ...lock, kind: 'lock' }, commitTs);
   writer.unlock(key, startTs, commitTs, bundle);
   return undefined;
 }

@@ -59,7 +59,10 @@ const lockedRows: readonly Row<Locked>[] = [
     // A prewrite lock's primary is final. A pessimistic lock that names another primary is stale, from an earlier
     // statement.
     when: (state) =>
-      isOtherPrimary(state) && state.lock.kind === 'pessimistic' && !state.request.resolvingPessimisticLock,
+      isOtherPrimary(state) &&
+      state.lock.kind === 'pessimistic' &&
+      !state.request.resolvingPessimisticLock &&
+      state.status.reader.legacy?.trustsPessimisticLocks !== true,
     respond: ({ status, request }) => {
       const reply = decide(unlockedRows, status);
       if (reply.error === undefined) status.writer.unlock(status.key, request.lockTs, 0n);
@@ -95,7 +98,7 @@ const lockedRows: readonly Row<Locked>[] = [
     },
   },
   {
-    // A correct client never leaves a lock over its own commit. The commit remains valid.
+    // Before TiKV 7.2, a late force-lock request leaves such a lock over its own commit. The commit remains valid.
     when: ({ status, lock, request }) => isExpired(lock, request.currentTs) && status.record.state === 'committed',
     respond: ({ status, request }) => {
       status.writer.recordPanic(lockOverCommit(request.lockTs));

@@ -3,7 +3,7 @@ import type { Lock, LockRecord } from './lock.js';
 import { decodeLock, decodeLockRecord, isSharedLocks } from './lock-codec.js';
 import { isVersionOf, versionTs } from './mvcc-key.js';
 import type { MvccKey } from './mvcc-key.js';
-import type { LockView, MvccView } from './mvcc-view.js';
+import type { LegacyRules, LockView, MvccView } from './mvcc-view.js';
 import { maxTs } from './uint64.js';
 import { decodeWriteRecord, kindOfRecord, longValueKeyOfRecord, shortValueOfRecord } from './write-record.js';
 import type { WriteRecord } from './write-record.js';
@@ -30,10 +30,12 @@ const unknown: CommitRecord = { state: 'none', overlapped: undefined };
 
 /** Reads locks, records and values of single keys. */
 export class MvccReader {
+  readonly legacy: LegacyRules | undefined;
   readonly #reader: SyncEngineReader;
   readonly #memoryLocks: LockView | undefined;
 
-  constructor({ reader, memoryLocks }: MvccView) {
+  constructor({ reader, memoryLocks, legacy }: MvccView) {
+    this.legacy = legacy;
     this.#reader = reader;
     this.#memoryLocks = memoryLocks;
   }

@@ -8,6 +8,17 @@ export interface LockView {
   range(start: Uint8Array, end: Uint8Array): Iterable<readonly [key: Uint8Array, lock: Lock]>;
 }
 
+/** Rules of older TiKV releases that replace the current ones. */
+export interface LegacyRules {
+  /**
+   * As before TiKV 7.2, a pessimistic lock is never recognised as stale. A lock that was taken despite a conflict is not
+   * marked, and a status check does not remove a lock that names another primary.
+   */
+  readonly trustsPessimisticLocks: boolean;
+  /** As before TiKV 7.1, committing a pessimistic lock writes a `Lock` record. */
+  readonly commitsPessimisticLocks: boolean;
+}
+
 /**
  * The state that a transactional command reads. `reader` has the column families `default`, `lock` and `write`. Its
  * keys are memcomparable, and the keys in `default` and `write` end in a descending timestamp.
@@ -15,4 +26,6 @@ export interface LockView {
 export interface MvccView {
   readonly reader: SyncEngineReader;
   readonly memoryLocks?: LockView | undefined;
+  /** Without it, the rules are those of TiKV's main branch. */
+  readonly legacy?: LegacyRules | undefined;
 }

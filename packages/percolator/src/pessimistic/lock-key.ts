@@ -135,7 +135,8 @@ function lockFree(
   if (shouldNotExist && exists) {
     return rejected(conflict === undefined ? keyErrors.alreadyExist(key.raw) : retry(request, key, conflict));
   }
-  const lock = newLock(request, conflict?.commitTs ?? forUpdateTs, conflict !== undefined);
+  const isMarked = conflict !== undefined && reader.legacy?.trustsPessimisticLocks !== true;
+  const lock = newLock(request, conflict?.commitTs ?? forUpdateTs, isMarked);
   // A shared lock is taken whether or not the key exists.
   if (shared) writer.acquireShared(key, lock, bundle);
   else if (!lockOnlyIfExists || exists) writer.acquire(key, lock);

@@ -89,7 +89,7 @@ export function replicaQuery(
 
 /** The peer's data and in-memory locks, in the form that the `percolator` package's functions read. */
 export function viewOf(store: Store, peer: RegionPeer): MvccView {
-  return { reader: peer.data, memoryLocks: store.txn.memoryLocks.view(peer) };
+  return { reader: peer.data, memoryLocks: store.txn.memoryLocks.view(peer), legacy: store.options.release };
 }
 
 /**
