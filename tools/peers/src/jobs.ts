@@ -36,6 +36,7 @@ import { runPorcupine } from './porcupine/run-porcupine.js';
 import { runRaft, runRaftRandom } from './raft/jobs.js';
 import { runPipelinedImport } from './tikv/txn/pipelined-import.js';
 import { runRealCases, runRealDemo, runRealScenarios } from './tikv/real/real-lane.js';
+import { runDifferential } from './tikv/differential/run-differential.js';
 import { runRealEtcd, runRealEtcdLarge } from './etcd/real-tikv/run-real-etcd.js';
 import { runSoak } from './tikv/txn/soak.js';
 import { runSql } from './sql/run-sql.js';
@@ -88,6 +89,12 @@ export const jobs: readonly Job[] = [
   { name: 'real-tikv-cases', about: 'the shared cases on a real TiKV', ...onRealTikv, run: runRealCases },
   { name: 'real-tikv-tests', about: 'regression tests on a real TiKV', ...onRealTikv, run: runRealScenarios },
   { name: 'real-tikv-demo', about: 'the demo on a real TiKV, one store killed', ...onRealTikv, run: runRealDemo },
+  {
+    name: 'real-tikv-differential',
+    about: 'random requests on a real TiKV and on its imitation',
+    ...onRealTikv,
+    run: runDifferential,
+  },
   { name: 'real-tikv-etcd', about: 'etcd-tikv on a real TiKV', ...onRealTikv, run: runRealEtcd },
   {
     name: 'real-tikv-etcd-large',
