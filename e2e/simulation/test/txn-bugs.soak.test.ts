@@ -11,6 +11,7 @@ const usuallyFoundBy: Readonly<Record<string, number>> = {
   'committed-writes-rejected': 6,
   'fair-lock-forgotten-on-retry': 2,
   'unanswered-commit-taken-for-done': 13,
+  'rollback-without-keys': 4,
 };
 
 describe('seeded transaction bugs', () => {

@@ -1,4 +1,5 @@
 import { composeTimestamp, extractPhysical } from '@tikv-client/codec';
+import type { TikvVersion } from '@tikv-client/embedded-tikv';
 import { commands, kvrpcpb } from '@tikv-client/kvproto';
 import type { Clock } from '@tikv-client/runtime';
 import type { RpcCall, RpcInterceptor } from 'tikv-client';
@@ -97,11 +98,32 @@ function reuseConflictTimestamp(): RpcInterceptor {
   };
 }
 
+/** After it has rolled back another transaction's pessimistic lock, the client rolls back the region whatever the store's version. */
+function rollBackWithoutKeys(): RpcInterceptor {
+  const own = new Set<bigint>();
+  return {
+    name: 'bug',
+    async intercept(call, next) {
+      const request = call.request as kvrpcpb.PessimisticRollbackRequest;
+      if (call.command.name === commands.KvPessimisticLock.name) own.add(request.startVersion);
+      const response = await next(call);
+      if (call.command.name === commands.KVPessimisticRollback.name && !own.has(request.startVersion)) {
+        await next({ ...call, request: { ...request, keys: [] } });
+      }
+      return response;
+    },
+  };
+}
+
+/** The release on which a bug runs by default, for bugs that are harmless on the main branch. */
+export const releaseOfBug: Readonly<Record<string, TikvVersion>> = { 'rollback-without-keys': '7.5' };
+
 /** The seeded client bugs that the simulation must find. Each creates an interceptor for one client. */
 export const clientBugs: Readonly<Record<string, (clock: Clock) => RpcInterceptor>> = {
   'read-at-local-time': readAtLocalTime,
   'conflict-timestamp-reused': reuseConflictTimestamp,
   'fair-lock-forgotten-on-retry': forgetFairLocks,
+  'rollback-without-keys': rollBackWithoutKeys,
   /**
    * Async commit and 1PC omit the fresh `minCommitTs` that orders them after transactions that have already completed.
    */

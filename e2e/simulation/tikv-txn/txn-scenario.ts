@@ -21,7 +21,7 @@ import { bugOf } from '../seeded-bugs.js';
 import { tikvScenario } from '../tikv-scenario.js';
 import type { StartCluster } from '../tikv-scenario.js';
 import { traceAttempts } from '../trace-attempts.js';
-import { clientBugs } from './client-bugs.js';
+import { clientBugs, releaseOfBug } from './client-bugs.js';
 import { ClientHost } from './client-host.js';
 import { CommitOrder } from './commit-order.js';
 import { countWays } from './count-ways.js';
@@ -108,7 +108,8 @@ const methods = [
  * The run fails if a transaction is not atomic or isolated, its reported outcome is wrong, a call exceeds its deadline,
  * or locks cannot be resolved.
  */
-export function txnScenario(options: ScenarioOptions = {}): Scenario {
+export function txnScenario(given: ScenarioOptions = {}): Scenario {
+  const options = { ...given, tikvVersion: given.tikvVersion ?? releaseOfBug[given.bug ?? ''] };
   return tikvScenario('txn', options, (world, startCluster) => new TxnRun(world, options).run(startCluster));
 }
 

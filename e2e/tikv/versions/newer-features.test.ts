@@ -90,10 +90,10 @@ const features: readonly Feature[] = [
   },
   {
     name: 'loading a keyspace by id',
-    since: 'main',
+    since: '7.5',
     error: unimplemented,
     async use({ client }) {
-      expect(await client.pd.keyspaces.byId(0)).toMatchObject({ name: 'DEFAULT' });
+      expect(await client.pd.keyspaces.byId(1)).toBeUndefined();
     },
   },
 ];
@@ -111,7 +111,7 @@ describe.each(tikvVersions)('newer features: TiKV %s', (version) => {
     }),
   );
 
-  test('a waiter gets the newest value, with a fair lock only since 7.1', () =>
+  test('a waiter gets the newest value, with a fair lock only after 7.1', () =>
     onVersion(version, async ({ setup, client, other }) => {
       const holder = await other.begin(pessimistic);
       await holder.lockKeys(['a1']);
@@ -124,7 +124,20 @@ describe.each(tikvVersions)('newer features: TiKV %s', (version) => {
       const isFair = setup
         .requests<kvrpcpb.PessimisticLockRequest>('KvPessimisticLock')
         .some(({ wakeUpMode }) => wakeUpMode === kvrpcpb.PessimisticLockWakeUpMode.WakeUpModeForceLock);
-      expect(isFair).toBe(isSince(version, '7.1'));
+      expect(isFair).toBe(isSince(version, '7.5'));
+    }));
+
+  test("a dead transaction's locks are rolled back, region-wide only after 7.5", () =>
+    onVersion(version, async ({ setup, client, other }) => {
+      const dead = await other.begin(pessimistic);
+      for (const key of ['a1', 'a2', 'a3']) await dead.lockKeys([key]);
+      setup.hold = ({ command }) => (command.name === 'KvTxnHeartBeat' ? new Promise(() => {}) : undefined);
+      await setup.sleep(11_000);
+      await using txn = await client.begin(pessimistic);
+      await txn.lockKeys(['a2']);
+      const rollbacks = setup.requests<kvrpcpb.PessimisticRollbackRequest>('KVPessimisticRollback');
+      expect(rollbacks.map(({ keys }) => keys.length)).toEqual(isSince(version, '8.1') ? [1, 0] : [1]);
+      await txn.lockKeys(['a3']);
     }));
 
   test('an update is not lost when an in-memory lock is lost with its store', () =>

@@ -6,16 +6,23 @@ import { scenarios } from '../../simulation/scenarios.js';
 import { Totals } from '../../simulation/totals.js';
 import { blockTimeoutMs, isSoak, testedSeeds } from '../../simulation/test/run-block.js';
 
-/** The other simulation tests cover the TiKV version `main`. */
+/** The other simulation tests cover the TiKV version `main`, and those of `procedures` cover every version. */
 const released = tikvVersions.filter((version) => version !== 'main');
 
 const soakSeeds = 2;
 const seedCount = isSoak ? soakSeeds : 1;
+const soakOnly = [
+  { name: 'feed', count: 1, work: 'feedChanges' },
+  { name: 'feed-v2', count: 1, work: 'feedChanges' },
+  { name: 'etcd-tikv', count: 1, work: 'changes' },
+  { name: 'etcd-tikv-restore', count: 1, work: 'oldReads' },
+] as const;
 
 describe.each(released)('simulation on TiKV %s', (tikvVersion) => {
   test.each([
     { name: 'txn', count: seedCount, work: 'committed' },
     { name: 'raw', count: seedCount, work: 'attempts' },
+    ...(isSoak ? soakOnly : []),
   ] as const)(
     '$count seeds of $name hold their invariants',
     async ({ name, count, work }) => {

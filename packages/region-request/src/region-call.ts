@@ -134,7 +134,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   }
 
   #dispatch(region: Region, target: Target, now: number): void {
-    const { rpc, contexts, options, interceptors, codec } = this.#parts;
+    const { rpc, contexts, options, interceptors, codec, features } = this.#parts;
     const { deadline, signal } = this.#options;
     if (signal?.aborted === true) {
       this.#fail(signal.reason);
@@ -172,7 +172,8 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     const values = this.#values;
     values?.plan(region.valueBytes);
     let request = requestWith(this.#request, context, this.#attempt === 1, region, values?.count ?? 0);
-    const held = this.#options.gate?.(this.#command, request, { deadline, signal });
+    const limits = { deadline, signal };
+    const held = features.gate(this.#command, request, limits) ?? this.#options.gate?.(this.#command, request, limits);
     if (held !== undefined) {
       this.#attempt -= 1;
       this.#recover(held.then(() => this.#dispatch(region, target, this.#parts.clock.monotonic())));

@@ -4,13 +4,14 @@ import type { RegionErrorKind } from '@tikv-client/errors';
 import { chain } from '@tikv-client/interceptor';
 import type { Command } from '@tikv-client/kvproto';
 import type { Region, RegionCache } from '@tikv-client/region-cache';
-import type { Clock, Logger, Random } from '@tikv-client/runtime';
+import type { CallLimits, Clock, Logger, Random } from '@tikv-client/runtime';
 import { Contexts } from './context.js';
 import type { Admission } from './interceptors/admission.js';
 import type { RpcInterceptor } from './interceptors/intercepted.js';
 import { InterceptorWaits } from './interceptors/interceptor-wait.js';
 import { requestMetrics } from './interceptors/metrics.js';
 import type { ReadResponse, RegionRequest, RegionResponse, Regroup, RequestFor } from './region-message.js';
+import { isRecentBuild } from './recent-build.js';
 import { RegionCall } from './region-call.js';
 import type { RequestCodec } from './codec/request-codec.js';
 import type { RequesterParts, RequesterRpc } from './requester-parts.js';
@@ -20,6 +21,8 @@ import type { RegionRequesterOptions } from './options.js';
 import { resolveRegionRequesterOptions } from './options.js';
 import type { ShardJob } from './shard/shard-job.js';
 import { runShards } from './shard/shard-job.js';
+import { ClusterFeatures } from './versions/cluster-features.js';
+import type { StoreFeatures } from './versions/store-features.js';
 
 /** Dependencies of `createRegionRequester`. */
 export interface RegionRequesterDeps {
@@ -46,8 +49,11 @@ export interface RegionRequesterDeps {
 
 /**
  * Sends requests to the regions that own their keys, retrying across splits, leader changes, failures and busy stores.
+ * It rejects a request that can harm an older store with `InvalidArgumentError`, unless every store is known to handle it.
  */
 export class RegionRequester {
+  /** The features of the cluster's stores, by which a caller chooses a request that the requester will send. */
+  readonly features: StoreFeatures;
   readonly #parts: RequesterParts;
 
   /** Use `createRegionRequester`. */
@@ -56,6 +62,7 @@ export class RegionRequester {
   constructor(options: RegionRequesterOptions, deps: RegionRequesterDeps);
   constructor(...args: [RequesterParts] | [RegionRequesterOptions, RegionRequesterDeps]) {
     this.#parts = args.length === 1 ? args[0] : createParts(...args);
+    this.features = this.#parts.features;
   }
 
   /** Returns a view of this requester that reports the reason of every backoff to one caller. */
@@ -211,7 +218,7 @@ export function createRegionRequester(options: RegionRequesterOptions, deps: Reg
 
 function createParts(options: RegionRequesterOptions, deps: RegionRequesterDeps): RequesterParts {
   const resolved = resolveRegionRequesterOptions(options);
-  const { cache, rpc, clock, random, codec, tracer, meter } = deps;
+  const { cache, rpc, clock, random, logger, codec, tracer, meter } = deps;
   const forget = rpc.onHealthFeedback((_, { health }) => {
     if (health !== undefined) cache.stores.reported(health.storeId, health.slowScore);
   });
@@ -219,7 +226,8 @@ function createParts(options: RegionRequesterOptions, deps: RegionRequesterDeps)
   const metrics = meter === undefined ? undefined : requestMetrics(meter, clock);
   const tracing = tracer === undefined ? undefined : tracingInterceptor(tracer, clock);
   const layers = [...(deps.interceptors ?? []), tracing, metrics?.interceptor].filter((layer) => layer !== undefined);
-  return {
+  const probe = async (limits: CallLimits): Promise<boolean> => isRecentBuild(parts, limits);
+  const parts: RequesterParts = {
     cache,
     rpc,
     clock,
@@ -232,8 +240,10 @@ function createParts(options: RegionRequesterOptions, deps: RegionRequesterDeps)
     running: { calls: 0 },
     options: resolved,
     contexts: new Contexts({ ...resolved, keyspaceId: codec?.keyspaceId }, resolved.attemptTimeoutMs),
+    features: new ClusterFeatures({ stores: cache.stores, isRecentBuild: probe, clock, logger }),
     interceptors: layers.length === 0 ? undefined : chain(...layers),
     admission: deps.admission,
     waits: new InterceptorWaits(clock, cache.closing),
   };
+  return parts;
 }

@@ -9,6 +9,7 @@ import type { Admission } from './interceptors/admission.js';
 import type { RpcInterceptor } from './interceptors/intercepted.js';
 import type { InterceptorWaits } from './interceptors/interceptor-wait.js';
 import type { RequestCodec } from './codec/request-codec.js';
+import type { ClusterFeatures } from './versions/cluster-features.js';
 
 /** The part of a `StoreRpc` that a requester uses. Without `lastError`, errors do not report why a store is unreachable. */
 export interface RequesterRpc extends Omit<StoreRpc, 'obstacle'>, Partial<Pick<StoreRpc, 'obstacle'>> {}
@@ -21,6 +22,7 @@ export interface RequesterParts {
   readonly random: Random;
   readonly options: ResolvedRegionRequesterOptions;
   readonly contexts: Contexts;
+  readonly features: ClusterFeatures;
   readonly interceptors: RpcInterceptor | undefined;
   readonly admission?: Admission | undefined;
   readonly waits: InterceptorWaits;

@@ -111,7 +111,7 @@ export class Journey {
     seen.length = 0;
     const deadline = clock.monotonic() + 600_000;
     const command = request.startsWith('write') ? prewrite : get;
-    const body = command.request.fromPartial({ startVersion: 5n, version: 5n, key } as never);
+    const body = command.request.fromPartial({ startVersion: 5n, version: 5n, key, mutations: [{ key }] } as never);
     const call = this.#requester.sendToRegion(
       command,
       body,

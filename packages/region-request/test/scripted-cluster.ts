@@ -54,6 +54,8 @@ export class ScriptedCluster {
   latencyMs = 1;
   /** Labels of stores besides their id. */
   readonly labels = new Map<bigint, metapb.StoreLabel[]>();
+  /** Versions of the stores that do not run 8.5.7. */
+  readonly versions = new Map<bigint, string>();
   /** Adds fields to the regions that PD reports. */
   decorate: (info: RegionInfo) => RegionInfo = (info) => info;
 
@@ -158,17 +160,19 @@ export class ScriptedCluster {
     },
     getStore: async (id) => {
       await this.clock.sleep(1);
-      const address = this.addresses.get(id);
-      return address === undefined
-        ? undefined
-        : metapb.Store.fromPartial({
-            id,
-            address,
-            labels: [{ key: 'id', value: `${id}` }, ...(this.labels.get(id) ?? [])],
-          });
+      return this.addresses.has(id) ? this.#store(id) : undefined;
     },
-    getAllStores: async () => [...this.addresses].map(([id, address]) => metapb.Store.fromPartial({ id, address })),
+    getAllStores: async () => [...this.addresses.keys()].map((id) => this.#store(id)),
   };
+
+  #store(id: bigint): metapb.Store {
+    return metapb.Store.fromPartial({
+      id,
+      address: this.addresses.get(id) ?? '',
+      version: this.versions.get(id) ?? '8.5.7',
+      labels: [{ key: 'id', value: `${id}` }, ...(this.labels.get(id) ?? [])],
+    });
+  }
 
   readonly rpc: StoreRpc = {
     send: (address, command, request, options, done) => this.#serve(address, command, request, options, done),

@@ -44,12 +44,9 @@ import { callOptionNames, checkOptionNames } from './option-names.js';
 import { connectionOptions } from './options.js';
 import { scatterRegions, splitRegionsAt } from './regions/split-regions.js';
 import { safeTsSource } from './safe-ts/safe-ts-source.js';
-import { rowStores } from './stores/row-stores.js';
 import { Telemetry } from './telemetry/telemetry.js';
 import { broadcastStatus } from './txn/broadcast-status.js';
 import { gcSafePoint } from './txn/gc-safe-point.js';
-import { ClusterFeatures } from './versions/cluster-features.js';
-import { isRecentBuild } from './versions/recent-build.js';
 
 /** Options of `client.minSafeTs`. */
 export interface MinSafeTsOptions extends CallOptions {
@@ -417,12 +414,6 @@ export class TikvClient {
       requester,
       requesterDeps: { ...requesterDeps, interceptors },
     });
-    const features = new ClusterFeatures({
-      stores: async (limits) => rowStores(this.pd, limits),
-      isRecentBuild: async (limits) => isRecentBuild(mode.requester, limits),
-      clock,
-      logger,
-    });
     const client = createTxnClient(
       {
         ...txn,
@@ -441,10 +432,7 @@ export class TikvClient {
         holdRead: (timestamp) => this.#openReads.hold(timestamp),
         keyspace: this.keyspace,
         feeds: this.#feeds.sourceOf('txn', mode.cache),
-        broadcastStatus: broadcastStatus(this.pd, this.#rpc),
-        demandSharedLocks: async (limits) => features.assertSupported('sharedLocks', 'options.shared', limits),
-        demandPipelining: async (limits) => features.assertSupported('pipelinedTransactions', 'beginPipelined', limits),
-        allowsFairLocks: async (limits) => features.has('fairLocks', limits),
+        broadcastStatus: broadcastStatus(this.pd, this.#rpc, mode.requester.features),
         splitRegions: async (keys, limits) =>
           scatterRegions(this.pd, clock, (await splitRegionsAt(mode, keys, false, limits)).made, limits),
       },

@@ -54,4 +54,4 @@ export type { TxnRequester } from './request/txn-requester.js';
 export type { Transaction } from './transaction/transaction.js';
 export { TxnClient, createTxnClient } from './client/txn-client.js';
 export type { BeginOptions } from './client/begin-options.js';
-export type { TxnClientDeps } from './client/txn-client.js';
+export type { TxnClientDeps } from './client/txn-client-deps.js';

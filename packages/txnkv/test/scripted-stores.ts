@@ -44,6 +44,8 @@ interface SendLike {
   readonly items?: number | undefined;
 }
 
+const everyFeature = { has: () => Promise.resolve(true), assertSupported: () => Promise.resolve() };
+
 export const utf8 = (text: string): Uint8Array => new Uint8Array(Buffer.from(text, 'utf8'));
 export const text = (bytes: Uint8Array | undefined): string | undefined =>
   bytes === undefined ? undefined : Buffer.from(bytes).toString('utf8');
@@ -78,6 +80,7 @@ export class ScriptedStores {
     const safePoint: SafePointSource = { txnSafePoint: async () => Promise.resolve(this.safePoint) };
     const components = {
       requester: this.requester,
+      features: everyFeature,
       timestamps: new RecentTimestamp(this.oracle, clock),
       clock,
       random,
@@ -169,6 +172,7 @@ export class ScriptedStores {
   }
 
   readonly requester: TxnRequester = {
+    features: everyFeature,
     cache: {
       closing: new AbortController().signal,
       tryLocate: (key: Uint8Array) => this.#regionOf(key),

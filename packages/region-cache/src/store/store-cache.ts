@@ -1,3 +1,5 @@
+import { ClosedError } from '@tikv-client/errors';
+import type { metapb } from '@tikv-client/kvproto';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
 import type { RegionLoader } from '../loader.js';
 import type { Liveness } from './store.js';
@@ -46,6 +48,7 @@ export class StoreCache {
   readonly #stores = new Map<bigint, Store>();
   readonly #resolving = new Map<bigint, Promise<boolean>>();
   readonly #recovering = new Map<Store, Timer | undefined>();
+  readonly #lookupListeners: ((store: metapb.Store) => void)[] = [];
   readonly #abort = new AbortController();
   #checker: Timer | undefined;
 
@@ -107,12 +110,23 @@ export class StoreCache {
     return lookup;
   }
 
+  /** Calls `listener` with PD's description of each store that the cache loads from now on. */
+  onLookup(listener: (store: metapb.Store) => void): void {
+    this.#lookupListeners.push(listener);
+  }
+
+  /** Lists PD's stores that have not been removed, without caching them. Closing the cache cancels the request. */
+  async list({ deadline }: { readonly deadline: number }): Promise<metapb.Store[]> {
+    const stores = await this.#loader.getAllStores({ deadline, signal: this.#abort.signal });
+    return stores.filter(({ state }) => state !== tombstone);
+  }
+
   /** Loads all stores from PD, with their current addresses. */
   async refreshAll(options: { readonly deadline?: number; readonly signal?: AbortSignal } = {}): Promise<Store[]> {
     const metas = await this.#loader.getAllStores(options);
     return metas.map((meta) => {
       const store = this.get(meta.id);
-      store.resolve(meta);
+      this.#update(store, meta);
       return store;
     });
   }
@@ -174,7 +188,7 @@ export class StoreCache {
   }
 
   close(): void {
-    this.#abort.abort();
+    this.#abort.abort(new ClosedError('client'));
     this.#checker?.cancel();
     for (const timer of this.#recovering.values()) timer?.cancel();
     this.#recovering.clear();
@@ -193,7 +207,7 @@ export class StoreCache {
         return false;
       }
       if (meta.address === '') return false;
-      const changed = store.resolve(meta);
+      const changed = this.#update(store, meta);
       if (changed && before !== '' && before !== meta.address) {
         this.#logger.info('store has a new address', { storeId: store.id, before, address: meta.address });
         // The state of the old address does not apply to the new one.
@@ -205,6 +219,11 @@ export class StoreCache {
       if (!this.#abort.signal.aborted) this.#logger.warn('store lookup failed', { storeId: store.id, error });
       return false;
     }
+  }
+
+  #update(store: Store, meta: metapb.Store): boolean {
+    for (const listener of this.#lookupListeners) listener(meta);
+    return store.resolve(meta);
   }
 
   #recover(store: Store): void {

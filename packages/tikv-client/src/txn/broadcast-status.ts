@@ -1,18 +1,22 @@
 import { commands } from '@tikv-client/kvproto';
 import type { PdClient } from '@tikv-client/pd-client';
+import type { StoreFeatures } from '@tikv-client/region-request';
 import type { StoreRpc } from '@tikv-client/rpc';
 import type { BroadcastStatus } from '@tikv-client/txnkv';
 import { rowStores } from '../stores/row-stores.js';
-import { supportOf } from '../versions/feature-table.js';
 
 /**
  * Broadcasts a pipelined transaction's status to the stores. A failed request to a store is ignored, because readers
  * can still check the primary key.
  */
-export function broadcastStatus(pd: Pick<PdClient, 'getAllStores'>, rpc: Pick<StoreRpc, 'send'>): BroadcastStatus {
+export function broadcastStatus(
+  pd: Pick<PdClient, 'getAllStores'>,
+  rpc: Pick<StoreRpc, 'send'>,
+  features: StoreFeatures,
+): BroadcastStatus {
   return async ({ startTs, commitTs, minCommitTs, state }, { deadline, signal }) => {
-    const all = await rowStores(pd, { deadline, signal });
-    const stores = all.filter(({ version }) => supportOf('statusBroadcast', version) === 'yes');
+    if (!(await features.has('statusBroadcast', { deadline, signal }))) return;
+    const stores = await rowStores(pd, { deadline, signal });
     const rolledBack = commitTs === 0n && state !== 'ongoing';
     const status = { startTs, commitTs, minCommitTs, rolledBack, isCompleted: state === 'completed' };
     const notify = async (address: string): Promise<void> =>

@@ -80,7 +80,7 @@ export interface TxnClientOptions {
   readonly onePhaseCommit?: boolean | undefined;
   /**
    * Uses fair locks for single keys: waiters get the lock in order, even if the key changed while they waited. It has
-   * no effect while any store is older than TiKV 7.1.
+   * no effect while any store is older than TiKV 7.2.
    * @default true
    */
   readonly fairLocking?: boolean | undefined;

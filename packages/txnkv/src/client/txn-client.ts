@@ -1,16 +1,9 @@
-import type {
-  Change,
-  ChangeFeed,
-  FeedSource,
-  FollowOptions,
-  UndecodableChange,
-  WatchOptions,
-} from '@tikv-client/change-feed';
+import type { Change, ChangeFeed, FollowOptions, UndecodableChange, WatchOptions } from '@tikv-client/change-feed';
 import type { TupleKey } from '@tikv-client/codec';
 import { ClosedError, InvalidArgumentError, checkTimestamp } from '@tikv-client/errors';
 import { kvrpcpb } from '@tikv-client/kvproto';
 import { LatchScheduler } from '@tikv-client/latch';
-import type { CallLimits, CallOptions, Clock, Logger, Random } from '@tikv-client/runtime';
+import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { toKey } from '../arguments/bytes.js';
@@ -19,7 +12,6 @@ import type { TxnRange } from '../arguments/range.js';
 import { toRange } from '../arguments/range.js';
 import type { CommitComponents } from '../commit/committer.js';
 import { Committer } from '../commit/committer.js';
-import type { SplitRegions } from '../commit/split-first.js';
 import { Heartbeat } from '../lock/heartbeat.js';
 import type { TransactionOutcome } from '../commit/outcome.js';
 import { getOutcome } from '../commit/outcome.js';
@@ -32,6 +24,8 @@ import { MemBuffer } from '../state/membuffer/mem-buffer.js';
 import type { BeginOptions } from './begin-options.js';
 import { beginOptionNames } from './begin-options.js';
 import { OpenTransactions } from './open-transactions.js';
+import { storeFeaturesOf } from './store-features.js';
+import type { TxnClientDeps } from './txn-client-deps.js';
 import type { TxnClientSnapshot } from './txn-client-snapshot.js';
 import type { ResolvedTxnClientOptions, TxnClientOptions } from './txn-client-options.js';
 import { resolveTxnClientOptions } from './txn-client-options.js';
@@ -57,21 +51,16 @@ import { RecentTimestamp } from '../timestamp/recent-timestamp.js';
 import { staleReadGuard } from '../snapshot/stale-read-guard.js';
 import { timestampGate } from '../timestamp/timestamp-gate.js';
 import type { KeyHistory } from '../request/mvcc-get-by-key.js';
-import type { ObserveWork } from '../request/observed-work.js';
 import { withRequestSettings } from '../request/request-settings.js';
 import type { FollowedPrefix } from '../snapshot/follow-range.js';
 import { followRange } from '../snapshot/follow-range.js';
 import type { OpenSnapshotOptions } from '../snapshot/open-snapshot.js';
 import { checkReadTimestamp, openSnapshot } from '../snapshot/open-snapshot.js';
-import type { ReadHold } from '../snapshot/read-hold.js';
-import type { SafePointSource } from '../snapshot/safe-point.js';
 import { SafePoint } from '../snapshot/safe-point.js';
 import type { Snapshot } from '../snapshot/snapshot.js';
 import { BorrowedTimestamps, StartTsCheck } from '../snapshot/start-ts-check.js';
 import { watchRange } from '../snapshot/watch-range.js';
-import type { TimestampOracle } from '../timestamp/timestamp-oracle.js';
 import { RetryCause } from '../request/retry-cause.js';
-import type { TxnRequester } from '../request/txn-requester.js';
 import type { RunOptions } from '../transaction/run-transaction.js';
 import { runOptionNames, runTransaction } from '../transaction/run-transaction.js';
 import { TransactionCore } from '../state/transaction-core.js';
@@ -79,36 +68,6 @@ import type { ResolvedTransactionOptions } from '../transaction/transaction-opti
 import { resolveTransactionOptions } from '../transaction/transaction-options.js';
 import { ObservedTransaction } from '../transaction/observed-transaction.js';
 import { Transaction } from '../transaction/transaction.js';
-
-/** Dependencies of `createTxnClient`. */
-export interface TxnClientDeps {
-  /** A requester in mode `'txn'`, in which region boundaries are memcomparable. */
-  readonly requester: TxnRequester;
-  readonly oracle: TimestampOracle;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
-  /** Source of the safe point, below which reads are rejected. Without it, the client does not check. */
-  readonly safePoint?: SafePointSource | undefined;
-  /** Called with the timestamp of each new transaction and snapshot, so that garbage collection can wait for them. */
-  readonly holdRead?: ((timestamp: bigint) => ReadHold) | undefined;
-  /** Broadcasts the status of a large transaction to all stores. Without it, readers check its primary key. */
-  readonly broadcastStatus?: BroadcastStatus | undefined;
-  /** Splits regions before a very large commit. Without it, no region is split. */
-  readonly splitRegions?: SplitRegions | undefined;
-  /** Throws if a request for shared locks would crash a store. Without it, all stores are assumed to support them. */
-  readonly demandSharedLocks?: ((limits: CallLimits) => Promise<void>) | undefined;
-  /** Throws if a store lacks pipelined transactions. Without it, all stores are assumed to support them. */
-  readonly demandPipelining?: ((limits: CallLimits) => Promise<void>) | undefined;
-  /** Whether all stores can take fair locks without losing updates. Without it, they are assumed to. */
-  readonly allowsFairLocks?: ((limits: CallLimits) => Promise<boolean>) | undefined;
-  /** The keyspace of the requester, under API v2. */
-  readonly keyspace?: TxnKeyspace | undefined;
-  /** Wraps the calls of transactions and snapshots, and their multi-request work, for metrics and tracing. */
-  readonly observe?: ObserveWork | undefined;
-  /** Opens change feeds. Without it, `watch` rejects with `ConfigError`. */
-  readonly feeds?: FeedSource | undefined;
-}
 
 /** Default timeout of calls that visit every region, which takes minutes in a large cluster. */
 const everyRegionMs = 3_600_000;
@@ -121,7 +80,6 @@ export class TxnClient {
   readonly #components: CommitComponents;
   readonly #keyspace: TxnKeyspace | undefined;
   readonly #broadcast: BroadcastStatus | undefined;
-  readonly #stores: Pick<TxnClientDeps, 'demandPipelining' | 'allowsFairLocks'>;
   readonly #open: OpenTransactions;
   readonly #borrowed = new BorrowedTimestamps();
   #closing: Promise<void> | undefined;
@@ -131,13 +89,13 @@ export class TxnClient {
     const settings = this.#options;
     this.#keyspace = deps.keyspace;
     this.#broadcast = deps.broadcastStatus;
-    this.#stores = { demandPipelining: deps.demandPipelining, allowsFairLocks: deps.allowsFairLocks };
     const { oracle, clock, random, logger, observe } = deps;
     const background = new BackgroundWork(settings.maxBackgroundTasks, logger);
     const timestamps = new RecentTimestamp(oracle, clock);
     const gate = timestampGate({ requester: deps.requester, timestamps, clock, random, settings });
     const requester = deps.requester.gated?.(gate) ?? deps.requester;
-    const components = { requester, timestamps, clock, random, logger, background, settings, observe };
+    const features = storeFeaturesOf(deps);
+    const components = { requester, features, timestamps, clock, random, logger, background, settings, observe };
     this.#components = {
       ...components,
       resolver: observe === undefined ? new LockResolver(components) : new ObservedLockResolver(components, observe),
@@ -147,7 +105,6 @@ export class TxnClient {
       staleReadGuard: staleReadGuard(timestamps),
       holdRead: deps.holdRead,
       splitRegions: deps.splitRegions,
-      demandSharedLocks: deps.demandSharedLocks,
       feeds: deps.feeds,
       feedLocks: {
         resolveAbandoned: async (range, limits) => resolveAbandonedLocks(this.#components, range, limits),
@@ -222,7 +179,7 @@ export class TxnClient {
     const maxTxnAgeMs = Math.max(own.settings.maxTxnAgeMs, pipelinedMaxAgeMs);
     const retryCause = new RetryCause(own.clock);
     const components = { ...own, settings: { ...own.settings, maxTxnAgeMs }, broadcast: this.#broadcast, retryCause };
-    await this.#stores.demandPipelining?.(limits);
+    await components.features.assertSupported('pipelinedTransactions', 'beginPipelined', limits);
     const startTs = await components.timestamps.fresh(limits);
     this.#assertOpen();
     const { clock, settings } = components;
@@ -444,8 +401,8 @@ export class TxnClient {
       ageMs = Math.max(0, Number((components.timestamps.latest >> 18n) - (given >> 18n)));
       components = { ...components, startTsCheck: new StartTsCheck(components, given, this.#borrowed) };
     }
-    const wantsFairLocks = mode === 'pessimistic' && components.settings.fairLocking;
-    if (wantsFairLocks && (await this.#stores.allowsFairLocks?.(limits)) === false) {
+    // The versions are read even if `fairLocking` is off, because that logs the warning about an unsupported release.
+    if (mode === 'pessimistic' && !(await components.features.has('fairLocks', limits))) {
       components = { ...components, settings: { ...components.settings, fairLocking: false } };
     }
     // Check again after the awaits, because `close` rolls back only the transactions that have already begun.

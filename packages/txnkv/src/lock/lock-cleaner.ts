@@ -92,12 +92,13 @@ export class LockCleaner {
   }
 
   /**
-   * Rolls back the lock, and the other pessimistic locks of its transaction in its region that are not newer than it.
-   * The given lock is rolled back first, by a separate request that names its key. The region-wide request has no keys,
-   * and TiKV before 7.6 reports success for such a request without doing anything.
+   * Rolls back the lock. If the stores support it, a second request without keys then rolls back the other pessimistic
+   * locks of its transaction in its region that are not newer than it. That request crashes TiKV before 7.6.
    */
   async rollbackPessimisticRegion(lock: kvrpcpb.LockInfo, clean: CleanRegions, context: ResolveContext): Promise<void> {
     await this.rollbackPessimistic(lock, context);
+    const { deadline, signal } = context;
+    if (!(await this.#components.features.has('regionRollback', { deadline, signal }))) return;
     await this.#region(lock.lockVersion, lock.key, clean, 'rollback', context, async () =>
       this.#sendPessimisticRollback(lock, [], context),
     );

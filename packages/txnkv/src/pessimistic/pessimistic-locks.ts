@@ -159,7 +159,7 @@ export class PessimisticLocks {
         'a shared first lock',
       );
     }
-    if (shared.length > 0) await this.#components.demandSharedLocks?.(limits);
+    if (shared.length > 0) await this.#components.features.assertSupported('sharedLocks', 'options.shared', limits);
     const ofOwn = await this.#lockNewest(own, { ...lockSettings, shared: false }, limits);
     const ofShared = await this.#share(shared, lockSettings, limits);
     return targets.map((target) => (isOwn(target) ? ofOwn.shift() : ofShared.shift()) ?? unknown);

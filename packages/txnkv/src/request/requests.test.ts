@@ -2,6 +2,7 @@ import { kvrpcpb } from '@tikv-client/kvproto';
 import { expect, test } from 'vitest';
 import type { TransactionCore } from '../state/transaction-core.js';
 import { batchRollbackRequest } from './batch-rollback.js';
+import { bufferBatchGetRequest } from './buffer-batch-get.js';
 import { checkTxnStatusRequest } from './check-txn-status.js';
 import { commitRequest } from './commit.js';
 import { flushRequest } from './flush.js';
@@ -137,4 +138,8 @@ test('a prewrite derives min_commit_ts from its latest timestamp, and includes t
   ).toEqual(
     kvrpcpb.PrewriteRequest.fromPartial({ ...request, minCommitTs: 40n, maxCommitTs: 50n, useAsyncCommit: true }),
   );
+});
+
+test('a read of flushed writes has sorted and distinct keys, as TiKV 8.0.0 needs', () => {
+  expect(bufferBatchGetRequest(10n, [primary, key, Uint8Array.of(2)]).keys).toEqual([key, primary]);
 });

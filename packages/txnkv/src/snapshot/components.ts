@@ -1,6 +1,5 @@
 import type { FeedLocks, FeedSource } from '@tikv-client/change-feed';
 import type { RpcInterceptor } from '@tikv-client/region-request';
-import type { CallLimits } from '@tikv-client/runtime';
 import type { LockComponents } from '../lock/components.js';
 import type { LockResolver } from '../lock/lock-resolver.js';
 import type { ReadHold } from './read-hold.js';
@@ -19,6 +18,4 @@ export interface ReadComponents extends LockComponents {
   readonly borrowed?: BorrowedTimestamps | undefined;
   /** Set for a transaction whose start timestamp the caller chose. */
   readonly startTsCheck?: StartTsCheck | undefined;
-  /** Throws if a request for shared locks would crash a store. Without it, all stores are assumed to support them. */
-  readonly demandSharedLocks?: ((limits: CallLimits) => Promise<void>) | undefined;
 }

@@ -5,13 +5,17 @@ import { isBefore, releaseOf } from './server-version.js';
 export interface Feature {
   /** Its name in errors and in the manual. */
   readonly title: string;
-  /** The first release that has it. */
+  /** The release from which all later ones have it. */
   readonly since: Release;
+  /** An earlier patch release that has it, as do the later patches of that series. */
+  readonly backport?: Release;
   /**
    * It was added while the main branch had the version 9.0.0-beta.2. Beta 1 lacks it, and only some builds of beta 2
    * have it.
    */
   readonly addedDuringBeta2?: true;
+  /** What its request does to a store that lacks it. `request-needs.ts` must recognise the request. */
+  readonly harm?: string;
   /** The client's behaviour on a cluster without the feature. */
   readonly without: string;
 }
@@ -20,7 +24,8 @@ export interface Feature {
 export const featureTable = {
   primaryCheck: {
     title: 'Verifying the primary key in status checks',
-    since: [6, 5, 3],
+    since: [7, 1, 0],
+    backport: [6, 5, 3],
     without: 'Not supported: the client logs a warning. Pessimistic transactions can lose atomicity.',
   },
   busyThreshold: {
@@ -30,12 +35,14 @@ export const featureTable = {
   },
   fairLocks: {
     title: 'Fair locks',
-    since: [7, 1, 0],
+    since: [7, 2, 0],
+    harm: 'If it is delayed, it can crash the store, and before 7.1 lose an update.',
     without: 'A waiting transaction requests the lock again after each conflict.',
   },
   regionRollback: {
     title: 'Region-wide rollback of pessimistic locks',
     since: [7, 6, 0],
+    harm: 'It crashes the store.',
     without: "A dead transaction's locks are rolled back one at a time, as they are met.",
   },
   memoryLockScan: {
@@ -46,6 +53,7 @@ export const featureTable = {
   pipelinedTransactions: {
     title: 'Pipelined transactions',
     since: [8, 0, 0],
+    harm: 'The store cannot serve it.',
     without: '`beginPipelined` rejects with `InvalidArgumentError`.',
   },
   healthFeedback: {
@@ -68,20 +76,30 @@ export const featureTable = {
     title: 'Shared locks',
     since: [8, 5, 6],
     addedDuringBeta2: true,
-    without: '`lockKeys` with `shared` rejects with `InvalidArgumentError`. The request would crash the store.',
+    harm: 'It crashes the store.',
+    without: '`lockKeys` with `shared` rejects with `InvalidArgumentError`.',
   },
 } as const satisfies Record<string, Feature>;
 
-/** The name of a row of the table. */
+/** The name of a feature that only some versions of TiKV support. */
 export type FeatureName = keyof typeof featureTable;
 
-/** Whether a store of this version has a feature. A version without numbers counts as the newest. */
+/** The name of a feature whose requests harm a store that lacks it. */
+export type HarmfulFeatureName = {
+  [Name in FeatureName]: (typeof featureTable)[Name] extends { readonly harm: string } ? Name : never;
+}[FeatureName];
+
+/** Whether a store of this version has a feature. A version without numbers has none. */
 export function supportOf(name: FeatureName, version: string): 'yes' | 'no' | 'dependsOnBuild' {
-  const feature: Feature = featureTable[name];
+  const { since, backport, addedDuringBeta2 }: Feature = featureTable[name];
   const release = releaseOf(version);
-  if (release === undefined) return 'yes';
-  if (isBefore(release, feature.since)) return 'no';
-  if (feature.addedDuringBeta2 !== true) return 'yes';
+  if (release === undefined) return 'no';
+  const isBackported = backport !== undefined && release[0] === backport[0] && release[1] === backport[1];
+  const first = isBackported ? backport : since;
+  if (isBefore(release, first)) return 'no';
+  // A branch calls itself alpha for the whole development of a release, also before it gets the feature.
+  if (!isBefore(first, release) && /^v?[\d.]+-(alpha|beta|rc)/.test(version)) return 'no';
+  if (addedDuringBeta2 !== true) return 'yes';
   if (/^v?9\.0\.0-(alpha|beta\.1\b)/.test(version)) return 'no';
   return /^v?9\.0\.0-beta\.2\b/.test(version) ? 'dependsOnBuild' : 'yes';
 }

@@ -1,0 +1,99 @@
+import { kvrpcpb } from '@tikv-client/kvproto';
+import type { Command, commands } from '@tikv-client/kvproto';
+import type { HarmfulFeatureName } from './feature-table.js';
+
+/**
+ * What a request needs before it may be sent: a feature on every store, or nothing (`undefined`). `'impossible'` marks
+ * a request that crashes every release.
+ */
+export type Need = HarmfulFeatureName | 'impossible' | undefined;
+
+type Commands = typeof commands;
+type RequestOf<Name extends keyof Commands> = Commands[Name] extends Command<infer Req, infer _Res> ? Req : never;
+
+const { Op, PessimisticLockWakeUpMode: WakeUpMode } = kvrpcpb;
+
+/** Every supported release serves the command, or rejects it with an error. */
+const safe = undefined;
+
+/** A store's scheduler panics on a write that latches no key. */
+function unlessEmpty(list: readonly unknown[], need?: Need): Need {
+  return list.length === 0 ? 'impossible' : need;
+}
+
+function needOfMutations(mutations: readonly kvrpcpb.Mutation[]): Need {
+  const isShared = mutations.some(({ op }) => op === Op.SharedPessimisticLock || op === Op.SharedLock);
+  return unlessEmpty(mutations, isShared ? 'sharedLocks' : undefined);
+}
+
+/**
+ * The need of each command's requests. The type requires a row for every command, so a new command does not compile
+ * until it has been compared with the source of the oldest supported release.
+ */
+const needs: { readonly [Name in keyof Commands]: ((request: RequestOf<Name>) => Need) | typeof safe } = {
+  KvPessimisticLock: ({ mutations, wakeUpMode }) =>
+    needOfMutations(mutations) ?? (wakeUpMode === WakeUpMode.WakeUpModeForceLock ? 'fairLocks' : undefined),
+  KvPrewrite: ({ mutations }) => needOfMutations(mutations),
+  KVPessimisticRollback: ({ keys }) => (keys.length === 0 ? 'regionRollback' : undefined),
+  KvFlush: ({ mutations }) => unlessEmpty(mutations, 'pipelinedTransactions'),
+  KvBufferBatchGet: () => 'pipelinedTransactions',
+  KvCommit: ({ keys }) => unlessEmpty(keys),
+  KvBatchRollback: ({ keys }) => unlessEmpty(keys),
+  KvCheckSecondaryLocks: ({ keys }) => unlessEmpty(keys),
+  RawBatchPut: ({ pairs, forCas }) => (forCas ? unlessEmpty(pairs) : undefined),
+  RawBatchDelete: ({ keys, forCas }) => (forCas ? unlessEmpty(keys) : undefined),
+  // TiKV's handlers of these two panic unconditionally.
+  KvImport: () => 'impossible',
+  BatchCoprocessor: () => 'impossible',
+
+  KvGet: safe,
+  KvBatchGet: safe,
+  KvScan: safe,
+  KvTxnHeartBeat: safe,
+  KvCheckTxnStatus: safe,
+  KvCleanup: safe,
+  KvScanLock: safe,
+  KvResolveLock: safe,
+  KvGC: safe,
+  KvDeleteRange: safe,
+  KvPrepareFlashbackToVersion: safe,
+  KvFlashbackToVersion: safe,
+  RawGet: safe,
+  RawBatchGet: safe,
+  RawPut: safe,
+  RawDelete: safe,
+  RawScan: safe,
+  RawDeleteRange: safe,
+  RawBatchScan: safe,
+  RawGetKeyTTL: safe,
+  RawCompareAndSwap: safe,
+  RawChecksum: safe,
+  RawCoprocessor: safe,
+  UnsafeDestroyRange: safe,
+  RegisterLockObserver: safe,
+  CheckLockObserver: safe,
+  RemoveLockObserver: safe,
+  PhysicalScanLock: safe,
+  Coprocessor: safe,
+  CoprocessorStream: safe,
+  SplitRegion: safe,
+  ReadIndex: safe,
+  MvccGetByKey: safe,
+  MvccGetByStartTs: safe,
+  BatchCommands: safe,
+  CheckLeader: safe,
+  GetStoreSafeTS: safe,
+  GetLockWaitInfo: safe,
+  GetLockWaitHistory: safe,
+  Compact: safe,
+  GetTiFlashSystemTable: safe,
+  GetHealthFeedback: safe,
+  BroadcastTxnStatus: safe,
+};
+
+const byName = new Map(Object.entries(needs)) as ReadonlyMap<string, ((request: object) => Need) | undefined>;
+
+/** What this request of the named command needs. */
+export function needOf(commandName: string, request: object): Need {
+  return byName.get(commandName)?.(request);
+}
