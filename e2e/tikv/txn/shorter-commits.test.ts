@@ -275,4 +275,17 @@ describe('async commits', () => {
       expect(setup.prewrites().at(-1)?.minCommitTs).toBe(txn.startTs + 1n);
       expect(commitTs).toBe(txn.startTs + 1n);
     }, inOnePhase));
+
+  test('a commit with causal consistency lands above a lock request that may still arrive', async () =>
+    withTxn(async ({ client, setup, cluster }) => {
+      const txn = await client.begin({ mode: 'pessimistic', causalConsistency: true });
+      txn.put('a1', '1');
+      const fault = cluster.addFault({ method: 'KvPessimisticLock', on: 'request', action: 'drop' });
+      // The second call takes a new timestamp, because the first one failed.
+      for (let call = 0; call < 2; call += 1) await failure(txn.lockKeys(['a1'], { timeoutMs: 100 }));
+      fault.remove();
+      const lost = setup.requests<kvrpcpb.PessimisticLockRequest>('KvPessimisticLock').at(-1);
+      expect(lost?.forUpdateTs).toBeGreaterThan(txn.startTs);
+      expect((await txn.commit()).commitTs).toBeGreaterThan(lost?.forUpdateTs ?? 0n);
+    }, inOnePhase));
 });

@@ -116,6 +116,7 @@ async function watch<K, V>(
 
   try {
     signal.throwIfAborted();
+    await deps.assertSupported?.(limits);
     const after = await startOf(given, deps, limits);
     for (let isFirst = true; ; isFirst = false) {
       const protection = protect === undefined ? undefined : new Protection(protect, after, deps);

@@ -197,7 +197,7 @@ export class TikvClient {
         // The keyspace prefix counts towards TiKV's limit.
         maxKeyBytes: options.raw?.maxKeyBytes ?? (apiVersion === 'v2' ? v2MaxRawKeyBytes : undefined),
       },
-      { requester: this.#raw.requester, clock, feeds: this.#feeds.sourceOf('raw', this.#raw.cache) },
+      { requester: this.#raw.requester, clock, feeds: this.#feeds.sourceOf('raw', this.#raw.requester) },
     );
   }
 
@@ -431,7 +431,7 @@ export class TikvClient {
         safePoint: gcSafePoint(this.pd, this.keyspace?.id),
         holdRead: (timestamp) => this.#openReads.hold(timestamp),
         keyspace: this.keyspace,
-        feeds: this.#feeds.sourceOf('txn', mode.cache),
+        feeds: this.#feeds.sourceOf('txn', mode.requester),
         broadcastStatus: broadcastStatus(this.pd, this.#rpc, mode.requester.features),
         splitRegions: async (keys, limits) =>
           scatterRegions(this.pd, clock, (await splitRegionsAt(mode, keys, false, limits)).made, limits),

@@ -84,6 +84,11 @@ export interface FeedDeps {
   /** Fetches a timestamp from PD. */
   readonly getTimestamp: (limits: CallLimits) => Promise<bigint>;
   readonly gc: FeedGc;
+  /**
+   * Called before a feed starts and before each subscription to a region. It rejects with `InvalidArgumentError` if a
+   * feed could crash a store, which ends the feed.
+   */
+  readonly assertSupported?: ((limits: CallLimits) => Promise<void>) | undefined;
   /** The default limit on the start of a feed and on `unprotect`, in milliseconds. */
   readonly timeoutMs: number;
   readonly clock: Clock;

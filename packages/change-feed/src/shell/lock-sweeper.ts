@@ -93,7 +93,7 @@ export class LockSweeper {
     try {
       if (isStalled) {
         logger.debug('change feed resolves the locks of a region that stands still', { regionId, resolvedTs });
-        // Cover the whole region: up to TiKV 7.5, locks outside the watched range hold the resolved timestamp back too.
+        // Cover the whole region: up to TiKV 8.2, locks outside the watched range hold the resolved timestamp back too.
         if (await this.#locks.resolveAbandoned({ start, end }, limits)) this.#explainedAt = clock.monotonic();
       }
       const open = new Set<bigint>();

@@ -17,7 +17,7 @@ export interface RegistrarListener {
 }
 
 const lookupTimeoutMs = 10_000;
-const finalCodes: ReadonlySet<string> = new Set(['CLUSTER_MISMATCH', 'CONFIG', 'CLOSED']);
+const finalCodes: ReadonlySet<string> = new Set(['CLUSTER_MISMATCH', 'CONFIG', 'CLOSED', 'INVALID_ARGUMENT']);
 
 /**
  * Locates the regions of those parts of a feed's key range that have no subscription, and passes them on to be
@@ -94,7 +94,9 @@ export class Registrar {
     const { cache, clock } = this.#deps;
     const limits = { deadline: clock.monotonic() + lookupTimeoutMs, signal: this.#signal };
     try {
-      return await cache.locateForScan(toBytes(part.start), limits);
+      const region = await cache.locateForScan(toBytes(part.start), limits);
+      await this.#deps.assertSupported?.(limits);
+      return region;
     } catch (error) {
       if (this.#signal.aborted || (error instanceof TikvError && finalCodes.has(error.code))) throw error;
       part.retry = this.retryOf([part], 'lookupFailed');

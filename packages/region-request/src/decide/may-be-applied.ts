@@ -43,7 +43,7 @@ const rejections: ReadonlySet<RegionErrorKind> = new Set<RegionErrorKind>([
 const rejectionMessages: Partial<Record<RegionErrorKind, RegExp>> = {
   // The read path's wording: the store has no such region. The write path reports "region N not found".
   regionNotFound: /^region \d+ is missing$/,
-  // Raft drops proposals during a leader transfer. Up to TiKV 7.1, a peer mismatch has no field in the error.
+  // Raft drops proposals during a leader transfer. Before TiKV 7.4, a peer mismatch has no field in the error.
   unknown: /raft: proposal dropped|mismatch peer id \d+ != \d+/,
 };
 

@@ -72,13 +72,18 @@ describe('shared locks', () => {
   );
 
   test('are allowed on 9.0.0-beta.2 only if the build is recent', async () => {
-    const { state, assertSharedLocks } = clusterOf('9.0.0-beta.2', '9.0.0-beta.2');
+    const { state, clock, assertSharedLocks } = clusterOf('9.0.0-beta.2', '9.0.0-beta.2');
     state.isRecent = false;
     await expect(assertSharedLocks()).rejects.toThrow('from April 2026 or later');
     state.isRecent = true;
     await assertSharedLocks();
+    await clock.runUntil(clock.sleep(60_000));
     await assertSharedLocks();
     expect(state.probes).toBe(2);
+    for (const store of state.stores) store.gitHash = 'an older build';
+    state.isRecent = false;
+    await clock.runUntil(clock.sleep(60_000));
+    await expect(assertSharedLocks()).rejects.toThrow('from April 2026 or later');
   });
 
   test('are checked on every call until all stores are upgraded', async () => {

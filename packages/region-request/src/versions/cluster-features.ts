@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '@tikv-client/errors';
 import type { CallLimits, Clock, Logger } from '@tikv-client/runtime';
 import type { FeatureName } from './feature-table.js';
-import { featureTable, supportOf } from './feature-table.js';
+import { featureTable, releasesOf, supportOf } from './feature-table.js';
 import { needOf } from './request-needs.js';
 import { releaseOf } from './server-version.js';
 import type { StoreFeatures } from './store-features.js';
@@ -23,6 +23,8 @@ export class ClusterFeatures implements StoreFeatures {
   readonly #versions: StoreVersions;
   /** The listing with which each feature was last shown to be on every store. */
   readonly #provedBy = new Map<FeatureName, Listing>();
+  /** The git hash of the build of 9.0.0-beta.2 that the probe found to be recent. */
+  #recentBuild: string | undefined;
   readonly #warnings = new Set<string>();
 
   constructor(deps: ClusterFeaturesDeps) {
@@ -55,8 +57,8 @@ export class ClusterFeatures implements StoreFeatures {
     // A rejection never rests on an old listing, so that the first call after a rolling upgrade succeeds.
     const obstacle = await this.#obstacle(name, await this.#read(limits), limits);
     if (obstacle === undefined) return;
-    const { title, since } = featureTable[name];
-    const limit = `used only where all stores support ${title.toLowerCase()} (TiKV ${since.join('.')} or later)`;
+    const feature = featureTable[name];
+    const limit = `used only where all stores support ${feature.title.toLowerCase()} (TiKV ${releasesOf(feature)})`;
     throw new InvalidArgumentError(field, limit, obstacle);
   }
 
@@ -87,9 +89,10 @@ export class ClusterFeatures implements StoreFeatures {
     if (unclear !== undefined) {
       // One store's response applies to the others only if they run the same build.
       const isOneBuild = stores.every(({ gitHash }) => gitHash === unclear.gitHash);
-      if (!isOneBuild || !(await this.#deps.isRecentBuild(limits))) {
+      if (!isOneBuild || !(this.#recentBuild === unclear.gitHash || (await this.#deps.isRecentBuild(limits)))) {
         return `store ${unclear.id} of version ${unclear.version}, which needs one build from April 2026 or later on all stores`;
       }
+      this.#recentBuild = unclear.gitHash;
     }
     this.#provedBy.set(name, stores);
     return undefined;

@@ -5,16 +5,16 @@ import { isBefore, releaseOf } from './server-version.js';
 export interface Feature {
   /** Its name in errors and in the manual. */
   readonly title: string;
-  /** The release from which all later ones have it. */
+  /** The first release that has it. */
   readonly since: Release;
-  /** An earlier patch release that has it, as do the later patches of that series. */
-  readonly backport?: Release;
+  /** Later releases that lack it, from the first of these up to but excluding the second. */
+  readonly gap?: readonly [from: Release, until: Release];
   /**
-   * It was added while the main branch had the version 9.0.0-beta.2. Beta 1 lacks it, and only some builds of beta 2
+   * It was added or restored while the main branch had the version 9.0.0-beta.2. Beta 1 lacks it, and only some builds of beta 2
    * have it.
    */
   readonly addedDuringBeta2?: true;
-  /** What its request does to a store that lacks it. `request-needs.ts` must recognise the request. */
+  /** What its request does to a store that lacks it. A test fails unless the client checks such a feature. */
   readonly harm?: string;
   /** The client's behaviour on a cluster without the feature. */
   readonly without: string;
@@ -24,9 +24,23 @@ export interface Feature {
 export const featureTable = {
   primaryCheck: {
     title: 'Verifying the primary key in status checks',
-    since: [7, 1, 0],
-    backport: [6, 5, 3],
+    since: [6, 5, 3],
+    gap: [
+      [6, 6, 0],
+      [7, 1, 0],
+    ],
     without: 'Not supported: the client logs a warning. Pessimistic transactions can lose atomicity.',
+  },
+  transactionalFeeds: {
+    title: 'Change feeds of transactional data',
+    since: [6, 5, 0],
+    gap: [
+      [8, 4, 0],
+      [8, 5, 4],
+    ],
+    addedDuringBeta2: true,
+    harm: 'The store crashes when a key is prewritten after its lock was removed without a record.',
+    without: '`txn.watch`, `follow` and `tikv watch` reject with `InvalidArgumentError`.',
   },
   busyThreshold: {
     title: 'Load-based replica reads',
@@ -89,13 +103,18 @@ export type HarmfulFeatureName = {
   [Name in FeatureName]: (typeof featureTable)[Name] extends { readonly harm: string } ? Name : never;
 }[FeatureName];
 
+/** The releases that have a feature, for errors and the manual. */
+export function releasesOf({ since, gap }: Feature): string {
+  const from = `${since.join('.')} or later`;
+  return gap === undefined ? from : `${from}, except from ${gap[0].join('.')} to before ${gap[1].join('.')}`;
+}
+
 /** Whether a store of this version has a feature. A version without numbers has none. */
 export function supportOf(name: FeatureName, version: string): 'yes' | 'no' | 'dependsOnBuild' {
-  const { since, backport, addedDuringBeta2 }: Feature = featureTable[name];
+  const { since, gap, addedDuringBeta2 }: Feature = featureTable[name];
   const release = releaseOf(version);
   if (release === undefined) return 'no';
-  const isBackported = backport !== undefined && release[0] === backport[0] && release[1] === backport[1];
-  const first = isBackported ? backport : since;
+  const first = gap === undefined || isBefore(release, gap[0]) ? since : gap[1];
   if (isBefore(release, first)) return 'no';
   // A branch calls itself alpha for the whole development of a release, also before it gets the feature.
   if (!isBefore(first, release) && /^v?[\d.]+-(alpha|beta|rc)/.test(version)) return 'no';

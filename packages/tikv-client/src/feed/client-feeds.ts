@@ -4,7 +4,7 @@ import type { ChangeFeedSnapshot, FeedObserver, FeedSource } from '@tikv-client/
 import { createKeyspaceCodec } from '@tikv-client/codec';
 import type { KeyMode } from '@tikv-client/codec';
 import type { Keyspace, PdClient } from '@tikv-client/pd-client';
-import type { RegionCache } from '@tikv-client/region-cache';
+import type { RegionRequester } from '@tikv-client/region-request';
 import type { StoreRpcOptions } from '@tikv-client/rpc';
 import type { Clock, Logger, Random } from '@tikv-client/runtime';
 import { rateLimitedLogger } from '@tikv-client/runtime';
@@ -43,8 +43,8 @@ export class ClientFeeds {
     this.#observer = meter && feedMetrics(meter, { feeds: () => this.debugSnapshot(), clock, closing });
   }
 
-  /** The feeds of one kind of data. They end when `cache` is closed. */
-  sourceOf(mode: KeyMode, cache: RegionCache): FeedSource {
+  /** The feeds of one kind of data. They end when the requester's cache is closed. */
+  sourceOf(mode: KeyMode, { cache, features }: RegionRequester): FeedSource {
     const { pd, keyspace, channel, timeoutMs, clock, random, logger } = this.#parts;
     const codec = createKeyspaceCodec(
       keyspace === undefined ? { apiVersion: 'v1', mode } : { apiVersion: 'v2', mode, keyspaceId: keyspace.id },
@@ -56,6 +56,11 @@ export class ClientFeeds {
       connect: (address) => this.#transport.open(address, channel),
       getTimestamp: async (limits) => pd.getTimestamp(limits),
       gc: feedGc(pd, gcSafePoint(pd, keyspace?.id), keyspace),
+      // Raw data has no locks, and only the tracking of locks crashes a store.
+      assertSupported:
+        mode === 'raw'
+          ? undefined
+          : async (limits) => features.assertSupported('transactionalFeeds', 'a change feed', limits),
       observer: this.#observer,
       timeoutMs,
       clock,

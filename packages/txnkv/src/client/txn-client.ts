@@ -211,7 +211,8 @@ export class TxnClient {
    * once every region is registered. Rejects with `TxnAbortedByGcError` if `after` is below the GC safe point.
    *
    * Under API v1, the range must not include keys that begin with `r`, and **no raw write may go to a region of the
-   * range**: it would crash the store.
+   * range**: it would crash the store. Range deletions are not reported. On TiKV 8.4.0 to 8.5.3, which a feed can crash,
+   * it rejects with `InvalidArgumentError`.
    *
    * @example
    * ```ts
@@ -228,6 +229,9 @@ export class TxnClient {
    * Keeps a copy of a range up to date. It copies the range, applies its changes, and saves the change feed's position.
    * It copies again if garbage collection has removed changes that it needs, or if one commit exceeds the feed's
    * buffer. It waits out outages. The limits of `watch` apply.
+   *
+   * TiKV does not report `deleteRange` or `admin.unsafeDestroyRange`, so the copy keeps those keys and `onSynced` is
+   * still called. After such a deletion, start again without `after`.
    *
    * It runs until it rejects: with `signal.reason`, `ClosedError`, a callback's error, `DecodeError`, or
    * `InvalidArgumentError` for the position of another cluster, keyspace or range.
@@ -325,6 +329,9 @@ export class TxnClient {
   /**
    * Deletes all versions of all keys in the range, bypassing transactions and snapshots. Use it only for data that is
    * no longer read or written. Resolves to the number of regions.
+   *
+   * Change feeds do not report the deletion, so a copy that `follow` maintains keeps the keys. Delete a watched range
+   * in transactions instead.
    */
   async deleteRange(range: TxnRange, options?: CallOptions): Promise<number> {
     checkOptions(options, callOptionNames);

@@ -456,6 +456,9 @@ export class PessimisticLocks {
   ): void {
     if (chosen !== undefined && this.#core.primary === chosen) this.#core.primary = undefined;
     const keys = targets.flatMap(({ key }) => (this.holds(key) ? [] : [key]));
+    // The request may still arrive after the commit. Unless the commit is above its `for_update_ts`, it would lock a
+    // committed key again, and a store panics when it checks such a lock.
+    if (forUpdateTs !== undefined && forUpdateTs > this.#core.forUpdateTs) this.#core.forUpdateTs = forUpdateTs;
     const certain = error instanceof WriteConflictError || error instanceof KeyExistsError;
     if (error instanceof KeyExistsError) this.#existing.add(textOf(error.key));
     else for (const key of keys) this.#failed.add(textOf(key));

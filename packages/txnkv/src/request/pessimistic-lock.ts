@@ -95,7 +95,7 @@ export function readPessimisticLocks(
   return targets.map((_, index): LockFinding => {
     const absent = notFounds[index];
     if (!lockSettings.returnValues) return { exists: absent === undefined ? undefined : !absent, value: undefined };
-    // Old stores report an absent key only by an empty value.
+    // Without `not_founds`, which every supported release sends, an empty value is the only sign of an absent key.
     const value = values[index];
     const exists = absent === undefined ? (value?.length ?? 0) > 0 : !absent;
     return { exists, value: exists && value !== undefined ? new Uint8Array(value) : undefined };

@@ -42,7 +42,7 @@ export function checkRequestSettings(settings: RequestSettings): void {
     if (value === undefined || isRight(value)) continue;
     throw new InvalidArgumentError(name, wanted, typeof value === 'string' ? value : typeof value);
   }
-  // From TiKV 7.5 on, a store's scheduler panics on a priority outside 0 to 16. 0 means the resource group's priority.
+  // From TiKV 7.2 on, a store's scheduler panics on a priority outside 0 to 16. 0 means the resource group's priority.
   const override = settings.context?.resourceControlContext?.overridePriority ?? 0n;
   if (!(override >= 0n && override <= 16n)) {
     throw InvalidArgumentError.of('context.resourceControlContext.overridePriority', 'from 0 to 16', override);
