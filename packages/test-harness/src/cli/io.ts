@@ -18,8 +18,12 @@ export interface CliIo {
   /** Collects the command's secrets as they become known. */
   readonly secrets?: Secrets | undefined;
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** Aborted by the first SIGINT, SIGTERM or SIGHUP. */
+  /** Aborted by the first SIGINT, SIGTERM or SIGHUP, and by an uncaught error. */
   readonly signal: AbortSignal;
+  /** Aborted by the first uncaught error, which is its reason. */
+  readonly uncaught?: AbortSignal | undefined;
+  /** Receives a function that repeats the report. The program calls it if an uncaught error follows the report. */
+  readonly onReport?: ((reportAgain: () => Promise<unknown>) => void) | undefined;
   /** Whether the command may prompt the user. */
   readonly interactive: boolean;
 }

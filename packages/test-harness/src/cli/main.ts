@@ -2,12 +2,11 @@
 // The `tikv-harness` program. It connects `runHarness` to the process: arguments, streams, signals and the exit code.
 import { keepExitCodeAfterHangup } from '@tikv-client/runtime';
 import { version } from '../../package.json';
-import { messageOf } from '../config/error-text.js';
 import { forTerminal } from '../report/printable.js';
 import { watchStrayErrors } from './execute/stray-errors.js';
 import type { CliIo } from './io.js';
 import { runHarness } from './run-harness.js';
-import { isUsageError } from './usage-error.js';
+import { describeFailure, isUsageError } from './usage-error.js';
 
 /** How long the clean-up after an unexpected error may take. */
 const cleanupMs = 60_000;
@@ -18,17 +17,19 @@ const cleanupMs = 60_000;
 const duplicateSignalMs = 100;
 
 const interruption = new AbortController();
+const uncaught = new AbortController();
 let isRunning = false;
-let hasStrayError = false;
+let reportAgain: (() => Promise<unknown>) | undefined;
 let isOutputClosed = false;
 
 keepExitCodeAfterHangup();
 watchStrayErrors((error) => {
-  if (!hasStrayError) fail(error);
-  hasStrayError = true;
-  if (!isRunning) process.exit();
+  if (uncaught.signal.aborted) return;
+  fail(error);
+  uncaught.abort(error);
   interruption.abort(error);
   setTimeout(() => process.exit(), cleanupMs).unref();
+  if (!isRunning) exitAfterUncaughtError();
 });
 // A write error on stdout or stderr must not stop the command, which still has to clean up, write its reports and set
 // its exit code.
@@ -46,8 +47,7 @@ void main()
   .catch(fail)
   .finally(() => {
     isRunning = false;
-    // The source of the error, such as a timer, may keep the process alive.
-    if (hasStrayError) process.exit();
+    if (uncaught.signal.aborted) exitAfterUncaughtError();
   });
 
 async function main(): Promise<void> {
@@ -64,19 +64,27 @@ async function main(): Promise<void> {
       isRunning = true;
       return interruption.signal;
     },
+    uncaught: uncaught.signal,
+    onReport: (again) => void (reportAgain = again),
     interactive: process.stdin.isTTY && process.stdout.isTTY,
   };
   const exitCode = await runHarness(process.argv.slice(2), io, version);
-  if (exitCode !== 0 && !hasStrayError) process.exitCode = exitCode;
+  if (exitCode !== 0 && !uncaught.signal.aborted) process.exitCode = exitCode;
+}
+
+/** Corrects a report that preceded the error, and exits. The error's source, such as a timer, may still be active. */
+function exitAfterUncaughtError(): void {
+  if (reportAgain === undefined) process.exit();
+  void reportAgain()
+    .catch(fail)
+    .finally(() => process.exit());
 }
 
 function fail(error: unknown): void {
   const isExpected = isUsageError(error);
-  const message = messageOf(error);
+  const message = describeFailure(error);
   const stack = process.env['TIKV_HARNESS_STACK'] === undefined || !(error instanceof Error) ? '' : `\n${error.stack}`;
-  const text = isExpected
-    ? message
-    : `unexpected error: ${message} (set TIKV_HARNESS_STACK=1 for a stack trace)${stack}`;
+  const text = isExpected ? message : `${message} (set TIKV_HARNESS_STACK=1 for a stack trace)${stack}`;
   process.stderr.write(forTerminal(`${text}\n`));
   process.exitCode = isExpected ? 2 : 1;
 }

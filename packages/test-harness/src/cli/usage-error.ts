@@ -1,4 +1,5 @@
 import { TextFileError } from '@tikv-client/text-file';
+import { messageOf } from '../config/error-text.js';
 import { SettingsError } from '../config/settings-error.js';
 import { RecordError } from '../data/key-values/record-error.js';
 import { ModuleLoadError } from '../plugin/load-module.js';
@@ -29,4 +30,9 @@ export function isUsageError(error: unknown): error is Error {
     UnreachableError,
     ServerStartError,
   ].some((kind) => error instanceof kind);
+}
+
+/** Describes the error that ended a command. */
+export function describeFailure(error: unknown): string {
+  return isUsageError(error) ? error.message : `unexpected error: ${messageOf(error)}`;
 }

@@ -34,8 +34,8 @@ export function headlineOf(result: DemoResult): Headline {
 function verdictOf({ ok, interrupted, workloads, failure }: DemoResult, invariants: readonly Invariant[]): string {
   const count = (of: Invariant['result']): number => invariants.filter(({ result }) => result === of).length;
   if (count('violated') > 0) return `FAILED: ${plural(count('violated'), 'invariant')} violated`;
-  if (count('unknown') > 0) return `INCONCLUSIVE: ${plural(count('unknown'), 'invariant')} could not be checked`;
   if (failure !== undefined) return `FAILED: ${failure}`;
+  if (count('unknown') > 0) return `INCONCLUSIVE: ${plural(count('unknown'), 'invariant')} could not be checked`;
   if (interrupted && workloads.length === 0) return 'INTERRUPTED: no workload finished';
   if (interrupted) return `INTERRUPTED: no invariant violated in ${plural(workloads.length, 'workload')}`;
   return ok ? 'OK: all invariants held' : 'FAILED';

@@ -20,13 +20,14 @@ interface Case {
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 
-/** Renders a run as JUnit XML, with one test case for each time that a test ran. */
+/** Renders a run as JUnit XML, with one test case for each time that a test ran, and one if the run was stopped. */
 export function renderJunit(run: TestRunResult): string {
   const changes = new Map(run.comparison?.changes.map((change) => [change.id, change]));
-  const cases = run.tests.map((test) => ({ test, mark: markOf(test, changes.get(test.id)) }));
+  const cases: Case[] = run.tests.map((test) => ({ test, mark: markOf(test, changes.get(test.id)) }));
+  if (run.failure !== undefined || run.interrupted) cases.push(stoppedCase(run));
   const root = xml.create('testsuites', { encoding: 'UTF-8' }).att(countsOf(cases));
   const timestamp = new Date(run.startedAt).toISOString().slice(0, 19);
-  for (const name of new Set(run.tests.map(({ suite }) => suite))) {
+  for (const name of new Set(cases.map(({ test }) => test.suite))) {
     const own = cases.filter(({ test }) => test.suite === name);
     const suite = add(root, 'testsuite', { name, timestamp, ...countsOf(own) });
     const properties = add(suite, 'properties', {});
@@ -35,6 +36,29 @@ export function renderJunit(run: TestRunResult): string {
     for (const one of own) addCase(suite, one);
   }
   return root.end({ pretty: true });
+}
+
+/** JUnit has no verdict for a whole run. Without this case, CI would show a stopped run as passed. */
+function stoppedCase({ failure, seed, startedAt }: TestRunResult): Case {
+  const [type, message] = failure === undefined ? ['interrupted', 'the run was interrupted'] : ['error', failure];
+  return {
+    test: {
+      id: 'harness/run',
+      suite: 'harness',
+      title: 'the run completes',
+      tags: [],
+      outcome: 'failed',
+      seed: String(seed),
+      startedAt,
+      durationMs: 0,
+      assertions: 0,
+      steps: [],
+      statements: [],
+      statementsLeftOut: 0,
+      notes: [],
+    },
+    mark: { name: 'error', attributes: { message, type } },
+  };
 }
 
 function markOf({ outcome, failure, reason = '' }: TestResult, change: TestChange | undefined): Case['mark'] {

@@ -9,11 +9,11 @@ export const reportTemplate = `<!doctype html>
 <style><%~ it.pageStyle %></style>
 </head>
 <body>
-<header class="<%= it.result.ok ? 'held' : 'violated' %>">
+<header class="<%= it.result.ok && !it.result.interrupted ? 'held' : 'violated' %>">
 <h1><%= it.headline.verdict %></h1>
 <dl><% it.headline.figures.forEach(([value, of]) => { %><div><dt><%= value %></dt><dd><%= of %></dd></div><% }) %></dl>
 <% if (it.headline.stall) { %><p>Worst stall: <%= it.headline.stall %></p><% } %>
-<% if (it.result.failure) { %><p class="violated">Stopped: <%= it.result.failure %></p><% } %>
+<% if (it.result.failure && !it.headline.verdict.endsWith(it.result.failure)) { %><p class="violated">Stopped: <%= it.result.failure %></p><% } %>
 <% if (it.result.cleanupFailure) { %><p class="unknown">Warning: <%= it.result.cleanupFailure %></p><% } %>
 <p class="about"><%= it.result.target %>, <%= it.result.seconds.toFixed(1) %> s<%= it.result.interrupted ? ', interrupted' : '' %>. Rerun: <code><%= it.result.replay %></code></p>
 </header>

@@ -47,6 +47,7 @@ export function formatTestSummary(run: TestRunResult): string {
     );
   const small = tests.filter(({ belowNominalSize }) => belowNominalSize !== undefined).length;
   if (small > 0) lines.push(`${small} ran below their nominal size: --scale 1 runs them in full`);
+  if (run.failure !== undefined) lines.push(`stopped: ${run.failure}`);
   if (lines.length > 0) lines.push('');
   const seconds = (run.durationMs / 1000).toFixed(1);
   lines.push(
@@ -92,8 +93,8 @@ function withoutRepetition(failed: readonly TestResult[]): {
 }
 
 /** The verdict of a run. */
-export function verdictOf({ ok, interrupted, tests, counts }: TestRunResult): string {
-  if (counts.failed > 0) return 'FAILED';
+export function verdictOf({ ok, interrupted, failure, tests, counts }: TestRunResult): string {
+  if (counts.failed > 0 || failure !== undefined) return 'FAILED';
   if (interrupted) return 'INTERRUPTED';
   if (tests.length === counts.skipped) return 'NOTHING RAN';
   return ok ? 'OK' : 'FAILED';

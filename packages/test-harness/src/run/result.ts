@@ -66,7 +66,7 @@ export interface WorkloadResult {
 export interface DemoResult {
   /** The version of this format. */
   readonly format: 2;
-  /** Whether every invariant held and no error stopped the run. */
+  /** Whether every invariant held, and neither an error nor a signal stopped the run. */
   readonly ok: boolean;
   /** Whether a signal stopped the run early. */
   readonly interrupted: boolean;
@@ -91,5 +91,5 @@ export interface DemoResult {
 /** Completes a result with its format and verdict. */
 export function demoResult(parts: Omit<DemoResult, 'format' | 'ok'>): DemoResult {
   const held = parts.workloads.every(({ invariants }) => invariants.every(({ result }) => result === 'held'));
-  return { format: 2, ok: held && parts.failure === undefined, ...parts };
+  return { format: 2, ok: held && parts.failure === undefined && !parts.interrupted, ...parts };
 }

@@ -11,7 +11,7 @@ import { maskResult } from '../mask-result.js';
 import type { CommandOutcome } from '../outcome.js';
 import type { Outputs } from '../plan/outputs.js';
 import type { TestsPlan } from '../plan/plan.js';
-import { UsageError } from '../usage-error.js';
+import { isUsageError, UsageError } from '../usage-error.js';
 import { compareWithBaseline } from './compare-with-baseline.js';
 import { openPythonJobs, openSqlJobs, openWorkloadJobs } from './open-jobs.js';
 import type { OpenedJobs } from './open-jobs.js';
@@ -25,7 +25,7 @@ export async function executeTests(plan: TestsPlan, io: CliIo): Promise<CommandO
     throw error;
   });
   const closeError = await closeAndSave(opened).catch((error: unknown) => error);
-  return { kind: 'tests', ...outcome, closeError };
+  return { kind: 'tests', ...outcome, error: outcome.error ?? closeError };
 }
 
 async function closeAndSave({ close, save }: OpenedJobs): Promise<void> {
@@ -40,7 +40,7 @@ async function runOpenedJobs(
   opened: OpenedJobs,
   plan: TestsPlan,
   io: CliIo,
-): Promise<{ readonly run: TestRunResult; readonly findings: string | undefined }> {
+): Promise<{ readonly run: TestRunResult; readonly findings: string | undefined; readonly error: unknown }> {
   const { workers, repeat, seed, baseline, outputs } = plan;
   const { signal } = io;
   const progress = new TestProgress(io, systemClock);
@@ -49,21 +49,29 @@ async function runOpenedJobs(
     const start = systemClock.monotonic();
     const jobOf = new Map<string, Job>();
     const jobs = opened.jobs.map((job) => observed(job, progress, jobOf, io));
+    const tests: TestResult[] = [];
     const onResult = (test: TestResult): void => {
+      tests.push(test);
       const { id, outcome, reason, durationMs } = test;
       io.log?.[outcome === 'failed' ? 'error' : 'info']('test', { id, outcome, reason, durationMs });
       const lines = detailLines(test, outputs);
       progress.testEnded(test, lines.length > 0);
       for (const line of lines) io.print(line);
     };
-    const tests = await dispatchJobs(orderJobs(jobs, plan), { workers, repeat, signal, onResult });
-    if (tests.length === 0 && !signal.aborted) throw new UsageError('no test is selected: check --tests and --shard');
+    // After an unexpected error, the tests that have finished are still reported.
+    let error: unknown;
+    await dispatchJobs(orderJobs(jobs, plan), { workers, repeat, signal, onResult }).catch((thrown: unknown) => {
+      if (isUsageError(thrown)) throw thrown;
+      error = thrown;
+    });
+    if (tests.length === 0 && !signal.aborted && error === undefined)
+      throw new UsageError('no test is selected: check --tests and --shard');
     const counts = countOutcomes(tests);
     const { server, scale } = opened;
     const run: TestRunResult = {
       kind: 'tests',
       format: 1,
-      ok: counts.failed === 0 && counts.passed > 0,
+      ok: counts.failed === 0 && counts.passed > 0 && !signal.aborted,
       interrupted: signal.aborted,
       server,
       seed,
@@ -74,9 +82,12 @@ async function runOpenedJobs(
       counts,
       assertions: tests.reduce((sum, { assertions }) => sum + assertions, 0),
       tests,
-      comparison: baseline && (await compareWithBaseline(baseline, { server, tests }, { jobOf, workers, signal })),
+      comparison:
+        error === undefined
+          ? baseline && (await compareWithBaseline(baseline, { server, tests }, { jobOf, workers, signal }))
+          : undefined,
     };
-    return { run, findings: await opened.findings?.() };
+    return { run, findings: await opened.findings?.(), error };
   } finally {
     progress.stop();
   }

@@ -4,11 +4,8 @@ import { renderReport } from '../../report/render-report.js';
 import type { DemoResult } from '../../run/result.js';
 import type { TestRunResult } from '../../run/tests/run-result.js';
 import type { CliIo } from '../io.js';
-import type { CommandOutcome } from '../outcome.js';
+import type { ResultOutcome } from '../outcome.js';
 import type { Outputs } from '../plan/outputs.js';
-
-/** An outcome that has a result to report. */
-export type ResultOutcome = Exclude<CommandOutcome, { kind: 'exit' }>;
 
 const formats = ['json', 'junit', 'report'] as const;
 type Renderers = Partial<Record<(typeof formats)[number], () => string | Promise<string>>>;

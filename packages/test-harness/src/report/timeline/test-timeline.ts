@@ -9,7 +9,8 @@ import type { Timeline, TimelineEvent, TimelineKind, TimelineSection } from './t
 /** Builds a section for each test, with one lane for its steps and one for each session. */
 export function testTimeline(run: TestRunResult): Timeline {
   const { passed, failed, skipped } = run.counts;
-  const { comparison } = run;
+  const { comparison, failure, interrupted } = run;
+  const isComplete = failure === undefined && !interrupted;
   const changes = new Map(comparison?.changes.map((change) => [change.id, change]));
   const verdict = `${verdictOf(run)}: ${passed} passed, ${failed} failed, ${skipped} skipped`;
   // Changed tests come first, then failed ones.
@@ -17,9 +18,10 @@ export function testTimeline(run: TestRunResult): Timeline {
   const tests = run.tests.toSorted((a, b) => weight(b) - weight(a));
   return {
     title: `Tests on ${run.server}`,
-    verdict: comparison === undefined ? verdict : `${comparisonVerdict(comparison)} (${verdict})`,
-    ok: comparison === undefined ? run.ok : !comparison.changed,
+    verdict: comparison === undefined || !isComplete ? verdict : `${comparisonVerdict(comparison)} (${verdict})`,
+    ok: isComplete && (comparison === undefined ? run.ok : !comparison.changed),
     facts: [
+      ...(failure === undefined ? [] : [['stopped by', failure] as const]),
       ['seed', String(run.seed)],
       ['started', new Date(run.startedAt).toISOString()],
       ['duration', `${(run.durationMs / 1000).toFixed(1)} s`],

@@ -4,10 +4,12 @@ import type { Outcome, RunComparison, TestResult } from '@tikv-client/sql-test';
 export interface TestRunResult {
   readonly kind: 'tests';
   readonly format: 1;
-  /** Whether at least one test passed and none failed. */
+  /** Whether at least one test passed, none failed, and neither an error nor a signal stopped the run. */
   readonly ok: boolean;
   /** Whether a signal stopped the run early. */
   readonly interrupted: boolean;
+  /** The error that stopped the run, or that followed its last test, if any. */
+  readonly failure?: string | undefined;
   /** The server's address and version, or `mock connections`. */
   readonly server: string;
   readonly seed: number;
