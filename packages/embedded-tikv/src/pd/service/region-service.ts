@@ -78,7 +78,7 @@ function batchScan(regions: RegionTree, request: pdpb.BatchScanRegionsRequest): 
   const ranges: readonly KeyRange[] = request.ranges;
   const scanned = regions.batchScan(ranges, request.limit, request.containAllKeyRange);
   if (scanned === undefined) {
-    const text = '[PD:core:ErrRegionNotAdjacent]the regions found do not cover the whole key range';
+    const text = '[PD:region:ErrRegionNotAdjacent]key range found a hole region';
     throw new HeaderError(pdpb.ErrorType.REGIONS_NOT_CONTAIN_ALL_KEY_RANGE, text);
   }
   return scanned;

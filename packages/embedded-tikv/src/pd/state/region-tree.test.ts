@@ -172,4 +172,14 @@ describe('RegionTree', () => {
     expect(scan(key(1), key(), 1)).toBe(1);
     expect(tree.batchScan([{ startKey: key(), endKey: key() }], 0, false)).toHaveLength(2);
   });
+
+  test('like PD, a batch scan misses a gap at either end of the key space, and joins adjacent ranges first', () => {
+    const tree = new RegionTree();
+    tree.put(report(region({ id: 1n, start: key(3), end: key(5) })));
+    const range = (startKey: Uint8Array, endKey: Uint8Array) => ({ startKey, endKey });
+    expect(tree.batchScan([range(key(), key())], 0, true)).toHaveLength(1);
+    expect(tree.batchScan([range(key(), key(2))], 0, true)).toEqual([]);
+    expect(tree.batchScan([range(key(1), key())], 0, true)).toBeUndefined();
+    expect(tree.batchScan([range(key(3), key(6)), range(key(6), key())], 0, true)).toHaveLength(1);
+  });
 });

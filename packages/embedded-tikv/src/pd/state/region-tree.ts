@@ -120,11 +120,11 @@ export class RegionTree {
 
   /**
    * Scans several sorted, disjoint ranges. A region that spans two ranges is listed once. With `complete`, returns
-   * `undefined` if some key in the ranges has no region, up to the point where `limit` stops the scan.
+   * `undefined` if it detects a gap among the first `limit` regions of a range.
    */
   batchScan(ranges: readonly KeyRange[], limit: number, complete: boolean): RegionReport[] | undefined {
     const found: RegionReport[] = [];
-    for (const range of ranges) {
+    for (const range of joined(ranges)) {
       const regions = this.scan(range.startKey, range.endKey, limit);
       if (complete && !covers(regions, range, limit)) {
         return undefined;
@@ -193,16 +193,28 @@ export class RegionTree {
 }
 
 function covers(regions: readonly RegionReport[], range: KeyRange, limit: number): boolean {
+  // PD does not compare an empty key, so it misses a gap at the start or the end of the key space.
   let reached = range.startKey;
   for (const { region } of regions) {
-    if (Buffer.compare(region.startKey, reached) > 0) {
+    if (reached.length > 0 && Buffer.compare(region.startKey, reached) > 0) {
       return false;
-    }
-    if (region.endKey.length === 0) {
-      return true;
     }
     reached = region.endKey;
   }
   const cut = limit > 0 && regions.length >= limit;
-  return cut || (regions.length > 0 && range.endKey.length > 0 && Buffer.compare(reached, range.endKey) >= 0);
+  return cut || reached.length === 0 || Buffer.compare(reached, range.endKey) >= 0;
+}
+
+/** Joins each range that starts where the previous one ends. */
+function joined(ranges: readonly KeyRange[]): KeyRange[] {
+  const result: KeyRange[] = [];
+  for (const range of ranges) {
+    const previous = result.at(-1);
+    if (previous !== undefined && Buffer.compare(previous.endKey, range.startKey) === 0) {
+      result[result.length - 1] = { startKey: previous.startKey, endKey: range.endKey };
+    } else {
+      result.push(range);
+    }
+  }
+  return result;
 }
