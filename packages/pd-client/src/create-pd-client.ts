@@ -9,7 +9,7 @@ import { createGrpcTransport } from '@tikv-client/transport';
 import type { MinimalTransport } from '@tikv-client/transport';
 import { checkKey, checkLimit, checkOptions, checkRanges, checkUint64 } from './call/check-arguments.js';
 import { PdCaller } from './call/pd-caller.js';
-import type { CallRules, CallerDeps } from './call/pd-caller.js';
+import type { CallRules, CallerDeps, RunningLimits } from './call/pd-caller.js';
 import { scopeOf } from './keyspace.js';
 import type { Keyspace } from './keyspace.js';
 import { MemberDirectory } from './member/member-directory.js';
@@ -28,6 +28,8 @@ import type {
   RegionInfo,
   UpdateServiceGcSafePointArgs,
 } from './pd-client.js';
+import { assertComplete, scanRangeByRange } from './part/batch-scan.js';
+import type { BatchScan } from './part/batch-scan.js';
 import { GcBarrierCalls } from './part/gc-barriers.js';
 import { GcSafePointCalls } from './part/gc-safe-points.js';
 import { KeyspaceCalls } from './part/keyspace-calls.js';
@@ -235,39 +237,10 @@ class DirectPdClient implements PdClient {
       startKey: new Uint8Array(startKey),
       endKey: new Uint8Array(endKey),
     }));
-    return this.#caller.within(options, async (limits) => {
-      if (!this.#withoutBatchScan) {
-        const needBuckets = options?.needBuckets ?? false;
-        const containAllKeyRange = options?.containAllKeyRange ?? false;
-        const fields = { ranges: requested, limit, needBuckets, containAllKeyRange };
-        try {
-          const response = await this.#caller.callWithin(
-            pdMethods.BatchScanRegions,
-            fields,
-            limits,
-            lookupRules(options),
-          );
-          return response.regions.map(regionOf).filter((region) => region !== undefined);
-        } catch (error) {
-          if (!(error instanceof PdError) || error.kind !== 'unimplemented') throw error;
-          this.#withoutBatchScan = true;
-        }
-      }
-      const found: RegionInfo[] = [];
-      for (const { startKey, endKey } of requested) {
-        // As in PD, zero or less means no limit.
-        const left = limit > 0 ? limit - found.length : limit;
-        if (limit > 0 && left <= 0) break;
-        // The ranges are sorted, so only the last region found can be repeated. One extra region makes up for it.
-        const fields = { startKey, endKey, limit: limit > 0 && found.length > 0 ? left + 1 : left };
-        const regions = regionsOf(
-          await this.#caller.callWithin(pdMethods.ScanRegions, fields, limits, { regions: true }),
-        );
-        const again = regions[0]?.meta.id === found.at(-1)?.meta.id;
-        found.push(...(again ? regions.slice(1) : regions));
-      }
-      return limit > 0 ? found.slice(0, limit) : found;
-    });
+    const scan = { ranges: requested, limit, containAllKeyRange: options?.containAllKeyRange ?? false };
+    const regions = await this.#caller.within(options, (limits) => this.#batchScan(scan, options, limits));
+    assertComplete(scan, regions);
+    return regions;
   }
 
   async getStore(id: bigint, options?: PdCallOptions): Promise<metapb.Store | undefined> {
@@ -361,6 +334,31 @@ class DirectPdClient implements PdClient {
   #limits(options: PdCallOptions | undefined): CallLimits {
     checkOptions(options);
     return { deadline: this.#caller.deadline(options), signal: options?.signal };
+  }
+
+  async #batchScan(
+    scan: BatchScan,
+    options: BatchScanOptions | undefined,
+    limits: RunningLimits,
+  ): Promise<RegionInfo[]> {
+    if (!this.#withoutBatchScan) {
+      const fields = { ...scan, ranges: [...scan.ranges], needBuckets: options?.needBuckets ?? false };
+      try {
+        const response = await this.#caller.callWithin(
+          pdMethods.BatchScanRegions,
+          fields,
+          limits,
+          lookupRules(options),
+        );
+        return response.regions.map(regionOf).filter((region) => region !== undefined);
+      } catch (error) {
+        if (!(error instanceof PdError) || error.kind !== 'unimplemented') throw error;
+        this.#withoutBatchScan = true;
+      }
+    }
+    return scanRangeByRange(scan, async (range, limit) =>
+      regionsOf(await this.#caller.callWithin(pdMethods.ScanRegions, { ...range, limit }, limits, { regions: true })),
+    );
   }
 
   /** PD reports a missing region either as an empty response or as an error. Both resolve to `undefined`. */

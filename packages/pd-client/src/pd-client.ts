@@ -34,7 +34,11 @@ export interface RegionCallOptions extends PdCallOptions {
 
 /** Options of `batchScanRegions`. */
 export interface BatchScanOptions extends RegionCallOptions {
-  /** Makes PD fail with `REGIONS_NOT_CONTAIN_ALL_KEY_RANGE` if the result would have a gap. @default false */
+  /**
+   * Fails with a `PdError` of kind `regionsNotContainAllKeyRange` if the result would have a gap, as happens briefly
+   * after a split. The limit can still end the result early.
+   * @default false
+   */
   readonly containAllKeyRange?: boolean | undefined;
 }
 
@@ -108,10 +112,11 @@ export interface GcBarriers {
 /** Lists keyspaces and changes their state. Keyspaces are created through PD's configuration. */
 export interface Keyspaces {
   byName(name: string, options?: PdCallOptions): Promise<Keyspace | undefined>;
+  /** Looks a keyspace up by id. Before PD 7.5, any id but 0 fails with a `PdError` of kind `unimplemented`. */
   byId(id: number, options?: PdCallOptions): Promise<Keyspace | undefined>;
-  /** Lists keyspaces from `startId`, at most `limit`. A limit of 0 lists all. */
+  /** Lists keyspaces from `startId`, at most `limit`. A limit of 0 lists all. Needs PD 7.5. */
   list(startId?: number, limit?: number, options?: PdCallOptions): Promise<Keyspace[]>;
-  /** Changes a keyspace's state. PD rejects invalid transitions, and any change to `DEFAULT`. */
+  /** Changes a keyspace's state. PD rejects invalid transitions, and any change to `DEFAULT`. Needs PD 7.1. */
   setState(id: number, state: KeyspaceState, options?: PdCallOptions): Promise<Keyspace>;
 }
 
@@ -146,6 +151,7 @@ export interface TokenRequest {
   readonly group: string;
   /** Request units that the client expects to need in the next period. */
   readonly units: number;
+  /** No amount may be negative, and `totalCpuTimeMs` includes `sqlLayerCpuTimeMs`. Other values can crash PD. */
   readonly used: resource_manager.Consumption;
 }
 
@@ -255,8 +261,8 @@ export interface PdClient {
   /** At most `limit` regions from the one that holds `startKey` on, up to `endKey` (empty: no end). */
   scanRegions(startKey: Uint8Array, endKey: Uint8Array, limit: number, options?: PdCallOptions): Promise<RegionInfo[]>;
   /**
-   * Loads at most `limit` regions that overlap any of the sorted ranges. On a PD without this RPC, it scans each range
-   * separately.
+   * Loads at most `limit` regions that overlap any of the ranges. Ranges that are unsorted or overlap each other fail
+   * with `PdError`. On PD before 8.5, it scans each range separately and returns no buckets.
    */
   batchScanRegions(ranges: readonly PdKeyRange[], limit: number, options?: BatchScanOptions): Promise<RegionInfo[]>;
 

@@ -24,21 +24,42 @@ export class KeyspaceCalls implements Keyspaces {
   }
 
   async byId(id: number, options?: PdCallOptions): Promise<Keyspace | undefined> {
-    return ifKnown(this.#caller.call(keyspaceMethods.LoadKeyspaceByID, { keyspace: idOf(id) }, options));
+    idOf(id);
+    // Every PD can load a keyspace by name.
+    if (id === 0) return this.byName('DEFAULT', options);
+    // Only the main branch has `LoadKeyspaceByID`, and it can list too. `WatchKeyspaces` would work before 7.5, but those
+    // releases keep a watcher running for each call after the client has cancelled it.
+    const [first] = await needsPd('7.5', 'looking a keyspace up by id', this.#list(id, 1, options));
+    return first?.id === id ? first : undefined;
   }
 
   async list(startId = 0, limit = 0, options?: PdCallOptions): Promise<Keyspace[]> {
     idOf(startId);
     if (!Number.isInteger(limit) || limit < 0) throw InvalidArgumentError.of('limit', 'an integer', limit);
-    const fields = { startKeyspace: { $case: 'startId' as const, startId }, limit };
-    const { keyspaces } = await this.#caller.call(keyspaceMethods.GetAllKeyspaces, fields, options);
-    return keyspaces.map(keyspaceOf);
+    return needsPd('7.5', 'listing keyspaces', this.#list(startId, limit, options));
   }
 
   async setState(id: number, state: KeyspaceState, options?: PdCallOptions): Promise<Keyspace> {
     const fields = { keyspace: idOf(id), state: stateNumber(state) };
-    const { keyspace } = await this.#caller.call(keyspaceMethods.UpdateKeyspaceState, fields, options);
-    return keyspaceOf(keyspace);
+    const response = this.#caller.call(keyspaceMethods.UpdateKeyspaceState, fields, options);
+    return keyspaceOf((await needsPd('7.1', "changing a keyspace's state", response)).keyspace);
+  }
+
+  async #list(startId: number, limit: number, options: PdCallOptions | undefined): Promise<Keyspace[]> {
+    const fields = { startKeyspace: { $case: 'startId' as const, startId }, limit };
+    const { keyspaces } = await this.#caller.call(keyspaceMethods.GetAllKeyspaces, fields, options);
+    return keyspaces.map(keyspaceOf);
+  }
+}
+
+/** Names the required release in the error of a PD that lacks the RPC. */
+async function needsPd<T>(version: string, action: string, call: Promise<T>): Promise<T> {
+  try {
+    return await call;
+  } catch (cause) {
+    if (!(cause instanceof PdError) || cause.kind !== 'unimplemented') throw cause;
+    const message = `${action} needs PD ${version} or newer`;
+    throw new PdError({ kind: 'unimplemented', message, endpoint: cause.endpoint }, { cause });
   }
 }
 

@@ -88,6 +88,7 @@ export class ResourceGroupCalls implements ResourceGroups {
     client: TokenClient,
     options?: PdCallOptions,
   ): Promise<TokenGrant[]> {
+    for (const [index, request] of requests.entries()) checkAmounts(`requests[${index}]`, request);
     const fields = {
       requests: requests.map(({ group, units, used }) => ({
         resourceGroupName: group,
@@ -188,6 +189,20 @@ function settingsOf(group: ResourceGroup): resource_manager.ResourceGroup {
     priority,
     ...(backgroundJobs === undefined ? {} : { backgroundSettings: { jobTypes: [...backgroundJobs] } }),
   });
+}
+
+/**
+ * PD adds these amounts, and the CPU time outside the SQL layer, to Prometheus counters. A negative amount makes a
+ * counter panic, and not every release checks for one.
+ */
+function checkAmounts(field: string, { units, used }: TokenRequest): void {
+  const amounts = Object.entries({ ...used }).map(([name, value]) => [`used.${name}`, value] as const);
+  for (const [name, value] of [['units', units] as const, ...amounts]) {
+    if (typeof value === 'number' && !(Number.isFinite(value) && value >= 0))
+      throw InvalidArgumentError.of(`${field}.${name}`, 'a finite number of at least 0', value);
+  }
+  if (used.sqlLayerCpuTimeMs > used.totalCpuTimeMs)
+    throw InvalidArgumentError.of(`${field}.used.sqlLayerCpuTimeMs`, 'at most totalCpuTimeMs', used.sqlLayerCpuTimeMs);
 }
 
 function whole(name: string, value: unknown, max: number): void {
