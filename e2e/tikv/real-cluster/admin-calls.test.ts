@@ -19,7 +19,9 @@ describe('fields that a store does not send', () => {
     const [held] = await client.txn.locks({ prefix: key });
     const found = await client.admin.findTransaction(writer.startTs, { prefix: key });
     for (const lock of [(await client.txn.history(key)).lock, found?.lock]) {
-      expect(lock).toMatchObject({ kind: 'pessimistic', startTs: holder.startTs, forUpdateTs: held?.forUpdateTs });
+      expect(lock).toMatchObject({ kind: 'pessimistic', startTs: holder.startTs });
+      expect(lock?.forUpdateTs).toBeGreaterThanOrEqual(holder.startTs);
+      if (cluster.release.has('in-memory locks in ScanLock')) expect(lock?.forUpdateTs).toBe(held?.forUpdateTs);
       expect(lock?.ttlMs).toBeGreaterThan(0n);
     }
     await holder.rollback();
@@ -75,7 +77,7 @@ describe('fields that a store does not send', () => {
   });
 
   it('for a wait behind shared locks, lockWaits() names each holder', async () => {
-    const cluster = await clusterUnderTest();
+    const cluster = await clusterUnderTest({ needs: ['shared locks'] });
     const client = await cluster.connect();
     const key = cluster.key('shared');
     const holders = [await client.begin(pessimistic), await client.begin(pessimistic)];
@@ -151,7 +153,7 @@ describe('transactions', () => {
   });
 
   it('that are pipelined insert a key after their own flushed delete', async () => {
-    const cluster = await clusterUnderTest();
+    const cluster = await clusterUnderTest({ needs: ['pipelined transactions'] });
     const client = await cluster.connect();
     const [again, gone, there] = [cluster.key('a'), cluster.key('c'), cluster.key('b')];
     await put(client, { [again]: 'old', [gone]: 'old', [there]: 'old' });

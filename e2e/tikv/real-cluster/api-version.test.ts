@@ -1,7 +1,7 @@
 import { ConfigError } from 'tikv-client';
 import type { TikvClientDeps } from 'tikv-client';
 import { describe, expect, it } from 'vitest';
-import { clusterUnderTest } from './cluster-under-test.js';
+import { clusterUnderTest, until } from './cluster-under-test.js';
 
 const closed: TikvClientDeps = { http: () => Promise.reject(new Error('connection refused')) };
 const detect = { apiVersion: undefined, versionCheckTimeoutMs: 30_000 };
@@ -16,8 +16,15 @@ describe('without a status port', () => {
 });
 
 it('PD splits regions at the DEFAULT keyspace under API v1', async () => {
-  const cluster = await clusterUnderTest({ embedded: { version: '8.5', splitDefaultKeyspace: true } });
-  const regions = await (await cluster.connect()).admin.regions({ start: 'r', end: 'y' });
-  const starts = regions.slice(1).map(({ startKey }) => Buffer.from(startKey).toString('hex'));
-  expect(starts).toEqual(expect.arrayContaining(['72000000', '72000001', '78000000', '78000001']));
+  const cluster = await clusterUnderTest({
+    needs: ['split at the default keyspace'],
+    embedded: { version: '8.5', splitDefaultKeyspace: true },
+  });
+  const { admin } = await cluster.connect();
+  // A new PD makes these splits in the background.
+  await until('regions start at both ends of the raw and the transactional range', async () => {
+    const regions = await admin.regions({ start: 'r', end: 'y' });
+    const starts = regions.map(({ startKey }) => Buffer.from(startKey).toString('hex'));
+    return ['72000000', '72000001', '78000000', '78000001'].every((key) => starts.includes(key));
+  });
 });

@@ -87,7 +87,7 @@ describe('a change feed', () => {
 
   it(
     'advances past a rollback that leaves no record, even while another feed watches the region',
-    { timeout: 60_000 },
+    { timeout: 120_000 },
     async () => {
       const cluster = await clusterUnderTest({ embedded });
       const client = await cluster.connect();
@@ -97,7 +97,8 @@ describe('a change feed', () => {
       await rollBackWithoutRecord(client, cluster.key('a'), cluster.key('b'), cluster.key('z'));
       for (const feed of feeds) {
         expect(await catchUp(feed, client)).toEqual([`${cluster.key('b')}=first`, `${cluster.key('z')}=second`]);
-        expect(feed.debugSnapshot()).toMatchObject({ bufferedBytes: 0 });
+        // Before 8.5 the resolved timestamp passes the lock at once, and the feed checks its prewrites every 30 s.
+        await until('the feed has dropped the prewrite', () => feed.debugSnapshot().bufferedBytes === 0);
       }
     },
   );
@@ -118,12 +119,15 @@ describe('a change feed', () => {
 
   it('delivers every raw write made after it has started, and the newest of each key when it resumes', async () => {
     const cluster = await clusterUnderTest({ data: 'raw', apiVersion: 'v2', embedded });
-    const client = await cluster.connect({ keyspace: await cluster.createKeyspace() });
-    const otherKeyspace = await cluster.connect({ keyspace: await cluster.createKeyspace() });
+    const hasKeyspaces = cluster.release.has('creation of keyspaces');
+    const client = await cluster.connect({ keyspace: hasKeyspaces ? await cluster.createKeyspace() : undefined });
+    const otherKeyspace = hasKeyspaces
+      ? await cluster.connect({ keyspace: await cluster.createKeyspace() })
+      : undefined;
     const feed = await client.raw.watch({ prefix: 'k/' }, { progress: true });
     const after = feed.timestamp;
     await client.raw.put('k/a', '1');
-    await otherKeyspace.raw.put('k/a', 'foreign');
+    await otherKeyspace?.raw.put('k/a', 'foreign');
     await client.raw.put('other', 'outside');
     await client.raw.put('k/b', '', { ttlSeconds: 1000 });
     await client.raw.put('k/a', '2');

@@ -3,7 +3,9 @@ import type { EmbeddedCluster, EmbeddedClusterOptions } from '@tikv-client/embed
 import { systemClock, systemRandom } from '@tikv-client/runtime';
 import { createTikvClient } from 'tikv-client';
 import type { TikvClient, TikvClientDeps, TikvClientOptions } from 'tikv-client';
-import { onTestFinished } from 'vitest';
+import { TestRunner, onTestFinished } from 'vitest';
+import { ClusterRelease, imitatedVersion } from '../../../tools/peers/src/tikv/release-features.js';
+import type { ReleaseFeature } from '../../../tools/peers/src/tikv/release-features.js';
 import { keyspaceApi } from '../api-v2/keyspaces.js';
 
 /** `npm run peers real-tikv` sets this to the URL of its control server, which lends real clusters to the tests. */
@@ -22,7 +24,9 @@ export interface ClusterKind {
   readonly apiVersion?: 'v1' | 'v1ttl' | 'v2';
   /** Every region has a replica on every store. @default 1 */
   readonly stores?: 1 | 3;
-  /** Further options of the embedded cluster. A real cluster ignores them. */
+  /** The test is skipped on a release that lacks one of these features. */
+  readonly needs?: readonly ReleaseFeature[];
+  /** Further options of the embedded cluster. A real cluster ignores them, and `PEERS_TIKV_VERSION` overrides `version`. */
   readonly embedded?: EmbeddedClusterOptions;
 }
 
@@ -43,12 +47,15 @@ interface Servers {
  * `prefix`. Faults are undone when the test finishes, and the test fails if a real server has crashed.
  */
 export async function clusterUnderTest(kind: ClusterKind = {}): Promise<ClusterUnderTest> {
-  const { data = 'txn', apiVersion = 'v1', stores = 1 } = kind;
+  const { data = 'txn', apiVersion = 'v1', stores = 1, needs = [] } = kind;
+  const version = (imitatedVersion as EmbeddedClusterOptions['version']) ?? kind.embedded?.version;
   const servers =
     controlUrl === undefined
-      ? await startEmbedded({ ...kind.embedded, apiVersion, stores })
+      ? await startEmbedded({ ...kind.embedded, version, apiVersion, stores })
       : await borrowReal(controlUrl, { data, apiVersion, stores });
   onTestFinished(() => servers.release(), releaseTimeoutMs);
+  const release = await ClusterRelease.read(servers.pdEndpoints);
+  skipIfLacking(release, needs);
   if (isRealCluster && apiVersion === 'v2') {
     // A new PD reports the default keyspace as missing for some time after it starts to serve.
     await until('the default keyspace can be loaded', async () =>
@@ -58,7 +65,20 @@ export async function clusterUnderTest(kind: ClusterKind = {}): Promise<ClusterU
       ),
     );
   }
-  return new ClusterUnderTest(servers, data, apiVersion);
+  return new ClusterUnderTest(servers, release, data, apiVersion);
+}
+
+/** Skips the current test. `npm run peers` counts the skips by their reason. */
+export function skipTest(reason: string): never {
+  const test = TestRunner.getCurrentTest();
+  if (test === undefined) throw new Error(`no test is running to skip: ${reason}`);
+  Object.assign(test.meta, { skipReason: reason });
+  return test.context.skip(reason);
+}
+
+function skipIfLacking(release: ClusterRelease, needs: readonly ReleaseFeature[]): void {
+  const reason = release.skipReason(needs);
+  if (reason !== undefined) skipTest(reason);
 }
 
 /** Polls a condition on the system clock until it holds. */
@@ -72,6 +92,7 @@ export async function until(what: string, holds: () => boolean | Promise<boolean
 
 export class ClusterUnderTest {
   readonly isReal = isRealCluster;
+  readonly release: ClusterRelease;
   readonly pdEndpoints: readonly string[];
   readonly storeIds: readonly bigint[];
   /** Undefined on a real cluster. */
@@ -82,7 +103,8 @@ export class ClusterUnderTest {
   readonly #data: 'raw' | 'txn';
   readonly #apiVersion: 'v1' | 'v1ttl' | 'v2';
 
-  constructor(servers: Servers, data: 'raw' | 'txn', apiVersion: 'v1' | 'v1ttl' | 'v2') {
+  constructor(servers: Servers, release: ClusterRelease, data: 'raw' | 'txn', apiVersion: 'v1' | 'v1ttl' | 'v2') {
+    this.release = release;
     this.pdEndpoints = servers.pdEndpoints;
     this.storeIds = servers.storeIds;
     this.embedded = servers.embedded;
@@ -102,8 +124,9 @@ export class ClusterUnderTest {
     return client;
   }
 
-  /** Creates a keyspace with a unique name and returns the name. Requires API v2. */
+  /** Creates a keyspace with a unique name and returns the name. Requires API v2. Skips the test on PD 6.5. */
   async createKeyspace(config: Readonly<Record<string, string>> = {}): Promise<string> {
+    skipIfLacking(this.release, ['creation of keyspaces']);
     const name = uniqueName();
     await keyspaceApi(this.pdEndpoints[0], 'POST', '', { name, config });
     return name;

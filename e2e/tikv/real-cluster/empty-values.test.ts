@@ -3,9 +3,10 @@ import type { PipelinedTransaction, TxnPair } from 'tikv-client';
 import { describe, expect, it } from 'vitest';
 import { text, values } from '../txn/txn-setup.js';
 import { clusterUnderTest, until } from './cluster-under-test.js';
+import type { ClusterKind } from './cluster-under-test.js';
 
-async function start(apiVersion: 'v1' | 'v2' = 'v1') {
-  const cluster = await clusterUnderTest({ apiVersion });
+async function start(apiVersion: 'v1' | 'v2' = 'v1', needs: ClusterKind['needs'] = []) {
+  const cluster = await clusterUnderTest({ apiVersion, needs });
   const client = await cluster.connect({ txn: { allowEmptyValues: true } });
   const [a = '', b = '', c = '', d = ''] = ['a', 'b', 'c', 'd'].map((name) => cluster.key(name));
   return { cluster, client, a, b, c, d, range: { prefix: cluster.prefix } };
@@ -99,7 +100,7 @@ describe('empty transactional values', () => {
   });
 
   it.each(['v1', 'v2'] as const)('differ from deletes after a pipelined flush under API %s', async (apiVersion) => {
-    const { client, a, b, c, d } = await start(apiVersion);
+    const { client, a, b, c, d } = await start(apiVersion, ['pipelined transactions']);
     await client.runTransaction(async (txn) => [a, b, c, d].forEach((key) => txn.put(key, 'old')));
     const txn = await client.beginPipelined({ flushKeys: 1, flushBytes: 1 });
     // Interleaved, so that the key ranges of the empty values and of the deletes overlap.
@@ -114,7 +115,7 @@ describe('empty transactional values', () => {
   });
 
   it('reject an insert after a pipelined flush', async () => {
-    const { client, a, b, c } = await start();
+    const { client, a, b, c } = await start('v1', ['pipelined transactions']);
     await client.runTransaction(async (txn) => txn.put(b, 'old'));
     const txn = await client.beginPipelined({ flushKeys: 1, flushBytes: 1 });
     await Promise.all([txn.delete(a), txn.put(b, ''), txn.delete(c)]);

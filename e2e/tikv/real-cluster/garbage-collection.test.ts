@@ -2,7 +2,7 @@ import { PdError } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { put, values } from '../txn/txn-setup.js';
-import { clusterUnderTest, until } from './cluster-under-test.js';
+import { clusterUnderTest, skipTest, until } from './cluster-under-test.js';
 
 const embedded = { gcLifeTimeMs: Infinity };
 const ownGc = { gc_management_type: 'keyspace_level' };
@@ -56,10 +56,10 @@ describe('garbage collection', () => {
     }
   });
 
-  it('of the cluster stops at the barrier of a keyspace', async (context) => {
+  it('of the cluster stops at the barrier of a keyspace', async () => {
     const cluster = await clusterUnderTest({ apiVersion: 'v2', embedded });
     const client = await cluster.connect({ keyspace: await cluster.createKeyspace() });
-    context.skip(!(await hasBarriers(client)), 'PD up to 8.5 has no GC barriers');
+    if (!(await hasBarriers(client))) skipTest('PD up to 8.5 has no GC barriers');
     const backup = await cluster.connect({ keyspace: await cluster.createKeyspace(ownGc) });
     const scope = { keyspaceId: backup.keyspace?.id };
     const timestamp = await backup.pd.getTimestamp();
@@ -87,9 +87,9 @@ describe('garbage collection', () => {
     expect(await listed()).toEqual([]);
   });
 
-  it('on PD up to 8.5 passes a hold if the collector ignores it, which the client notices', async (context) => {
+  it('on PD up to 8.5 passes a hold if the collector ignores it, which the client notices', async () => {
     const client = await (await clusterUnderTest({ embedded: { ...embedded, version: '8.5' } })).connect();
-    context.skip(await hasBarriers(client), 'a PD with GC barriers enforces holds');
+    if (await hasBarriers(client)) skipTest('a PD with GC barriers enforces holds');
     const { admin, pd } = client;
     const protection = { id: 'export', timestamp: await pd.getTimestamp(), ttlSeconds: 600n };
     onTestFinished(() => admin.unprotectHistory('export'));

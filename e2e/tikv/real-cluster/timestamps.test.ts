@@ -203,7 +203,7 @@ test('a transaction cannot commit after another has written with its start times
 });
 
 test('shared locks work on the main branch of TiKV', async () => {
-  const cluster = await clusterUnderTest();
+  const cluster = await clusterUnderTest({ needs: ['shared locks'] });
   const client = await cluster.connect();
   const txn = await client.begin({ mode: 'pessimistic' });
   await txn.lockKeys([cluster.key('primary')]);

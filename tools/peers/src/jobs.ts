@@ -88,7 +88,7 @@ export const jobs: readonly Job[] = [
   { name: 'keyv', about: 'its test suite on our example adapter', lane: 'tikv', run: runKeyv },
   { name: 'real-tikv-cases', about: 'the shared cases on a real TiKV', ...onRealTikv, run: runRealCases },
   { name: 'real-tikv-tests', about: 'regression tests on a real TiKV', ...onRealTikv, run: runRealScenarios },
-  { name: 'real-tikv-demo', about: 'the demo on a real TiKV, one store killed', ...onRealTikv, run: runRealDemo },
+  { name: 'real-tikv-demo', about: 'all workloads on a real TiKV, and kills', ...onRealTikv, run: runRealDemo },
   {
     name: 'real-tikv-differential',
     about: 'random requests on a real TiKV and on its imitation',

@@ -18,6 +18,8 @@ interface Report {
     readonly assertionResults: readonly {
       readonly fullName: string;
       readonly status: string;
+      /** The report omits the note of a skip, so tests put their reason here. */
+      readonly meta?: { readonly skipReason?: string };
       readonly failureMessages: readonly string[];
     }[];
   }[];
@@ -50,9 +52,10 @@ export async function runVitest(args: readonly string[], env: Readonly<Record<st
 function verdictsOf({ testResults }: Report): Verdict[] {
   return testResults.flatMap(({ name, message, assertionResults }): Verdict[] => {
     const path = relative(root, name);
-    const tests = assertionResults.map(({ fullName: id, status, failureMessages }): Verdict => {
+    const tests = assertionResults.map(({ fullName: id, status, meta, failureMessages }): Verdict => {
       if (status === 'passed') return { id, outcome: 'passed' };
-      if (status === 'skipped') return { id, outcome: 'skipped', reason: `${path} gives the reason` };
+      if (status === 'skipped')
+        return { id, outcome: 'skipped', reason: meta?.skipReason ?? `${path} gives the reason` };
       return { id, outcome: 'failed', detail: failureMessages.join('\n').slice(0, 500) || status };
     });
     return message === '' ? tests : [...tests, { id: path, outcome: 'failed', detail: message.slice(0, 500) }];

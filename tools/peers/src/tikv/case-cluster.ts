@@ -2,6 +2,7 @@ import type { Verdict } from '../runner/peer-result.js';
 import { Cluster } from './cluster.js';
 import { apiFlags } from './peers.js';
 import type { ApiVersion } from './peers.js';
+import { imitatedVersion } from './release-features.js';
 
 /** A cluster of three stores on which the shared cases run. Keys are encoded as region boundaries are. */
 export interface CaseCluster {
@@ -24,7 +25,8 @@ interface RegionRow {
 }
 
 export async function startEmbeddedCaseCluster(api: ApiVersion): Promise<CaseCluster> {
-  const cluster = await Cluster.start(['--stores', '3', '--regions', '4', ...apiFlags(api)]);
+  const version = imitatedVersion === undefined ? [] : ['--tikv-version', imitatedVersion];
+  const cluster = await Cluster.start(['--stores', '3', '--regions', '4', ...apiFlags(api), ...version]);
   return {
     pd: cluster.pd,
     async split(key) {

@@ -9,7 +9,7 @@ import type { ApiVersion } from '../peers.js';
 import { runPeer } from '../raw/run-raw-peer.js';
 import { runTxnPeer } from '../txn/run-txn-peer.js';
 import { ControlServer } from './control-server.js';
-import { runDemoWithKilledStore } from './killed-store-demo.js';
+import { runDemoWithAllWorkloads, runDemoWithKilledStore } from './demo-runs.js';
 import { RealCluster } from './real-cluster.js';
 
 const clients = ['ours', 'ours-v2', 'ours-txn', 'ours-txn-v2'];
@@ -52,10 +52,10 @@ export function runRealDemo(): Promise<PeerResult> {
   return withBinaries(async (binaries) => {
     const cluster = await RealCluster.start(binaries, 'v2', 3);
     try {
-      const runs = [];
+      const runs = [await runDemoWithAllWorkloads(cluster.pd)];
       for (const workload of demoWorkloads) runs.push(await runDemoWithKilledStore(cluster, workload));
       const verdicts = [...runs.flatMap((run) => run.verdicts), cluster.finalVerdict()];
-      return { verdicts, notes: runs.map(({ note }) => note) };
+      return { verdicts, notes: runs.flatMap(({ notes }) => notes) };
     } finally {
       await cluster.stop();
     }

@@ -3,13 +3,15 @@ import { keyBytes, prefixOf, wireStep } from '../raw/case-list.js';
 import type { Case, Expectation } from '../raw/case-list.js';
 import type { CaseCluster } from '../case-cluster.js';
 import { mismatch } from '../raw/compare.js';
+import type { ClusterRelease } from '../release-features.js';
 import { Driver } from '../../runner/driver.js';
 import type { DriverCommand, Reply } from '../../runner/driver.js';
 import type { Verdict } from '../../runner/peer-result.js';
 import { replyProblem, toWire } from './command-json.js';
 import type { Json } from './command-json.js';
+import type { SingleCommands } from './single-commands.js';
 import { Timestamps } from './timestamps.js';
-import { runnerOperations } from './txn-case-list.js';
+import { keysOf, runnerOperations } from './txn-case-list.js';
 import type { TxnCase, TxnStep } from './txn-case-list.js';
 
 const eventuallyLimitMs = 15_000;
@@ -36,11 +38,17 @@ export class Client {
 
 export interface Arena {
   readonly cluster: CaseCluster;
+  readonly release: ClusterRelease;
   /** Encodes transactional keys as they appear in this cluster's region boundaries. */
   readonly codec: KeyspaceCodec;
   readonly client: Client;
   /** A second client (client-go). Undefined if it is unavailable, in which case the cases that need it are skipped. */
   readonly other: Client | undefined;
+  /**
+   * Inspects single keys on a release whose `ScanLock` misses in-memory pessimistic locks. client-go 2.0.7 cannot do
+   * that under API v2.
+   */
+  readonly lockProbe: SingleCommands | undefined;
 }
 
 /**
@@ -55,11 +63,13 @@ export async function runTxnCase(
   const { id, steps } = testCase;
   const defect = defects[id];
   if (defect !== undefined) return { id, outcome: 'skipped', reason: defect };
+  const tooOld = arena.release.skipReason(testCase.needs ?? []);
+  if (tooOld !== undefined) return { id, outcome: 'skipped', reason: tooOld };
   const missing = missingFeature(steps, arena.client.driver.greeting.ops);
   if (missing !== undefined) return { id, outcome: 'skipped', reason: `the client has no ${missing}` };
   if (arena.other === undefined && steps.some(needsOther))
     return { id, outcome: 'skipped', reason: 'needs client-go as a second client' };
-  const run = new CaseRun(prefixOf(testCase as unknown as Case), arena);
+  const run = new CaseRun(testCase, arena);
   for (const [index, step] of steps.entries()) {
     let problem: string | undefined;
     try {
@@ -79,18 +89,21 @@ export async function runTxnCase(
 
 class CaseRun {
   private readonly prefix: string;
+  private readonly testCase: TxnCase;
   private readonly arena: Arena;
   private readonly timestamps = new Timestamps();
   private readonly pending = new Map<string, Promise<Reply>>();
   private readonly settled = new Set<string>();
 
-  constructor(prefix: string, arena: Arena) {
-    this.prefix = prefix;
+  constructor(testCase: TxnCase, arena: Arena) {
+    this.prefix = prefixOf(testCase as unknown as Case);
+    this.testCase = testCase;
     this.arena = arena;
   }
 
   async step(step: TxnStep): Promise<string | undefined> {
     const { op, expect } = step;
+    if (this.arena.release.skipReason(step.needs ?? []) !== undefined) return undefined;
     switch (op) {
       case 'split':
         for (const key of step.keys ?? []) await this.arena.cluster.split(this.border(keyBytes(key, this.prefix)));
@@ -121,7 +134,7 @@ class CaseRun {
     }
     const limit = Date.now() + eventuallyLimitMs;
     for (;;) {
-      const reply = await this.send(step);
+      const reply = await (op === 'locks' ? this.locks(step) : this.send(step));
       const problem = this.judge(reply, expect) ?? this.remember(reply, step);
       if (problem === undefined || step.eventually === undefined || Date.now() > limit) return problem;
       await pause(50);
@@ -137,6 +150,7 @@ class CaseRun {
   private send(step: TxnStep): Promise<Reply> {
     const {
       by: _by,
+      needs: _needs,
       names,
       bind: _bind,
       later: _later,
@@ -156,6 +170,21 @@ class CaseRun {
       sent['end'] = keyBytes({ prefixEnd: true }, this.prefix).toString('hex');
     }
     return this.side(step).driver.send(sent);
+  }
+
+  /** Lists the locked keys. `lockProbe` adds those that the case names and that are locked only in memory. */
+  private async locks(step: TxnStep): Promise<Reply> {
+    const { lockProbe } = this.arena;
+    const scanned = await this.send(step);
+    if (!scanned.ok || lockProbe === undefined) return scanned;
+    const locked = new Set(scanned['locks'] as readonly string[]);
+    for (const key of keysOf(this.testCase, this.prefix)) {
+      const reply = await lockProbe.send('MvccGetByKey', { key: key.toString('base64') }, {}, key);
+      const { error, info } = reply as { error?: string; info?: { lock?: object | null } | null };
+      if (error) throw new Error(`MvccGetByKey: ${error}`);
+      if (info?.lock) locked.add(key.toString('hex'));
+    }
+    return { ...scanned, locks: [...locked].sort() };
   }
 
   private judge(reply: Reply, expect: Expectation = { ok: true }): string | undefined {

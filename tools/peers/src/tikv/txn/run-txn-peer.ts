@@ -2,10 +2,12 @@ import { createKeyspaceCodec } from '@tikv-client/codec';
 import { startEmbeddedCaseCluster } from '../case-cluster.js';
 import { peers } from '../peers.js';
 import type { Peer } from '../peers.js';
+import { ClusterRelease } from '../release-features.js';
 import { knownDefects, summary } from '../../runner/peer-result.js';
 import type { CasesResult, Verdict } from '../../runner/peer-result.js';
 import { PeerUnavailable } from '../../runner/toolchains.js';
 import { Client, runTxnCase } from './run-txn-case.js';
+import { SingleCommands } from './single-commands.js';
 import { sendsCommands } from './txn-case-list.js';
 import type { TxnCase } from './txn-case-list.js';
 
@@ -27,6 +29,7 @@ export async function runTxnPeer(
   for (const api of peer.apis) {
     const cluster = await startCluster(api);
     const clients: Client[] = [];
+    let lockProbe: SingleCommands | undefined;
     try {
       const client = await Client.start(commandFor(cluster.pd, api));
       clients.push(client);
@@ -34,9 +37,12 @@ export async function runTxnPeer(
       if (other !== undefined) clients.push(other);
       version = client.driver.greeting.version;
       const codec = createKeyspaceCodec({ apiVersion: api, mode: 'txn' });
+      const release = await ClusterRelease.read(cluster.pd);
+      if (!release.has('in-memory locks in ScanLock'))
+        lockProbe = await SingleCommands.open(cluster.pd, api === 'v2' ? 'v2' : 'v1');
       for (const testCase of cases) {
         const begin = Date.now();
-        const verdict = await runTxnCase(testCase, { cluster, codec, client, other }, defects);
+        const verdict = await runTxnCase(testCase, { cluster, release, codec, client, other, lockProbe }, defects);
         verdicts.push(verdict);
         if (verbose)
           process.stderr.write(
@@ -45,6 +51,7 @@ export async function runTxnPeer(
       }
       verdicts.push(cluster.finalVerdict());
     } finally {
+      lockProbe?.close();
       for (const { driver } of clients) await driver.close();
       await cluster.stop();
     }

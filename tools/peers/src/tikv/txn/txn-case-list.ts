@@ -1,6 +1,9 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Step } from '../raw/case-list.js';
+import { keyBytes } from '../raw/case-list.js';
+import type { Step, Text } from '../raw/case-list.js';
+import { isReleaseFeature } from '../release-features.js';
+import type { ReleaseFeature } from '../release-features.js';
 import { isRawRule, rulesOf } from '../tikv-rules.js';
 import type { Json } from './command-json.js';
 
@@ -22,6 +25,8 @@ export interface TxnStep extends Step {
   readonly command?: string;
   readonly request?: Json;
   readonly at?: string;
+  /** A release that lacks one of these features omits the step. */
+  readonly needs?: readonly ReleaseFeature[];
 }
 
 export interface TxnCase {
@@ -29,6 +34,8 @@ export interface TxnCase {
   readonly rules: readonly string[];
   /** The cells of the matrix of commands and situations that this case covers. */
   readonly covers?: readonly (readonly [command: string, situation: string])[];
+  /** A release that lacks one of these features skips the case. */
+  readonly needs?: readonly ReleaseFeature[];
   readonly steps: readonly TxnStep[];
 }
 
@@ -64,13 +71,30 @@ export function loadTxnCases(folder: string): TxnCaseList {
   };
 }
 
+/** Every key that a case names, without duplicates. */
+export function keysOf({ steps }: TxnCase, prefix: string): Buffer[] {
+  const keys = new Map<string, Buffer>();
+  const visit = (json: unknown, field: string): void => {
+    if (Array.isArray(json)) {
+      for (const item of json) visit(item, field);
+    } else if (field === 'key' || field === 'keys' || field === 'locks') {
+      const isText = typeof json === 'string' || ['hex', 'repeat', 'fill'].some((form) => form in (json as object));
+      if (isText) keys.set(JSON.stringify(json), keyBytes(json as Text, prefix));
+    } else if (typeof json === 'object' && json !== null) {
+      for (const [name, value] of Object.entries(json)) visit(value, name);
+    }
+  };
+  visit(steps, '');
+  return [...keys.values()];
+}
+
 /** Whether the case requires the client under test to send single commands. */
 export function sendsCommands({ steps }: TxnCase): boolean {
   return steps.some(({ op, by }) => by === undefined && (op === 'command' || op === 'locate'));
 }
 
 /**
- * Validates the list. It reports duplicate ids, bad citations, cases and `command` steps without an expectation, and
+ * Validates the list. It reports duplicate ids, bad citations, unknown features, cases and `command` steps without an expectation, and
  * matrix cells that no case covers.
  */
 export function txnListProblems({ rules, matrix, cases }: TxnCaseList): string[] {
@@ -78,7 +102,7 @@ export function txnListProblems({ rules, matrix, cases }: TxnCaseList): string[]
   const cited = new Set<string>();
   const ids = new Set<string>();
   const covered = new Set<string>();
-  for (const { id, rules: citations, steps, covers = [] } of cases) {
+  for (const { id, rules: citations, steps, covers = [], needs = [] } of cases) {
     if (ids.has(id)) problems.push(`${id}: used twice`);
     ids.add(id);
     if (citations.length === 0) problems.push(`${id}: cites no rule`);
@@ -90,6 +114,8 @@ export function txnListProblems({ rules, matrix, cases }: TxnCaseList): string[]
       covered.add(`${command}, ${situation}`);
       if (matrix[command]?.[situation] !== null) problems.push(`${id}: ${command}, ${situation} is not in the matrix`);
     }
+    const features: readonly string[] = [...needs, ...steps.flatMap((step) => step.needs ?? [])];
+    for (const feature of features) if (!isReleaseFeature(feature)) problems.push(`${id}: unknown feature ${feature}`);
     if (!steps.some(({ expect }) => expect !== undefined)) problems.push(`${id}: expects nothing`);
     for (const step of steps)
       if (
