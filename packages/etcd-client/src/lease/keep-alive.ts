@@ -1,5 +1,5 @@
 import { leaseMethods } from '@tikv-client/etcd-proto';
-import type { Clock } from '@tikv-client/runtime';
+import type { Clock, Timer } from '@tikv-client/runtime';
 import type { ClientStream } from '@tikv-client/http2';
 import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import type { EtcdCaller } from '../call/etcd-caller.js';
@@ -43,6 +43,7 @@ export class KeepAlive {
   readonly #deps: KeepAliveDeps;
   readonly #leases = new Map<bigint, Renewed>();
   #stream: OpenStream | undefined;
+  #retry: Timer | undefined;
 
   constructor(deps: KeepAliveDeps) {
     this.#deps = deps;
@@ -89,6 +90,7 @@ export class KeepAlive {
 
   close(): void {
     this.#leases.clear();
+    this.#retry?.cancel();
     const stream = this.#stream;
     this.#stream = undefined;
     stream?.call.cancel('the client is closed');
@@ -118,7 +120,7 @@ export class KeepAlive {
         if (verdict.kind !== 'authenticate') caller.noteFailure(endpoint, verdict);
         // Without a new token the next renewal would fail in the same way, and the leases would expire.
         else void caller.tokens.renew(stream.token).catch(() => {});
-        this.#deps.clock.setTimer(retryMs, () => this.#renewWaiting());
+        this.#retry ??= this.#deps.clock.setTimer(retryMs, () => this.#renewWaiting());
       },
     });
     const stream: OpenStream = { endpoint, token: caller.tokens.current, call, lastResponseAt: -Infinity };
@@ -127,6 +129,7 @@ export class KeepAlive {
 
   /** Resends the renewals that were pending on a closed stream. */
   #renewWaiting(): void {
+    this.#retry = undefined;
     for (const [id, lease] of this.#leases) {
       if (lease.pendingOn !== undefined && lease.pendingOn !== this.#stream) this.renew(id);
     }

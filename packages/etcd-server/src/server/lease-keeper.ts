@@ -37,6 +37,7 @@ export class LeaseKeeper {
   readonly #leaseTime: () => number;
   readonly #unlisten: () => void;
   #timer: Timer | undefined;
+  #promotionRetry: Timer | undefined;
   #revoking = 0;
   #confirmedAt = -Infinity;
   #checkpointAt = 0;
@@ -70,6 +71,7 @@ export class LeaseKeeper {
     this.#isClosed = true;
     this.#unlisten();
     this.#timer?.cancel();
+    this.#promotionRetry?.cancel();
     this.#wakeAll();
   }
 
@@ -235,7 +237,9 @@ export class LeaseKeeper {
         );
       },
       () => {
-        if (!this.#isClosed) this.#member.clock.setTimer(tickMs, () => this.#leaderChanged());
+        if (this.#isClosed) return;
+        this.#promotionRetry?.cancel();
+        this.#promotionRetry = this.#member.clock.setTimer(tickMs, () => this.#leaderChanged());
       },
     );
   }
