@@ -40,9 +40,7 @@ const threeCalls = Buffer.concat([
 async function serverWithDeferredCalls(onCall: () => void, address = '127.0.0.1:0') {
   const turns: (() => void)[] = [];
   const clock: Clock = {
-    now: () => systemClock.now(),
-    monotonic: () => systemClock.monotonic(),
-    setTimer: (ms, callback) => systemClock.setTimer(ms, callback),
+    ...systemClock,
     nextTurn: (callback) => void turns.push(callback),
   };
   const handler = (message: Uint8Array): Uint8Array => {

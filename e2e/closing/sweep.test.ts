@@ -1,0 +1,3 @@
+import { sweepClosing } from './sweep.js';
+
+sweepClosing(10);
