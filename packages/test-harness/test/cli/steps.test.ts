@@ -107,7 +107,11 @@ test('results are written even if the recording cannot be saved, and the error i
   await expect(
     call('run @removes.mjs --record @gone/r.jsonl --json @kept.json', { TIDB_URL: server.url }),
   ).rejects.toThrow('ENOENT');
-  expect(JSON.parse(readFileSync(join(folder, 'kept.json'), 'utf8'))).toMatchObject({ ok: true });
+  expect(JSON.parse(readFileSync(join(folder, 'kept.json'), 'utf8'))).toMatchObject({
+    ok: false,
+    failure: expect.stringContaining('ENOENT'),
+    counts: { passed: 1 },
+  });
 });
 
 test('an unknown host gets advice', () => {
