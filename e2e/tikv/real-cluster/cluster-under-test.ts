@@ -70,10 +70,10 @@ export async function clusterUnderTest(kind: ClusterKind = {}): Promise<ClusterU
 
 /** Skips the current test. `npm run peers` counts the skips by their reason. */
 export function skipTest(reason: string): never {
-  const test = TestRunner.getCurrentTest();
-  if (test === undefined) throw new Error(`no test is running to skip: ${reason}`);
-  Object.assign(test.meta, { skipReason: reason });
-  return test.context.skip(reason);
+  const running = TestRunner.getCurrentTest();
+  if (running === undefined) throw new Error(`no test is running to skip: ${reason}`);
+  Object.assign(running.meta, { skipReason: reason });
+  return running.context.skip(reason);
 }
 
 function skipIfLacking(release: ClusterRelease, needs: readonly ReleaseFeature[]): void {

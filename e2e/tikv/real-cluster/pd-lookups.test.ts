@@ -36,7 +36,10 @@ describe('batchScanRegions', () => {
     const scans = until('the split is reported', async () => {
       const regions = await client.pd
         .batchScanRegions([{ startKey: noKey, endKey: noKey }], 0, complete)
-        .catch((error: unknown) => void expect(error).toMatchObject({ kind: 'regionsNotContainAllKeyRange' }));
+        .catch((error: unknown) => {
+          expect(error).toMatchObject({ kind: 'regionsNotContainAllKeyRange' });
+          return undefined;
+        });
       if (regions === undefined) return false;
       const starts = regions.map(({ meta }) => meta.startKey);
       expect([...starts, noKey]).toEqual([noKey, ...regions.map(({ meta }) => meta.endKey)]);
