@@ -1,3 +1,3 @@
 import { sweepClosing } from './sweep.js';
 
-sweepClosing(Infinity, 900_000);
+sweepClosing(60, 900_000);

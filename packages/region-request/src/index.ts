@@ -23,5 +23,4 @@ export type { RegionRequesterDeps } from './region-requester.js';
 export type { RequestGate } from './send-options.js';
 export type { ContextFields, SendOptions } from './send-options.js';
 export type { BatchContext, ShardJob } from './shard/shard-job.js';
-export type { FeatureName } from './versions/feature-table.js';
-export type { StoreFeatures } from './versions/store-features.js';
+export type { FeatureName, StoreFeatures } from './versions/store-features.js';

@@ -1,10 +1,9 @@
 import { InvalidArgumentError } from '@tikv-client/errors';
 import type { CallLimits, Clock, Logger } from '@tikv-client/runtime';
-import type { FeatureName } from './feature-table.js';
 import { featureTable, releasesOf, supportOf } from './feature-table.js';
 import { needOf } from './request-needs.js';
 import { releaseOf } from './server-version.js';
-import type { StoreFeatures } from './store-features.js';
+import type { FeatureName, StoreFeatures } from './store-features.js';
 import type { Listing, VersionSource } from './store-versions.js';
 import { StoreVersions } from './store-versions.js';
 

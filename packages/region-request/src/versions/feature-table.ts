@@ -1,5 +1,6 @@
 import type { Release } from './server-version.js';
 import { isBefore, releaseOf } from './server-version.js';
+import type { FeatureName } from './store-features.js';
 
 /** A feature that only some versions of TiKV support. */
 export interface Feature {
@@ -93,10 +94,7 @@ export const featureTable = {
     harm: 'It crashes the store.',
     without: '`lockKeys` with `shared` rejects with `InvalidArgumentError`.',
   },
-} as const satisfies Record<string, Feature>;
-
-/** The name of a feature that only some versions of TiKV support. */
-export type FeatureName = keyof typeof featureTable;
+} as const satisfies Record<FeatureName, Feature>;
 
 /** The name of a feature whose requests harm a store that lacks it. */
 export type HarmfulFeatureName = {

@@ -1,5 +1,18 @@
 import type { CallLimits } from '@tikv-client/runtime';
-import type { FeatureName } from './feature-table.js';
+
+/** The name of a feature that only some versions of TiKV support. */
+export type FeatureName =
+  | 'primaryCheck'
+  | 'transactionalFeeds'
+  | 'busyThreshold'
+  | 'fairLocks'
+  | 'regionRollback'
+  | 'memoryLockScan'
+  | 'pipelinedTransactions'
+  | 'healthFeedback'
+  | 'statusBroadcast'
+  | 'commitTimestamps'
+  | 'sharedLocks';
 
 /** The features that all stores of a cluster support. A feature that cannot be shown to be there counts as missing. */
 export interface StoreFeatures {
