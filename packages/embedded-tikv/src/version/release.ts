@@ -26,6 +26,10 @@ export interface Release {
   readonly trustsPessimisticLocks: boolean;
   /** Committing a pessimistic lock writes a `Lock` record. Otherwise it only removes the lock. */
   readonly commitsPessimisticLocks: boolean;
+  /** Responses have no `txn_lock_not_found`, `debug_info` or `has_overlapped_rollback`. */
+  readonly omitsMvccDetails: boolean;
+  /** The error for a raw batch write without keys. */
+  readonly emptyWriteError: string;
   /** Stores remember recently committed transactions, to recognise a late duplicate of a prewrite. */
   readonly hasTxnStatusCache: boolean;
   /** Stores serve `BroadcastTxnStatus`. */
@@ -127,6 +131,8 @@ const v6_5: Release = {
   checksForUpdateTsConstraints: false,
   trustsPessimisticLocks: true,
   commitsPessimisticLocks: true,
+  omitsMvccDetails: true,
+  emptyWriteError: 'an empty requets',
   hasTxnStatusCache: false,
   hasBroadcastTxnStatus: false,
   attachesHealthFeedback: false,
@@ -211,6 +217,7 @@ const v8_1: Release = {
   ...v7_5,
   name: '8.1',
   version: '8.1.2',
+  emptyWriteError: 'an empty request',
   limitsPendingScans: true,
   rollsBackWithoutKeys: true,
   scansMemoryLocks: true,
@@ -247,6 +254,7 @@ const main: Release = {
   version: '9.0.0-beta.2',
   hasCompareAndDelete: true,
   reportsRuV2: true,
+  omitsMvccDetails: false,
   onInvalidMaxTs: 'panic',
   hasResourceGroupErrorCodes: true,
   hasKeyspaceResourceGroups: true,

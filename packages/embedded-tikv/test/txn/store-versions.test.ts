@@ -210,6 +210,43 @@ const rows: [behaviour: string, since: TikvVersion, has: (txn: TxnClient) => Pro
     },
   ],
   [
+    'the error for an empty raw batch is spelled correctly',
+    '8.1',
+    async (txn) => {
+      const { error } = await txn.call(commands.RawBatchPut, 'a', {});
+      expect(error).toMatch(/^an empty reque(ts|st)$/);
+      expect((await txn.call(commands.RawBatchDelete, 'a', {})).error).toBe(error);
+      return error === 'an empty request';
+    },
+  ],
+  [
+    'a commit without a lock returns txn_lock_not_found and debug_info',
+    'main',
+    async (txn) => {
+      const request = { keys: [key], startVersion: 10n, commitVersion: 20n, commitRole: kvrpcpb.CommitRole.Secondary };
+      const { error } = await txn.call(commands.KvCommit, 'a', request);
+      expect(error?.retryable).toContain('TxnLockNotFound');
+      return (error?.txnLockNotFound ?? error?.debugInfo) !== undefined;
+    },
+  ],
+  [
+    'an expired commit of a secondary key returns debug_info',
+    'main',
+    async (txn) => {
+      await txn.prewrite({ a: '1', b: '2' }, 10n, { minCommitTs: 30n });
+      return (await txn.commit(['b'], 10n, 20n)).error?.debugInfo !== undefined;
+    },
+  ],
+  [
+    'MvccGetByKey reports an overlapped rollback',
+    'main',
+    async (txn) => {
+      await txn.put({ a: '1' }, 10n, 20n);
+      await txn.call(commands.KvCleanup, 'a', { key, startVersion: 20n });
+      return (await txn.call(commands.MvccGetByKey, 'a', { key })).info?.writes[0]?.hasOverlappedRollback === true;
+    },
+  ],
+  [
     'a heartbeat response has ru_v2',
     'main',
     async (txn) => {

@@ -29,6 +29,7 @@ export function commitKey(
   if (own === undefined) {
     if (reader.commitRecord(key, startTs).state === 'committed') return undefined;
     const error = keyErrors.txnLockNotFound(startTs, commitTs, key.raw);
+    if (reader.legacy?.omitsMvccDetails === true) return { ...error, txnLockNotFound: undefined };
     return role === kvrpcpb.CommitRole.Secondary ? withMvccInfo(error, reader, key) : error;
   }
   const { lock, bundle } = own;
@@ -64,5 +65,6 @@ export function writeCommit(writer: MvccWriter, key: MvccKey, lock: Lock, commit
 }
 
 function withMvccInfo(error: kvrpcpb.KeyError, reader: MvccReader, key: MvccKey): kvrpcpb.KeyError {
+  if (reader.legacy?.omitsMvccDetails === true) return error;
   return { ...error, debugInfo: { mvccInfo: [{ key: key.raw, mvcc: mvccInfoOf(reader, key) }] } };
 }

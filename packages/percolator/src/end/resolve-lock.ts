@@ -92,7 +92,7 @@ function resolveOne(
   if (commitTs <= startTs) return keyErrors.invalidTxnTso(startTs, commitTs);
   const error = commitKey(reader, writer, new MvccKey(raw), { startTs, commitTs });
   // A pessimistic lock may be left over from a retried statement, and may have been removed since it was found.
-  return wasPessimistic && error?.txnLockNotFound !== undefined ? undefined : error;
+  return wasPessimistic && error?.retryable.includes('TxnLockNotFound') === true ? undefined : error;
 }
 
 /** The commit timestamp of each transaction in the request, or 0 if it was rolled back. */

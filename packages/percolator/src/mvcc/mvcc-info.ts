@@ -14,12 +14,15 @@ const ops: Readonly<Record<WriteKind, kvrpcpb.Op>> = {
   rollback: kvrpcpb.Op.Rollback,
 };
 
-/** A key's lock and all its write records, newest first, without the values in the default column family. */
-export function mvccInfoOf(reader: MvccReader, key: MvccKey): kvrpcpb.MvccInfo {
+/** TiKV marks a protected rollback record with this short value. */
+const protectedMark = 'p'.charCodeAt(0);
+
+/** A key's lock and its write records from `newestTs` down, without the values in the default column family. */
+export function mvccInfoOf(reader: MvccReader, key: MvccKey, newestTs = maxTs): kvrpcpb.MvccInfo {
   const lock = reader.lock(key);
   const writes: kvrpcpb.MvccWrite[] = [];
-  reader.walkWrites(key, maxTs, (write) => {
-    writes.push(mvccWriteOf(write));
+  reader.walkWrites(key, newestTs, (write) => {
+    writes.push(mvccWriteOf(write, reader.legacy?.omitsMvccDetails === true));
   });
   return { lock: lock && mvccLockOf(lock), writes, values: [] };
 }
@@ -40,13 +43,13 @@ function mvccLockOf(record: LockRecord): kvrpcpb.MvccLock | undefined {
   };
 }
 
-function mvccWriteOf({ commitTs, record }: VersionedWrite): kvrpcpb.MvccWrite {
+function mvccWriteOf({ commitTs, record }: VersionedWrite, omitsDetails: boolean): kvrpcpb.MvccWrite {
   return {
     type: ops[record.kind],
     startTs: record.startTs,
     commitTs,
-    shortValue: record.shortValue ?? new Uint8Array(0),
-    hasOverlappedRollback: record.overlappedRollback,
+    shortValue: record.protectedRollback ? Uint8Array.of(protectedMark) : (record.shortValue ?? new Uint8Array(0)),
+    hasOverlappedRollback: record.overlappedRollback && !omitsDetails,
     hasGcFence: false,
     gcFence: 0n,
     lastChangeTs: 0n,

@@ -17,6 +17,11 @@ export interface LegacyRules {
   readonly trustsPessimisticLocks: boolean;
   /** As before TiKV 7.1, committing a pessimistic lock writes a `Lock` record. */
   readonly commitsPessimisticLocks: boolean;
+  /**
+   * As in every release up to 8.5, a key error has no `txn_lock_not_found` or `debug_info`, and an `MvccWrite` has no
+   * `has_overlapped_rollback`.
+   */
+  readonly omitsMvccDetails: boolean;
 }
 
 /**

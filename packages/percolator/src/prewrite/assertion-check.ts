@@ -47,5 +47,7 @@ function dataOf(reader: MvccReader, key: MvccKey, loaded: LoadedRecord | undefin
     const { newest } = loaded;
     if (newest === undefined || newest.record.kind === 'put' || newest.record.kind === 'delete') return newest;
   }
-  return reader.newestData(key);
+  // TiKV's second lookup returns nothing for a delete, so the error does not name that record.
+  const data = reader.newestData(key);
+  return data?.record.kind === 'put' ? data : undefined;
 }

@@ -23,7 +23,8 @@ export interface CommitPlan {
 }
 
 export type PrewriteEnd =
-  | { readonly state: 'refused'; readonly errors: readonly kvrpcpb.KeyError[] }
+  /** If only locks blocked the request, `minCommitTs` is that of the other keys, although they were not written. */
+  | { readonly state: 'refused'; readonly errors: readonly kvrpcpb.KeyError[]; readonly minCommitTs?: bigint }
   /** The request is a retry, and its transaction is already committed. */
   | { readonly state: 'committed'; readonly commitTs: bigint }
   /** A `minCommitTs` of 0 means two-phase commit, whether requested or as a fallback. */
@@ -74,8 +75,8 @@ export class PrewriteRun {
       }
     }
     if (failedAssertion !== undefined) return { state: 'refused', errors: [failedAssertion] };
-    if (locked.length > 0) return { state: 'refused', errors: locked };
     const minCommitTs = this.#isTwoPhase ? 0n : this.#minCommitTs;
+    if (locked.length > 0) return { state: 'refused', errors: locked, minCommitTs };
     this.#write(writer, minCommitTs);
     return { state: 'prewritten', minCommitTs };
   }

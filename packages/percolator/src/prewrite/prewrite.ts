@@ -70,7 +70,9 @@ export function prewrite(
 }
 
 function endReply(end: PrewriteEnd, request: kvrpcpb.PrewriteRequest): kvrpcpb.PrewriteResponse {
-  if (end.state === 'refused') return reply({ errors: [...end.errors] });
+  if (end.state === 'refused') {
+    return reply({ errors: [...end.errors], minCommitTs: request.useAsyncCommit ? (end.minCommitTs ?? 0n) : 0n });
+  }
   const ts = end.state === 'committed' ? end.commitTs : end.minCommitTs;
   if (request.tryOnePc) return reply({ onePcCommitTs: ts });
   return reply({ minCommitTs: request.useAsyncCommit ? ts : 0n });

@@ -16,7 +16,7 @@ import {
 } from '../admission.js';
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
-import { byPanic, byRegion } from '../rejection.js';
+import { byPanic, byRegion, otherRejection } from '../rejection.js';
 import type { Rejection, Reject } from '../rejection.js';
 import { rawEngineBound, rawEngineKey } from './raw-key.js';
 import { pointGet } from './raw-reads.js';
@@ -200,6 +200,7 @@ function write(
 ): void {
   const rejection = checkBusy(store, context) ?? byPanic((latched && noKeysPanic(latched)) ?? rawWritePanic(batch));
   if (rejection !== undefined) return reject(rejection);
+  if (batch.operations.length === 0) return reject(otherRejection(store.options.release.emptyWriteError));
   const written: CommandDone = (regionError) => {
     if (regionError === undefined) done({ regionError: undefined, error: '' });
     else reject(byRegion(regionError));

@@ -10,6 +10,7 @@ import { RegionPeer } from '../../region/region-peer.js';
 /**
  * Deletes a range in all column families, ignoring locks. The bounds are user keys and are encoded first, so an empty
  * end is the lowest key and not an open bound. With `notifyOnly`, the command goes through the log but deletes nothing.
+ * In-memory pessimistic locks stay, here and in `unsafeDestroyRange`: only transactional commands remove them.
  */
 export const kvDeleteRange: CommandHandler<kvrpcpb.DeleteRangeRequest, kvrpcpb.DeleteRangeResponse> = (
   store,
@@ -28,18 +29,10 @@ export const kvDeleteRange: CommandHandler<kvrpcpb.DeleteRangeRequest, kvrpcpb.D
   const invalid = request.notifyOnly ? checkBatch(deletion, found.region) : undefined;
   if (invalid !== undefined) return reject(byRegion(invalid));
   const batch = request.notifyOnly ? new WriteBatch() : deletion;
-  const leaving = store.txn.memoryLocks.leaving(found, batch);
-  found.write(
-    batch,
-    kvrpcpb.DiskFullOpt.AllowedOnAlmostFull,
-    (regionError) => {
-      leaving?.(regionError === undefined);
-      if (regionError === undefined) done({ regionError: undefined, error: '' });
-      else reject(byRegion(regionError));
-    },
-    () => leaving?.(false),
-    () => leaving?.(true),
-  );
+  found.write(batch, kvrpcpb.DiskFullOpt.AllowedOnAlmostFull, (regionError) => {
+    if (regionError === undefined) done({ regionError: undefined, error: '' });
+    else reject(byRegion(regionError));
+  });
 };
 
 /**
@@ -54,11 +47,7 @@ export const unsafeDestroyRange: CommandHandler<
     return reject(byPanic('a range to destroy needs a start and an end'));
   }
   const batch = rangeDeletion(startKey, endKey);
-  for (const peer of store.peers) {
-    const leaving = store.txn.memoryLocks.leaving(peer, batch);
-    peer.data.write(batch);
-    leaving?.(true);
-  }
+  for (const peer of store.peers) peer.data.write(batch);
   done({ regionError: undefined, error: '' });
 };
 

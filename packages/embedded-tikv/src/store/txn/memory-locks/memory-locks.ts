@@ -71,14 +71,7 @@ export class MemoryLocks {
     if (table === undefined || table.size === 0) return undefined;
     const entries: MemoryLock[] = [];
     for (const operation of batch.operations) {
-      if (operation.family !== 'lock') continue;
-      if (operation.kind === 'deleteRange') {
-        for (const entry of table.entries()) {
-          const key = encodeBytes(entry.key);
-          if (containsKey({ startKey: operation.start, endKey: operation.end }, key)) entries.push(entry);
-        }
-        continue;
-      }
+      if (operation.family !== 'lock' || operation.kind === 'deleteRange') continue;
       const entry = entryAt(table, operation.key);
       if (entry !== undefined) entries.push(entry);
     }
