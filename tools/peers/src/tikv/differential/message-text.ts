@@ -2,12 +2,17 @@ import { createHash } from 'node:crypto';
 import { logicalBits, scopeMs } from './history.js';
 import type { Scope } from './history.js';
 
-/** The response fields that differ between two runs on one server, and the part of each that is compared. */
+/** The response fields that cannot match, and the part of each that is compared. */
 const varying: Readonly<Record<string, (value: unknown) => unknown>> = {
   // Durations, and counters of RocksDB's work.
   execDetailsV2: () => undefined,
   // How long a request has waited for a lock.
   durationToLastUpdateMs: () => undefined,
+  // TiKV starts some region errors with their source file and line, which change with every patch release.
+  message: (text) => String(text).replace(/^"\[[\w/.-]+:\d+\]: (.*)"$/, '$1'),
+  // A shortcut past lock and rollback records. The imitation has none, and only the MVCC debug calls show it.
+  lastChangeTs: () => undefined,
+  versionsToLastChange: () => undefined,
   // The seconds that a raw key has left. Locks have `lockTtl`, and MVCC records a small `ttl` that this keeps.
   ttl: (seconds) => (Number(seconds) > 10_000 ? Number(seconds).toPrecision(2) : seconds),
 };
