@@ -92,6 +92,38 @@ describe('the hold of a dump', () => {
       expect(await client.admin.holds()).toEqual([]);
     }));
 
+  test('outlasts a failed renewal', () =>
+    onSimulatedTime({ version: '8.5' }, async ({ client, clock, cluster, tikv }) => {
+      await tikv('put k/1 v');
+      let held: number | undefined;
+      const onStdout = async (): Promise<void> => {
+        if (held !== undefined) return;
+        const fault = cluster.addFault({ method: 'UpdateServiceGCSafePoint', on: 'request', action: 'drop' });
+        await clock.sleep(16_000);
+        fault.remove();
+        await clock.sleep(120_000);
+        held = (await client.admin.holds()).length;
+      };
+      const { code, stderr } = await tikv('dump - --keep-snapshot 40s', { onStdout });
+      expect([code, stderr.match(/cannot hold back/g)?.length, held]).toEqual([0, 1, 1]);
+    }));
+
+  test('is not renewed again once a collector has passed it', () =>
+    onSimulatedTime({ version: '8.5' }, async ({ client, clock, tikv }) => {
+      await tikv('put k/1 v');
+      let isCollected = false;
+      const onStdout = async (): Promise<void> => {
+        if (isCollected) return;
+        isCollected = true;
+        await tikv(['holds', '--remove', (await client.admin.holds())[0]!.id]);
+        await clock.sleep(2000);
+        await tikv('gc --keep 1s --force --grace 0s');
+        await clock.sleep(120_000);
+      };
+      const { code, stderr } = await tikv('dump - --keep-snapshot 40s', { onStdout });
+      expect([code, stderr.match(/cannot hold back/g)?.length]).toEqual([1, 1]);
+    }));
+
   test('is set again for a complete file, unless the history is gone', async () => {
     const { client, tikv } = await setUp({ apiVersion: 'v2' });
     const args = ['dump', scratchFile(), '--resume', '--json'];
@@ -130,6 +162,21 @@ test.each(['8.5', 'main'] as const)('the holds command lists and removes holds o
     expect(jsonLines(removed.stdout)).toMatchObject([{ id: 'export', timestamp: String(timestamp) }]);
     expect(await client.admin.holds()).toEqual([]);
   }),
+);
+
+test.each(['line\nbreak', 'hidden\u200bspace', 'literal\\x41'])(
+  'the hold %j is removed by the id that is listed',
+  (id) =>
+    onSimulatedTime({ version: '8.5' }, async ({ client, tikv }) => {
+      await client.pd.updateServiceGcSafePoint({
+        serviceId: id,
+        safePoint: await client.pd.getTimestamp(),
+        ttlSeconds: 7200n,
+      });
+      const [listed] = (await tikv('holds')).stdout.split('\n')[1]!.split(' ');
+      expect((await tikv(['holds', '--remove', listed!])).code).toBe(0);
+      expect(await client.admin.holds()).toEqual([]);
+    }),
 );
 
 test('an interrupted gc, and the next one, report the safe point that it has announced', () =>

@@ -258,7 +258,10 @@ function clusterCommands(): Definition[] {
       summary: 'List or remove the holds on garbage collection',
       details: 'It covers the service safe points and GC barriers of all keyspaces, oldest first.',
       flags: [
-        singleFlag('--remove <id>', 'Remove the hold with this id. Its owner may lose the history that it needs'),
+        singleFlag(
+          '--remove <id>',
+          'Remove the hold with this id, as listed. Its owner may lose the history that it needs',
+        ),
       ],
       examples: ['tikv holds', 'tikv holds --remove change-feed-search-index'],
       run: (context, command) => holds(context, command.opts()),

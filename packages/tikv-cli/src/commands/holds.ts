@@ -1,7 +1,7 @@
 import type { GcHold } from 'tikv-client';
 import { CommandError } from '../command-error.js';
 import type { Context } from '../context/context.js';
-import { escapeBytes } from '../format/escape.js';
+import { asBuffer, escapeBytes, unescapeBytes } from '../format/escape.js';
 import { formatDuration } from '../format/quantities.js';
 import { formatTable } from '../format/table.js';
 
@@ -14,7 +14,8 @@ export interface HoldsFlags {
 export async function holds(context: Context, { remove }: HoldsFlags): Promise<void> {
   const { call, print } = context;
   const { admin } = await context.connectToPd();
-  const listed = remove === undefined ? await admin.holds(call) : await admin.removeHold(remove, call);
+  const id = remove === undefined ? undefined : asBuffer(unescapeBytes(remove)).toString();
+  const listed = id === undefined ? await admin.holds(call) : await admin.removeHold(id, call);
   if (listed.length === 0) {
     if (remove === undefined) return print.note('No holds');
     throw new CommandError('notFound', `no hold has the id ${remove}. Run tikv holds to list them`);
