@@ -44,6 +44,11 @@ test('a store moves to etcd-raft and back through snapshots', async () => {
   const target = [pd, '--store', 'back'];
   writeFileSync(torn, readFileSync(back).subarray(0, -1));
   expect(await run(runSnapshot, 'restore', torn, ...target)).toEqual([1, expect.stringContaining('checksum')]);
+  expect(await run(runSnapshot, 'restore', torn, '--check')).toEqual([1, expect.stringContaining('checksum')]);
+  for (const flags of [[], target]) {
+    const summary = expect.stringContaining('keys 2, leases 0, revision 10. Nothing was written');
+    expect(await run(runSnapshot, 'restore', '--check', back, ...flags)).toEqual([0, summary]);
+  }
   const early = runCommand(...(await freeUrls()).flags, ...target, '--initial-cluster-state=existing');
   expect([await early.exitCode, early.lines.at(-1)]).toEqual([1, expect.stringContaining('does not exist')]);
   const options = ['--cluster-id', '0xfedcba9876543210', '--bump-revision=100', '--mark-compacted'];
@@ -55,6 +60,8 @@ test('a store moves to etcd-raft and back through snapshots', async () => {
   const { kvs, revision } = await connect(last.url).range({ prefix: '' });
   expect([kvs, revision]).toEqual([(await raft.range({ prefix: '' })).kvs, 110n]);
   expect(await last.command.line('"msg":"started"')).toContain('fedcba9876543210');
+  // Each restore adds a million and its bump to the term in the file, and each start adds one.
+  expect((await connect(last.url).maintenance.status()).raftTerm).toBe(2_000_103n);
 });
 
 test.each([

@@ -51,6 +51,7 @@ export { hostOf, listOf } from './cli/urls.js';
 // etcd's snapshot files.
 export type { DatabaseStatus } from './database/database-status.js';
 export { EtcdDatabase } from './database/etcd-database.js';
+export { restoredTerm } from './database/restored-term.js';
 export { openSnapshotFile } from './database/snapshot-file.js';
 export { bumpRevision } from './store/bump-revision.js';
 export { decodeRevisionKey, revisionKey } from './store/mvcc/revision.js';

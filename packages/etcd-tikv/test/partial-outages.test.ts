@@ -76,6 +76,15 @@ describe('the loss of one TiKV store', () => {
       expect((await nodes[1]!.put('x', 'v')).header?.raftTerm).toBe(1n);
     }));
 
+  test('by the sequencer keeps it unready without traffic, while its followers accept the writes that replace it', () =>
+    run(async (world, store) => {
+      const nodes = await startAll(world, 'ab');
+      world.stall((from, to) => from === 'a' && to === store);
+      await expect(nodes[1]!.put('x', 'v')).rejects.toThrow('timed out');
+      await world.clock.sleep(60_000);
+      expect(await Promise.all(nodes.map((node) => readiness(world, node)))).toEqual([503, 200]);
+    }));
+
   test('does not replace the sequencer if it happens twice, briefly and far apart', () =>
     run(async (world, store) => {
       const [, b] = await startAll(world, 'ab');
@@ -97,6 +106,11 @@ describe('the loss of one TiKV store', () => {
       await expect(nodes[1]!.get('x')).rejects.toThrow('timed out');
       await world.clock.sleep(3000);
       expect([await nodes[1]!.get('other'), await statuses()]).toEqual([undefined, [200, 503]]);
+      // A load balancer now sends it no requests.
+      for (let second = 0; second < 90; second += 1) {
+        await world.clock.sleep(1000);
+        expect(await readiness(world, nodes[1]!)).toBe(503);
+      }
       heal();
       await world.until(async () => (await statuses()).every((status) => status === 200), 8000);
     }));

@@ -12,24 +12,37 @@ import {
 import type { StoredPair } from '@tikv-client/etcd-server/internal';
 import { StatusCode } from '@tikv-client/transport';
 import type { TikvClient } from 'tikv-client';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { Layout } from '../src/format/layout.js';
 import type { TikvAccess } from '../src/read/tikv-access.js';
-import { restoreStore } from '../src/snapshot/restore-store.js';
+import { checkSnapshot, restoreStore } from '../src/snapshot/restore-store.js';
 import type { Restored, RestoreOptions } from '../src/snapshot/restore-store.js';
 import type { SnapshotPairs } from '../src/snapshot/restored-rows.js';
 import { bytes, everything, isPd, text, under, World } from './world.js';
 import type { Node } from './world.js';
 
+/** Calls `Snapshot`, and returns the message with which it fails before any data is sent. */
+async function refusal(world: World, node: Node): Promise<string | undefined> {
+  const stream = node.open(maintenanceMethods.Snapshot);
+  stream.send({});
+  await world.until(() => stream.ended);
+  expect(stream.responses).toHaveLength(0);
+  return stream.ended?.message;
+}
+
 /** Calls `Snapshot`, verifies the checksum, and opens the database. */
-async function save(world: World, node: Node): Promise<SnapshotPairs> {
+async function saveDatabase(world: World, node: Node): Promise<EtcdDatabase> {
   const stream = node.open(maintenanceMethods.Snapshot);
   stream.send({});
   await world.until(() => stream.ended);
   expect(stream.ended).toMatchObject({ code: StatusCode.OK });
   const file = Buffer.concat(stream.responses.map(({ blob }) => blob));
   expect(file.subarray(-32)).toEqual(createHash('sha256').update(file.subarray(0, -32)).digest());
-  const database = await EtcdDatabase.open(async (at, length) => file.subarray(at, at + length));
+  return EtcdDatabase.open(async (at, length) => file.subarray(at, at + length));
+}
+
+async function save(world: World, node: Node): Promise<SnapshotPairs> {
+  const database = await saveDatabase(world, node);
   return () => database.pairs();
 }
 
@@ -93,6 +106,13 @@ test('a restored snapshot has the keys, revisions, leases, users and alarms, and
 
     const copy = await world.start('copy', { store: 'copy', mustExist: true });
     await login(copy);
+    // Each restore generates a token secret, so a token is valid in only one of the three stores.
+    await restore(world, tikv.txn, await save(world, b), { clusterId, store: 'twin' });
+    const twin = await world.start('twin', { store: 'twin', mustExist: true });
+    for (const { metadata } of [b, copy]) {
+      twin.metadata = metadata;
+      await expect(twin.get('z')).rejects.toThrow('invalid auth token');
+    }
     const stateOf = async (node: Node): Promise<unknown> => {
       const { header, kvs } = await node.call(kvMethods.Range, everything);
       const { grantedTTL, keys } = await node.call(leaseMethods.LeaseTimeToLive, { ID: -7n, keys: true });
@@ -148,6 +168,8 @@ test('a restore names the oversized keys and leases and writes nothing', () =>
       /"\\x0ak+"\.\.\. has 8000 bytes.*\n.*"large".*5 MiB\n.*2 keys of the lease 0+1 need 1026 bytes/,
     );
     expect(await (await tikv.snapshot()).scan({})).toEqual([]);
+    const local = { layout: new Layout('copy', 7275), openScratchFile: () => expect.unreachable() };
+    await expect(checkSnapshot(local, pairs, { maxCommandBytes: 1024 })).rejects.toThrow(/8000.*\n.*large.*\n.*lease/);
   }));
 
 test('a key whose lease is not in the snapshot is restored without one', () =>
@@ -193,6 +215,38 @@ test.each([3, 4, 5, 6])(
     }),
 );
 
+test.each([3, 4, 5, 6].flatMap((stop) => [3, 6].map((laterStop) => [stop, laterStop])))(
+  'a restore that resumes at transaction %i fails while a later one is before its transaction %i',
+  (stop, laterStop) =>
+    World.run(async (world) => {
+      const { txn } = await world.tikv();
+      /** Starts a restore, and waits until it pauses before a transaction. Returns a function that completes it. */
+      const pausedBefore = async (nth: number, pairs: SnapshotPairs): Promise<() => Promise<Restored>> => {
+        let count = 0;
+        let resume: (() => void) | undefined;
+        const pausing: TikvAccess = {
+          snapshot: (options) => txn.snapshot(options),
+          async begin(options) {
+            if (++count === nth) await new Promise<void>((resolve) => (resume = resolve));
+            return txn.begin(options);
+          },
+        };
+        const restored = restore(world, pausing, pairs);
+        await world.until(() => resume);
+        return () => {
+          resume!();
+          return restored;
+        };
+      };
+      const first = await pausedBefore(stop, snapshotOf(['first/1', 'v', 1n], ['first/2', 'v']));
+      const later = await pausedBefore(laterStop, snapshotOf(['second', 'v']));
+      await expect(first()).rejects.toThrow('another restore');
+      await expect(world.open('early', { store: 'copy' })).rejects.toMatchObject({ code: 'incomplete' });
+      await later();
+      expect(await keysOf(await world.start('a', { store: 'copy' }))).toEqual(['second']);
+    }),
+);
+
 test('a front end that is cut off from the sequencer saves the latest state', () =>
   World.run(async (world) => {
     const [a, b] = [await world.start('a'), await world.start('b')];
@@ -211,9 +265,11 @@ test('saves hold back garbage collection, are limited in number, and release eve
     for (const stream of streams) stream.send({});
     await world.until(() => streams[4]!.ended);
     expect(streams[4]!.ended?.code).toBe(StatusCode.RESOURCE_EXHAUSTED);
-    const fault = world.cluster.addFault({ method: 'KvScan', on: 'request', action: 'drop' });
+    const slow = world.cluster.addFault({ method: 'KvScan', on: 'request', action: 'delay', delayMs: 1000 });
     heal();
     await world.until(async () => (await holdsOf(tikv)) === 4);
+    slow.remove();
+    const fault = world.cluster.addFault({ method: 'KvScan', on: 'request', action: 'drop' });
     await world.until(() => streams.every(({ ended }) => ended));
     expect([streams[0]!.ended?.message, await holdsOf(tikv)]).toEqual(['etcdserver: request timed out', 0]);
     fault.remove();
@@ -225,8 +281,103 @@ test('a store that has lost a row is not saved as if it were whole', () =>
     const a = await world.start('a');
     await a.fill('k/', 2);
     await (await world.tikv()).runTransaction(async (txn) => txn.delete('etcd/default/kk/000000'));
-    const stream = a.open(maintenanceMethods.Snapshot);
-    stream.send({});
-    await world.until(() => stream.ended);
-    expect([stream.responses, stream.ended?.message]).toEqual([[], expect.stringContaining('the store is damaged')]);
+    expect(await refusal(world, a)).toContain('the store is damaged');
+  }));
+
+test('a collector that ignores the hold of a save is named, and the store is not called damaged', () =>
+  World.run(
+    async (world) => {
+      const tikv = await world.tikv();
+      let isSaving = false;
+      // After the collection, TiKV lacks the rows that the scan would have found.
+      const collected = (txn: TikvAccess): TikvAccess => ({
+        begin: (options) => txn.begin(options),
+        async snapshot(options) {
+          const snapshot = await txn.snapshot(options);
+          const scan = snapshot.scan.bind(snapshot);
+          snapshot.scan = async (...args) => {
+            const rows = await scan(...args);
+            if (!isSaving || text(rows[0]?.key) !== 'etcd/default/kk') return rows;
+            await tikv.pd.updateGcSafePoint(await tikv.pd.getTimestamp());
+            return [];
+          };
+          return snapshot;
+        },
+      });
+      const a = await world.start('a', {}, { seams: { tikv: collected } });
+      await a.put('k', 'v');
+      isSaving = true;
+      expect(await refusal(world, a)).toContain("a garbage collector of TiKV ignored the snapshot's hold");
+    },
+    { version: '8.5', stores: 1 },
+  ));
+
+describe('a front end whose users and roles are out of date', () => {
+  const login = async (node: Node, name: string): Promise<void> => {
+    node.metadata = [['token', (await node.call(authMethods.Authenticate, { name, password: 'secret' })).token]];
+  };
+  const secure = async (a: Node): Promise<void> => {
+    await a.call(authMethods.AuthEnable, {});
+    await login(a, 'root');
+  };
+  const changes = {
+    'authentication is enabled': secure,
+    'the user is deleted': (a: Node) => a.call(authMethods.UserDelete, { name: 'leaver' }),
+    'the role is revoked': (a: Node) => a.call(authMethods.UserRevokeRole, { name: 'leaver', role: 'root' }),
+    'the password is changed': (a: Node) => a.call(authMethods.UserChangePassword, { name: 'leaver', password: 'new' }),
+  };
+
+  /** Cuts off a follower whose client may save snapshots, and then makes a change on the sequencer. */
+  async function cutOff(
+    world: World,
+    change: (a: Node) => Promise<unknown>,
+  ): Promise<{ readonly b: Node; readonly heal: () => void }> {
+    const [a, b] = [await world.start('a'), await world.start('b')];
+    for (const name of ['root', 'leaver']) {
+      await b.call(authMethods.UserAdd, { name, password: 'secret' });
+      await b.call(authMethods.UserGrantRole, { user: name, role: 'root' });
+    }
+    if (change !== secure) {
+      await secure(a);
+      await login(b, 'leaver');
+    }
+    const heal = world.stall((from, to) => from === 'b' && to === 'a:2380');
+    await save(world, b);
+    await change(a);
+    return { b, heal };
+  }
+
+  test.each(Object.entries(changes))('gives no snapshot while it is cut off, if %s', (_, change) =>
+    World.run(async (world) => {
+      const { b } = await cutOff(world, change);
+      expect(await refusal(world, b)).toContain('does not have the current users and roles');
+    }),
+  );
+
+  test.each(Object.entries(changes))('catches up and then rejects the client, if %s', (_, change) =>
+    World.run(async (world) => {
+      const { b, heal } = await cutOff(world, change);
+      world.clock.setTimer(500, heal);
+      expect(await refusal(world, b)).toMatch(/user name is empty|invalid auth token|permission denied/);
+    }),
+  );
+
+  test('catches up and then serves a client that is still an administrator', () =>
+    World.run(async (world) => {
+      const { b, heal } = await cutOff(world, (a) => a.call(authMethods.RoleAdd, { name: 'other' }));
+      world.clock.setTimer(500, heal);
+      expect((await saveDatabase(world, b)).term).toBe(1n);
+    }));
+});
+
+test('a restore that keeps the cluster ID raises the term by a million and the bump', () =>
+  World.run(async (world) => {
+    await (await world.start('first')).frontEnd.close();
+    const a = await world.start('a');
+    const database = await saveDatabase(world, a);
+    const { clusterId } = a.frontEnd.status;
+    const options = { clusterId, term: database.term, bump: 500 };
+    await restore(world, (await world.tikv()).txn, () => database.pairs(), options);
+    const copy = await world.start('copy', { store: 'copy' });
+    expect([database.term, (await copy.put('k', 'v')).header?.raftTerm]).toEqual([2n, 1_000_503n]);
   }));

@@ -4,6 +4,7 @@ import {
   bumpRevision,
   clientTlsFlags,
   openSnapshotFile,
+  restoredTerm,
   UsageError,
   withFlagNames,
 } from '@tikv-client/etcd-server/internal';
@@ -101,6 +102,12 @@ async function restore({ file, options, given, bump, isTrusted }: SnapshotFlags,
   const state = await openSnapshotFile(file, { isTrusted });
   // Without a checksum, loading the file is the only way to detect corruption before a member starts on it.
   if (isTrusted) await (await EtcdStore.open({ clock: systemClock })).restore(1n, state.chunks());
+  const initial = initialClusterOf(options, given);
+  if (options.check === 'true') {
+    // The checksum does not show that the database can be converted.
+    for await (const _ of state.pairs());
+    return io.writeOut(`Checked ${file}. Nothing was written\n`);
+  }
   const dataDir = options['data-dir'] === '' ? `${options.name}.etcd` : options['data-dir'];
   const walDir = walDirOf(options['wal-dir'], dataDir);
   await makeDataFolder(dataDir);
@@ -109,7 +116,7 @@ async function restore({ file, options, given, bump, isTrusted }: SnapshotFlags,
   const addressOf = (host: string): Promise<string> => systemResolver.address(host);
   const deps = { disk: createSystemDisk(dataDir), logDisk, random: systemRandom, logger: silentLogger, addressOf };
   const chunks = bump === 0 ? state.chunks() : bumpRevision(state.chunks(), bump);
-  await restoreMember(initialClusterOf(options, given), { chunks, term: state.term }, deps);
+  await restoreMember(initial, { chunks, term: restoredTerm(state.term, bump) }, deps);
   io.writeOut(`Restored ${file} into ${dataDir}\n`);
 }
 

@@ -24,6 +24,7 @@ export const snapshotUsage = helpText(
     ['--key FILE', 'Private key of the client certificate (PEM).'],
   ]),
   helpSection('Flags of restore', [
+    ['--check', 'Verify FILE, and write nothing.'],
     ['--name NAME  (default: default)', 'Name of the restored member.'],
     ['--data-dir DIR', 'Data directory to create. Default: NAME.etcd, where NAME is the value of --name'],
     ['--wal-dir DIR', 'Directory for the write-ahead log. Default: inside the data directory'],

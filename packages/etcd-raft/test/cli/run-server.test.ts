@@ -136,12 +136,12 @@ test('a server reports readiness, serves health checks, stops on a signal, and l
 
   const status = new Command(runSnapshot, 'snapshot', 'status', file, '--write-out=json');
   expect(await status.exitCode).toBe(0);
-  expect(JSON.parse(status.out)).toMatchObject({ revision: 0, totalKey: 0, version: '3.7.0' });
+  expect(JSON.parse(status.out)).toMatchObject({ revision: 0, totalKey: 0, version: '3.6.0' });
   const drawn = new Command(runSnapshot, 'snapshot', 'status', file, '-w', 'table');
   expect(await drawn.exitCode).toBe(0);
   const lines = drawn.out.trimEnd().split('\n');
   expect(lines[1]).toMatch(/^│ +HASH +│ REVISION │ TOTAL KEYS │ TOTAL SIZE │ VERSION │$/);
-  expect(lines[3]).toMatch(/^│ +[0-9a-f]+ │ {8}0 │ {10}0 │ +\d+ kB │ {3}3\.7\.0 │$/);
+  expect(lines[3]).toMatch(/^│ +[0-9a-f]+ │ {8}0 │ {10}0 │ +\d+ kB │ {3}3\.6\.0 │$/);
   expect(new Set(lines.map((line) => line.length))).toEqual(new Set([lines[0]!.length]));
   const restore = new Command(
     runSnapshot,

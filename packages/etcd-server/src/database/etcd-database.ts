@@ -18,7 +18,7 @@ const chunkBytes = 256 * 1024;
 /** An etcd database: the file in etcd's data directory, or a snapshot that etcd has sent. */
 export class EtcdDatabase {
   readonly #file: BboltFile;
-  /** The term of the last applied entry. 0 for data from before etcd 3.5, which does not record it. */
+  /** The term of the last applied entry. 0 for data from before etcd 3.5 or our release 0.5, which lack it. */
   readonly term: bigint;
   /** The index of the last applied entry. */
   readonly #index: bigint;

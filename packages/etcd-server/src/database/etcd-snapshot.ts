@@ -9,6 +9,11 @@ import type { DatabaseEnd } from './bbolt-writer.js';
 /** The buckets that etcd expects. The membership buckets stay empty, because a restore fills them. */
 const buckets = 'alarm auth authRoles authUsers cluster key lease members members_removed meta'.split(' ');
 const noBytes = new Uint8Array();
+/**
+ * The storage version that a file declares. etcd does not start on a version above its own, and 3.7 stores the same data
+ * as 3.6. etcd 3.5 ignores the field.
+ */
+const storageVersion = '3.6.0';
 
 /**
  * Serializes the store as an etcd database, so that `etcdutl` can inspect and restore a backup. Call `size` before
@@ -17,12 +22,13 @@ const noBytes = new Uint8Array();
  */
 export class EtcdSnapshot {
   readonly #store: Pick<StoreSnapshot, 'close' | 'pairs'>;
-  readonly #storageVersion: string;
+  readonly #term: bigint;
   #end: DatabaseEnd = { root: 0, pages: 0 };
 
-  constructor(store: Pick<StoreSnapshot, 'close' | 'pairs'>, storageVersion: string) {
+  /** `term` is the Raft term of the data, from which a restore continues. */
+  constructor(store: Pick<StoreSnapshot, 'close' | 'pairs'>, term: bigint) {
     this.#store = store;
-    this.#storageVersion = storageVersion;
+    this.#term = term;
   }
 
   async size(): Promise<number> {
@@ -77,17 +83,22 @@ export class EtcdSnapshot {
     // `etcdutl` derives the revision from the last record. After a compaction or bump that record is too old, so add a
     // tombstone without a key.
     if (revision > Math.max(newest, 1)) add('key', revisionKey(revision, 0, true), noBytes);
-    const index = Buffer.alloc(8);
-    index.writeBigUInt64BE(appliedIndex);
-    add('meta', Buffer.from('consistent_index'), index);
+    add('meta', Buffer.from('consistent_index'), bigEndian(appliedIndex));
     // Mark the compaction as scheduled, not finished. Compacted records may remain, and etcd then removes them at
     // startup.
     if (compactRevision > 0) add('meta', Buffer.from('scheduledCompactRev'), revisionKey(compactRevision, 0, false));
-    add('meta', Buffer.from('storageVersion'), Buffer.from(this.#storageVersion));
+    add('meta', Buffer.from('storageVersion'), Buffer.from(storageVersion));
+    add('meta', Buffer.from('term'), bigEndian(this.#term));
   }
 }
 
 type Add = (bucket: string, key: Uint8Array, value: Uint8Array) => void;
+
+function bigEndian(number: bigint): Uint8Array {
+  const bytes = Buffer.alloc(8);
+  bytes.writeBigUInt64BE(number);
+  return bytes;
+}
 
 /** The first letter of the key distinguishes roles, users and the authentication state. */
 function addAuth({ key, value }: StoredPair, add: Add): void {

@@ -56,14 +56,16 @@ export async function openSnapshotFile(
       throw new SnapshotFileError('the file is not an etcd database. If it is a compressed snapshot, unpack it first');
     }
     const { size } = stats;
-    if (size % sectorBytes === 0 && !isTrusted) {
+    const hasChecksum = size % sectorBytes !== 0;
+    if (!hasChecksum && !isTrusted) {
       throw new SnapshotFileError(
         'the file has no checksum. If it is the member/snap/db of a stopped etcd, pass --skip-hash-check',
       );
     }
     if (!isTrusted) await checkDigest(file, path, size);
     const database = await databaseIn(file);
-    const log = await newestLogBeside(path);
+    // A saved snapshot is complete, even if it is stored beside a WAL.
+    const log = hasChecksum ? undefined : await newestLogBeside(path);
     const missing = log === undefined ? 0n : await database.missingEntries(endOfLog(log));
     if (missing > 0n) {
       throw new SnapshotFileError(

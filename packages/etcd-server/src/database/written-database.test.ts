@@ -63,7 +63,7 @@ async function pairsOf(store: EtcdStore): Promise<readonly string[]> {
 }
 
 async function backupOf(store: EtcdStore): Promise<ReadAt> {
-  const backup = new EtcdSnapshot(await store.takeSnapshot(), '3.7.0');
+  const backup = new EtcdSnapshot(await store.takeSnapshot(), 5n);
   const size = await backup.size();
   const chunks: Uint8Array[] = [];
   for await (const chunk of backup.chunks()) chunks.push(chunk);
@@ -120,6 +120,11 @@ test('a backup marks a compaction as scheduled, for etcd to finish', async () =>
   }
   expect(meta.get('scheduledCompactRev')).toBe('00000000000000035f0000000000000000');
   expect(meta.has('finishedCompactRev')).toBe(false);
+});
+
+test('a backup records its term, and a storage version on which etcd 3.6 starts', async () => {
+  const database = await EtcdDatabase.open(await backupOf((await StoreDriver.open()).store));
+  expect([database.term, (await database.status()).version]).toEqual([5n, '3.6.0']);
 });
 
 test('a backup shows a revision that was bumped', async () => {

@@ -51,8 +51,17 @@ export interface Capabilities {
   readonly membership: MembershipChanges;
   /** Returns the hash of the keys at a revision, where 0 means the current one. */
   readonly hashKeys: (revision: bigint) => Promise<StoreHash>;
-  /** Returns a snapshot for a backup. The caller must close it. `signal` aborts when the client disconnects. */
-  readonly takeSnapshot: (signal: AbortSignal) => Promise<Pick<StoreSnapshot, 'close' | 'pairs'>>;
+  /**
+   * Returns a snapshot for a backup. By then, the users and roles of `store` must be at least as new as the snapshot's,
+   * because the client is authorized against them. The caller must close it. `signal` aborts when the client disconnects.
+   */
+  readonly takeSnapshot: (signal: AbortSignal) => Promise<BackupSnapshot>;
+}
+
+/** The contents of a backup. */
+export interface BackupSnapshot extends Pick<StoreSnapshot, 'close' | 'pairs'> {
+  /** The term of the data. @default the member's */
+  readonly term?: bigint | undefined;
 }
 
 /** Each method resolves with all members after the change. */

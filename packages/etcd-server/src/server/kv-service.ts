@@ -186,9 +186,12 @@ export class KvService {
     read: (caller: Caller, permission: ReadPermissions) => Awaitable<Response>,
   ): Awaitable<Response> {
     const { auth, permission } = this.#member.store.state;
+    const wasOpen = !auth.enabled;
     return continueWith(this.#member.callerOrAnonymous(call), (caller) =>
       continueWith(read(caller, permission), (response) => {
         if (caller.authRevision !== 0 && caller.authRevision !== auth.revision) throw new Refusal('old-auth-revision');
+        // A read that had to wait can contain writes from after authentication was enabled.
+        if (wasOpen && auth.enabled) throw new Refusal('user-empty');
         return response;
       }),
     );
@@ -203,8 +206,8 @@ export class KvService {
       throw new StatusError(StatusCode.UNIMPLEMENTED, 'RangeStream does not support revision filters');
     }
     if (!request.serializable) await this.#member.linearize(call);
-    this.#member.store.state.permission.range(await this.#member.callerOrAnonymous(call), request);
-    await ranges.run(request);
+    const caller = await this.#member.callerOrAnonymous(call);
+    await ranges.run(request, () => this.#member.store.state.permission.range(caller, request));
   }
 }
 

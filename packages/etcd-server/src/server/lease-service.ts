@@ -4,6 +4,7 @@ import type { Handlers, ServerCall } from '@tikv-client/transport';
 import type { Caller } from '../store/auth/auth-table.js';
 import { leaseCost } from '../store/apply/quota-cost.js';
 import { keyFromString } from '../store/key-string.js';
+import type { KeyString } from '../store/key-string.js';
 import { Refusal } from '../store/etcd-errors.js';
 import type { Gate } from './gate.js';
 import type { LeaseKeeper } from './lease-keeper.js';
@@ -102,8 +103,18 @@ export class LeaseService {
     if (keys || found === undefined) await this.#member.catchUp(call);
     const header = this.#member.header();
     if (found === undefined) return { header, ID, TTL: -1n, grantedTTL: 0n, keys: [] };
-    const names = keys ? (await store.leaseKeys(ID)).map(keyFromString) : [];
+    // Catching up can have changed both the keys and the permissions.
+    const names = keys ? (await this.#readableKeys(ID, call)).map(keyFromString) : [];
     return { header, ID, TTL: found.ttl, grantedTTL: found.granted, keys: names };
+  }
+
+  /** Returns a lease's keys. @throws Refusal unless permissions at least as new as the keys allow reading them all */
+  async #readableKeys(id: bigint, call: ServerCall): Promise<readonly KeyString[]> {
+    const { store } = this.#member;
+    const keys = await store.leaseKeys(id);
+    const caller = await this.#restrictedCaller(call);
+    if (caller !== undefined) store.state.permission.readKeys(caller, keys);
+    return keys;
   }
 
   async #leases(call: ServerCall): Promise<rpc.LeaseLeasesResponse> {

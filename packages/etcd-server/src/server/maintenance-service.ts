@@ -70,10 +70,15 @@ export function maintenanceHandlers(member: ServedMember, gate: Gate): Required<
         const { signal } = closed;
         const send = async (): Promise<void> => {
           await member.requireAdmin(call);
-          const storageVersion = clusterVersion(store);
           const snapshot = await capability(backend, 'takeSnapshot')(signal);
-          await sendSnapshot(new EtcdSnapshot(snapshot, storageVersion), async (part) => {
-            if (!signal.aborted && !stream.send({ ...part, header: undefined, version: storageVersion })) {
+          // The snapshot can be newer than the users and roles that admitted the call.
+          await member.requireAdmin(call).catch((error: unknown) => {
+            snapshot.close();
+            throw error;
+          });
+          const version = clusterVersion(store);
+          await sendSnapshot(new EtcdSnapshot(snapshot, snapshot.term ?? backend.status.term), async (part) => {
+            if (!signal.aborted && !stream.send({ ...part, header: undefined, version })) {
               await new Promise<void>((resolve) => (wake = resolve));
             }
             return !signal.aborted;

@@ -29,11 +29,17 @@ export class RangeStream {
     this.#wake?.();
   }
 
-  /** Streams the range. Only the last response has `header`, `more` and `count`. @throws Refusal */
-  async run(request: rpc.RangeRequest): Promise<void> {
+  /**
+   * Streams the range. Only the last response has `header`, `more` and `count`. `authorize` is called before and after
+   * the read that fixes the revision, because that read may wait for writes.
+   * @throws Refusal
+   */
+  async run(request: rpc.RangeRequest, authorize: () => void): Promise<void> {
     const { store, options } = this.#member;
+    authorize();
     if (request.countOnly) {
       const { header, count } = await store.rangeRecords(request, this.#nextTurn);
+      authorize();
       this.#send({ header: this.#member.header(header.revision), kvs: [], more: false, count: BigInt(count) });
       this.#stream.raw.end();
       return;
@@ -44,6 +50,7 @@ export class RangeStream {
     let sent = 0n;
     while (!this.#isClosed) {
       const response = await store.rangePart(part);
+      if (revision === undefined) authorize();
       revision ??= response.header?.revision;
       if (part.revision === 0n) part.revision = revision ?? 0n;
       sent += BigInt(response.kvs.length);

@@ -19,15 +19,22 @@ const { flags: serverFlags } = flagTable;
 
 /** The flags of `etcd-tikv snapshot restore`. */
 export const restoreFlags = {
-  pd: { ...serverFlags.pd, help: 'The TiKV cluster: the addresses of its PD servers, or a connection URL. Required.' },
+  pd: {
+    ...serverFlags.pd,
+    help: 'The TiKV cluster: the addresses of its PD servers, or a connection URL. Required, except with --check.',
+  },
   store: { ...serverFlags.store, help: 'Name of the store to create.' },
+  check: boolean("Verify the file and the store's limits, without connecting to TiKV."),
   'bump-revision': text(
     'NUMBER',
     'Amount to add to the revision, so that it exceeds every revision that clients have seen. Requires --mark-compacted.',
     '0',
   ),
   'mark-compacted': boolean('Compact at the bumped revision, which ends older watches. Requires --bump-revision.'),
-  'cluster-id': text('ID', 'Cluster ID of the store, in decimal, or in hexadecimal after 0x. Default: a random one'),
+  'cluster-id': text(
+    'ID',
+    'Cluster ID of the store, in decimal, or in hexadecimal after 0x. The term then also continues above the old one. Default: a random ID',
+  ),
   'skip-hash-check': boolean('Accept a file without a valid checksum, such as member/snap/db of a stopped etcd.'),
   'max-command-bytes': {
     ...serverFlags['max-command-bytes'],
@@ -50,7 +57,7 @@ export const restoreUsage = helpText(
   commands,
   flagSections({ Flags: restoreFlags }, [])[0]!,
   wrap(
-    'ETCD_PD, ETCD_STORE and ETCD_MAX_COMMAND_BYTES apply as they do to a front end. To save a snapshot, run etcdctl snapshot save. Exit codes: 0 restored, 1 failure, 2 usage error.',
+    'ETCD_PD, ETCD_STORE and ETCD_MAX_COMMAND_BYTES apply as they do to a front end. To save a snapshot, run etcdctl snapshot save. Exit codes: 0 success, 1 failure, 2 usage error.',
   ),
 );
 
@@ -61,6 +68,8 @@ export interface RestoreConfig extends Pick<FrontEndSettings, 'maxCommandBytes' 
   readonly clusterId: bigint | undefined;
   /** Whether a file without a valid checksum is accepted. */
   readonly isTrusted: boolean;
+  /** Whether the file is only checked. */
+  readonly isCheck: boolean;
 }
 
 const variables = ['ETCD_PD', 'ETCD_STORE', 'ETCD_MAX_COMMAND_BYTES'];
@@ -74,8 +83,11 @@ export function restoreConfig(args: readonly string[], environment: CommandProce
   const { values } = parseFlagsOf({ flags: restoreFlags, idle: {} }, flags, known);
   const [file] = files;
   if (file === undefined || files.length > 1) throw new UsageError(`expected one FILE, got ${files.length}`);
-  if (values.pd.trim() === '') throw new UsageError('--pd is required');
-  const cluster = parsePdFlag(values.pd.trim());
+  const isCheck = isTrue(values.check);
+  const pd = values.pd.trim();
+  if (pd === '' && !isCheck) throw new UsageError('--pd is required');
+  // A check connects to no cluster, and takes only the limits from these options.
+  const cluster = parsePdFlag(pd || 'unused:2379');
   const { maxCommandBytes, store, tikv } = resolveFrontEndOptions({
     tikv: cluster,
     store: values.store,
@@ -89,6 +101,7 @@ export function restoreConfig(args: readonly string[], environment: CommandProce
     bump: bumpOf(values['bump-revision'], isTrue(values['mark-compacted'])),
     clusterId: clusterIdOf(values['cluster-id']),
     isTrusted: isTrue(values['skip-hash-check']),
+    isCheck,
   };
 }
 

@@ -3,8 +3,8 @@ import type { CommandProcess } from '@tikv-client/etcd-server/internal';
 import { systemClock, systemRandom } from '@tikv-client/runtime';
 import { createTikvClient } from 'tikv-client';
 import { Layout } from '../format/layout.js';
-import { restoreStore } from '../snapshot/restore-store.js';
-import type { Restored, RestoreProgress } from '../snapshot/restore-store.js';
+import { checkSnapshot, restoreStore } from '../snapshot/restore-store.js';
+import type { Checked, RestoreProgress } from '../snapshot/restore-store.js';
 import { openScratchFile } from '../snapshot/scratch-file.js';
 import { messageWithFlags } from './flag-names.js';
 import { restoreConfig, restoreUsage, restoreUsageLine } from './restore-flags.js';
@@ -38,7 +38,7 @@ export async function runSnapshot(io: CommandProcess): Promise<number> {
   const stopping = new AbortController();
   void io.stopped.then(() => stopping.abort(new Error('the restore was interrupted; run it again')));
   try {
-    report(await restore(config, io, stopping.signal), config, io);
+    await restore(config, io, stopping.signal);
     return 0;
   } catch (error) {
     io.writeError(`Error: ${messageWithFlags(error)}\n`);
@@ -46,37 +46,45 @@ export async function runSnapshot(io: CommandProcess): Promise<number> {
   }
 }
 
-async function restore(config: RestoreConfig, io: CommandProcess, signal: AbortSignal): Promise<Restored> {
-  const { bump, clusterId, isTrusted, maxCommandBytes } = config;
-  const { pairs } = await openSnapshotFile(config.file, { isTrusted });
+async function restore(config: RestoreConfig, io: CommandProcess, signal: AbortSignal): Promise<void> {
+  const { bump, clusterId, file, isTrusted, maxCommandBytes } = config;
+  const { pairs, term } = await openSnapshotFile(file, { isTrusted });
+  const local = { layout: new Layout(config.store, config.tikv.txn.maxKeyBytes), openScratchFile };
+  const options = { bump, clusterId, term, maxCommandBytes, onProgress: progressPrinter(io), signal };
+  if (config.isCheck) {
+    const checked = await checkSnapshot(local, pairs, options);
+    warn(checked, io);
+    return io.writeOut(`Checked ${file}: ${countsOf(checked)}. Nothing was written\n`);
+  }
   const client = await createTikvClient(config.tikv, {}, { signal });
-  let printedAt = systemClock.monotonic();
-  const onProgress = ({ step, count, total }: RestoreProgress): void => {
-    if (systemClock.monotonic() - printedAt < progressIntervalMs) return;
-    printedAt = systemClock.monotonic();
-    io.writeError(`${stepTexts[step]}: ${count}${total === undefined ? '' : ` of ${total}`}\n`);
-  };
   try {
-    const layout = new Layout(config.store, config.tikv.txn.maxKeyBytes);
-    const deps = { tikv: client.txn, layout, random: systemRandom, openScratchFile };
-    return await restoreStore(deps, pairs, { bump, clusterId, maxCommandBytes, onProgress, signal });
+    const restored = await restoreStore({ ...local, tikv: client.txn, random: systemRandom }, pairs, options);
+    warn(restored, io);
+    const summary = `${countsOf(restored)}, cluster ID 0x${restored.head.clusterId.toString(16)}`;
+    io.writeOut(`Restored ${file} into the store ${JSON.stringify(config.store)}: ${summary}\n`);
   } finally {
     await client.close();
   }
 }
 
-function report(
-  { alarmCount, head, leaseCount, orphanCount }: Restored,
-  config: RestoreConfig,
-  io: CommandProcess,
-): void {
+function progressPrinter(io: CommandProcess): (progress: RestoreProgress) => void {
+  let printedAt = systemClock.monotonic();
+  return ({ step, count, total }) => {
+    if (systemClock.monotonic() - printedAt < progressIntervalMs) return;
+    printedAt = systemClock.monotonic();
+    io.writeError(`${stepTexts[step]}: ${count}${total === undefined ? '' : ` of ${total}`}\n`);
+  };
+}
+
+function warn({ alarmCount, orphanCount }: Checked, io: CommandProcess): void {
   if (orphanCount > 0) {
-    io.writeError(`Warning: keys whose lease is not in the snapshot were restored without one: ${orphanCount}\n`);
+    io.writeError(`Warning: keys whose lease is not in the snapshot are restored without one: ${orphanCount}\n`);
   }
   if (alarmCount > 0) {
     io.writeError('Warning: the snapshot has alarms, which block writes until you run `etcdctl alarm disarm`\n');
   }
-  const store = `the store ${JSON.stringify(config.store)}`;
-  const counts = `keys ${head.keyCount}, leases ${leaseCount}, revision ${head.revision}`;
-  io.writeOut(`Restored ${config.file} into ${store}: ${counts}, cluster ID 0x${head.clusterId.toString(16)}\n`);
+}
+
+function countsOf({ keyCount, leaseCount, revision }: Checked): string {
+  return `keys ${keyCount}, leases ${leaseCount}, revision ${revision}`;
 }

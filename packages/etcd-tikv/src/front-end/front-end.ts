@@ -73,8 +73,9 @@ export class EtcdFrontEnd {
       deps;
     const base = { tikv, layout, clock, random, logger };
     const slackMs = 2 * timing.probeMs;
-    const store = new TikvStore({ ...base, timing, maxReadBytes, renewalReadMs: slackMs });
+    const store = new TikvStore({ ...base, admin: client.admin, timing, maxReadBytes, renewalReadMs: slackMs });
     const leaseTime = new LeaseTime(clock, slackMs);
+    const catchUp = (): Promise<void> => backend.linearize().catch(() => undefined);
     const backend = new TikvBackend(
       {
         ...base,
@@ -91,9 +92,8 @@ export class EtcdFrontEnd {
         meter: sequencerMetrics(registry),
       },
       randomId(random),
-      snapshotSource({ ...base, store, admin: client.admin, openScratchFile }),
+      snapshotSource({ ...base, store, admin: client.admin, openScratchFile, catchUp }),
     );
-    const catchUp = (): Promise<void> => backend.linearize().catch(() => undefined);
     const { signedTokens = new StoreTokens({ tables: store.tables, clock, ttlMs: limits.authTokenTtlMs, catchUp }) } =
       deps;
     const served = { backend, clock, logger: deps.logger };

@@ -228,6 +228,7 @@ export class Sequencer implements Route {
     logger.warn('failed to commit a batch; retrying', { commands: batch.length, error: error.message });
     this.#queue.retry(batch);
     this.#failures.failed(startedAt, clock.monotonic(), batch.length > 0);
+    this.#deps.store.health.probe();
     await clock.sleep(timing.retryMs, this.#stopping.signal).catch(() => undefined);
   }
 
@@ -240,6 +241,7 @@ export class Sequencer implements Route {
     this.#probe = clock.setTimer(timing.probeMs, () => {
       if (this.#undeterminedSince !== undefined) {
         this.#failures.failed(this.#undeterminedSince, clock.monotonic(), this.#running!.batch.length > 0);
+        this.#deps.store.health.probe();
       }
       // Step down, because another front end may reach the TiKV stores that this one cannot.
       if (this.isExhausted) this.stop('batches keep failing');

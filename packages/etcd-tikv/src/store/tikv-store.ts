@@ -28,7 +28,6 @@ import { waitWithin } from '@tikv-client/runtime';
 import type { Logger } from '@tikv-client/runtime';
 import { TikvError, TxnAbortedByGcError } from 'tikv-client';
 import type { Position } from '../format/head.js';
-import type { Layout } from '../format/layout.js';
 import { decodeLeaseRow } from '../format/lease-row.js';
 import type { LeaseRow } from '../format/lease-row.js';
 import { Budget } from '../read/budget.js';
@@ -47,7 +46,6 @@ import { SmallTables } from '../state/small-tables.js';
 import type { Update } from './update.js';
 
 export interface TikvStoreDeps extends ReadHealthDeps {
-  readonly layout: Layout;
   readonly logger: Logger;
   readonly maxReadBytes: number;
   /** How long a renewal waits for each page of its lease's keys, in milliseconds. */

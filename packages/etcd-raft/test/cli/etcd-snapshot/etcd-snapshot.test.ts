@@ -3,7 +3,7 @@ import type { DeepPartial, etcdserverpb, Method } from '@tikv-client/etcd-proto'
 import { systemClock } from '@tikv-client/runtime';
 import { callMethod, createGrpcTransport } from '@tikv-client/transport';
 import type { Metadata } from '@tikv-client/transport';
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -92,10 +92,18 @@ test('an etcd snapshot restores keys with their revisions, leases, users and pas
   const lease = await call(leaseMethods.LeaseTimeToLive, { ID: leased!.lease, keys: true });
   expect(lease).toMatchObject({ grantedTTL: 6_000n, keys: [new Uint8Array(Buffer.from('leased'))] });
   // Clients of the old cluster avoid members with a lower term, so the restore must not reset the term.
-  expect(header!.raftTerm).toBeGreaterThan(2n);
+  expect(header!.raftTerm).toBeGreaterThan(1_000_002n);
   channel.close();
   server.stop();
   expect(await server.exitCode).toBe(0);
+});
+
+test('--check verifies a file and writes nothing', async () => {
+  const checked = await restore(saved, '--check');
+  expect([await checked.exitCode, checked.out]).toEqual([0, expect.stringContaining('Nothing was written')]);
+  const torn = await restore(saved.subarray(0, -1), '--check');
+  expect([await torn.exitCode, torn.lines[0]]).toEqual([1, expect.stringContaining('checksum')]);
+  expect(await readdir(folder)).toEqual(['etcd.db']);
 });
 
 test('the database of a stopped etcd has no checksum, and needs --skip-hash-check', async () => {
@@ -120,6 +128,8 @@ test('the database of a killed etcd is rejected if the WAL beside it has newer e
   const behind = await statusWith(entryRecord(7n), stateRecord(7n), entryRecord(1_000n));
   expect(await behind.exitCode).toBe(1);
   expect(behind.lines[0]).toMatch(/etcd was killed before .* \(\d+ log entries are missing\)\. Start etcd again/);
+  await writeFile(database, saved);
+  expect(await (await statusWith(entryRecord(1_000n))).exitCode).toBe(0);
 });
 
 test.each([

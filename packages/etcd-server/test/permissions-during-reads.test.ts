@@ -1,0 +1,60 @@
+import { authMethods, etcdserverpb as rpc, kvMethods, leaseMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { command } from '../src/server/served-member.js';
+import { ServedStore } from './served-store.js';
+
+const key = Buffer.from('secret');
+let served: ServedStore;
+
+beforeEach(async () => {
+  served = await ServedStore.start();
+  await served.call(leaseMethods.LeaseGrant, { ID: 1n, TTL: 1000n });
+  await served.call(authMethods.UserAdd, { name: 'root', password: 'secret' });
+  await served.call(authMethods.UserGrantRole, { user: 'root', role: 'root' });
+});
+afterEach(() => served.close());
+
+/** Makes the next call of a method wait while a key is written and authentication is enabled. */
+function secureDuring<Name extends string>(object: Record<Name, (...args: never[]) => unknown>, name: Name): void {
+  const original = object[name];
+  object[name] = async (...args) => {
+    object[name] = original;
+    const put = rpc.PutRequest.fromPartial({ key, lease: 1n });
+    await served.applyBatch([command('put', put), command('authEnable', {})]);
+    return original.apply(object, args);
+  };
+}
+
+test('a range that waits until authentication is on is rejected', async () => {
+  secureDuring(served.store, 'rangeRecords');
+  await expect(served.call(kvMethods.Range, { key })).rejects.toThrow('user name is empty');
+});
+
+test.each([
+  ['keys', 'rangePart', false],
+  ['count', 'rangeRecords', true],
+] as const)('a range stream that waits until authentication is on gets no %s', async (_, read, countOnly) => {
+  secureDuring(served.store, read);
+  const stream = served.open(kvMethods.RangeStream);
+  stream.send({ key, countOnly });
+  expect([(await stream.end()).message, stream.waiting]).toEqual(['etcdserver: user name is empty', 0]);
+});
+
+test("a lease's keys are authorized after the member has caught up", async () => {
+  secureDuring(served.backend, 'linearize');
+  await expect(served.call(leaseMethods.LeaseTimeToLive, { ID: 1n, keys: true })).rejects.toThrow('user name is empty');
+});
+
+test('a snapshot that is taken after authentication was enabled is closed, and not sent', async () => {
+  const { store } = served;
+  const [take, close] = [store.takeSnapshot.bind(store), vi.fn<() => void>()];
+  store.takeSnapshot = async () => {
+    const snapshot = await take();
+    return { ...snapshot, close: close.mockImplementation(() => snapshot.close()) };
+  };
+  secureDuring(store, 'takeSnapshot');
+  const stream = served.open(maintenanceMethods.Snapshot);
+  stream.send({});
+  expect([(await stream.end()).message, stream.waiting]).toEqual(['etcdserver: user name is empty', 0]);
+  expect(close).toHaveBeenCalledOnce();
+});
