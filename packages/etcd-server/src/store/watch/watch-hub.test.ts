@@ -293,8 +293,47 @@ async function listeningHub(puts: number, clock: WatchHubDeps['clock'] = systemC
       const startRevision = stored.revision + 1 - ago;
       hub.watch({ range, startRevision, withoutPuts: false, withoutDeletes: false }, target, stored.revision);
     });
-  return { watch, reads };
+  return { driver, hub, watch, reads };
 }
+
+// The hub matches a batch of more than 4,000 changes by its lowest and highest key only.
+test.each([
+  ['dbf', 1],
+  ['dbf', 4001],
+  ['fdb', 4001],
+  ['d', 4001],
+])('every range receives exactly its events from a batch of the keys %s, led by %i puts', async (order, count) => {
+  const { driver, hub } = await listeningHub(0);
+  const bounds = 'abcdefg'.split('');
+  const watches = bounds.flatMap((start) =>
+    ['', '\0', ...bounds.filter((end) => end > start)].map((end) => {
+      const received: number[] = [];
+      const target: WatchTarget = {
+        isBlocked: false,
+        sendEvents: (_watcher, changes) => void received.push(...changes.map(({ sub }) => sub)),
+        sendCompacted: () => expect.unreachable(),
+        sendFailure: () => expect.unreachable(),
+        caughtUp: () => undefined,
+      };
+      const range = keyRange(Buffer.from(start), Buffer.from(end));
+      hub.watch({ range, startRevision: 0, withoutPuts: false, withoutDeletes: false }, target, 1);
+      return { start, end, received };
+    }),
+  );
+  const written = order.padStart(count + order.length - 1, order[0]).split('');
+  const success = written.map((key) => ({
+    request: { $case: 'requestPut', requestPut: { key: Buffer.from(key) } } as const,
+  }));
+  await driver.apply('txn', rpc.TxnRequest.fromPartial({ success }));
+  expect(hub.unsyncedCount > 0).toBe(count > 4000);
+  while (hub.unsyncedCount > 0) await new Promise<void>((resolve) => systemClock.nextTurn(resolve));
+  for (const { start, end, received } of watches) {
+    const isWatched = (key: string): boolean =>
+      end === '' ? key === start : key >= start && (end === '\0' || key < end);
+    const expected = written.flatMap((key, at) => (isWatched(key) ? [at] : []));
+    expect(received.join(), JSON.stringify([start, end])).toBe(expected.join());
+  }
+});
 
 test('a watcher that the cache can serve does not wait for one that reads all history', async () => {
   const { watch, reads } = await listeningHub(1_000);
