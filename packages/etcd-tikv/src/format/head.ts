@@ -31,7 +31,7 @@ export interface Owner {
   readonly memberId: bigint;
   /** Empty after a handover, until the next takeover. */
   readonly peerUrl: string;
-  /** Random bytes of this epoch. A front end presents them to prove that it can read the store. */
+  /** Random bytes of this epoch. A front end presents them to show that it can read the store, or a copy of it. */
   readonly secret: Uint8Array;
 }
 

@@ -3,9 +3,11 @@ import { waitWithin } from '@tikv-client/runtime';
 import type { ServerStream, ServerStreamHandlers, Transport } from '@tikv-client/transport';
 import type { Head, Owner } from '../format/head.js';
 import { EtcdStoreError } from '../format/store-error.js';
+import { respondToChallenge } from '../peers/challenge.js';
 import { complain } from '../peers/complaints.js';
 import { Followers, notSequencer } from '../peers/followers.js';
 import { MajorityCheck } from '../peers/majority-check.js';
+import { decodeChallenge } from '../peers/messages.js';
 import { SequencerLink } from '../peers/sequencer-link.js';
 import type { LeaseTime } from '../sequencer/lease-time.js';
 import { Sequencer } from '../sequencer/sequencer.js';
@@ -14,6 +16,7 @@ import { readOwnership, release, takeOver } from '../sequencer/takeover.js';
 import type { OpeningDeps } from '../sequencer/takeover.js';
 import { Candidacy } from './candidacy.js';
 import { SameStoreCheck } from './same-store.js';
+import { SequencerCheck } from './sequencer-check.js';
 
 export interface ElectionDeps extends Omit<SequencerDeps, 'onStop' | 'publish'>, OpeningDeps {
   readonly transport: Transport;
@@ -45,6 +48,7 @@ export class Election {
   readonly #closing = new AbortController();
   readonly #candidacy: Candidacy;
   readonly #sameStore: SameStoreCheck;
+  readonly #sequencerCheck: SequencerCheck;
   #sequencer: Sequencer | undefined;
   #majority: MajorityCheck | undefined;
   #followers: Followers | undefined;
@@ -62,6 +66,7 @@ export class Election {
     this.#listener = listener;
     this.#candidacy = new Candidacy(deps.timing);
     this.#sameStore = new SameStoreCheck(deps);
+    this.#sequencerCheck = new SequencerCheck({ ...deps, signal: this.#closing.signal });
   }
 
   start(self: Member): void {
@@ -73,6 +78,13 @@ export class Election {
   serve(stream: ServerStream): ServerStreamHandlers {
     if (this.#followers === undefined) throw notSequencer();
     return this.#followers.serve(stream);
+  }
+
+  /** Serves the challenge RPC on the peer port. */
+  async serveChallenge(request: Uint8Array): Promise<Uint8Array> {
+    const { secret, name } = decodeChallenge(request);
+    if (this.#followers?.accepts(secret) !== true) throw notSequencer();
+    return respondToChallenge(this.#deps, name);
   }
 
   /** Makes a connected follower the sequencer. Returns false if there is no such follower. */
@@ -137,6 +149,10 @@ export class Election {
     if (owner.memberId === 0n || isStalled || (isOwn && (isHandedOver || !isBackingOff))) return this.#lead(self, head);
     if (isOwn || isHandedOver) return timing.retryMs;
     this.#complainIfDue(self, head.epoch);
+    // The check binds the secret to this store, and no other process accepts a stream with that secret. So it does not
+    // matter if the address has changed hands by the time the stream opens.
+    if (!(await this.#sequencerCheck.passes(self, found))) return timing.retryMs;
+    this.#closing.signal.throwIfAborted();
     return this.#follow(self, owner, head.epoch);
   }
 

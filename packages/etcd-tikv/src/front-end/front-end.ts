@@ -17,7 +17,7 @@ import { createTikvClient } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
 import { Layout } from '../format/layout.js';
 import type { EtcdStoreError } from '../format/store-error.js';
-import { followPath, maxMessageBytes } from '../peers/messages.js';
+import { challengePath, followPath, maxMessageBytes } from '../peers/messages.js';
 import { isUnreachable } from '../read/tikv-access.js';
 import type { TikvAccess } from '../read/tikv-access.js';
 import { LeaseTime } from '../sequencer/lease-time.js';
@@ -229,7 +229,11 @@ export class EtcdFrontEnd {
   async #start(): Promise<void> {
     const { name, peerAddresses, peerUrl } = this.#settings;
     const { election, status } = this.#backend;
-    const handlers = { stream: { [followPath]: election.serve.bind(election) }, http: this.#ports.statusHandler };
+    const handlers = {
+      unary: { [challengePath]: election.serveChallenge.bind(election) },
+      stream: { [followPath]: election.serve.bind(election) },
+      http: this.#ports.statusHandler,
+    };
     for (const address of peerAddresses) {
       this.#peerServers.push(await this.#peerListener.listen(handlers, { address, maxReceiveBytes: maxMessageBytes }));
     }

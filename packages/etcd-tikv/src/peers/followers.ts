@@ -68,6 +68,12 @@ export class Followers {
     return { live: [...live], silent: [...all].filter((id) => !live.has(id)) };
   }
 
+  /** Returns whether the sequencer is running, and is the one whose owner row has this secret. */
+  accepts(presented: Uint8Array): boolean {
+    const { secret, sequencer } = this.#deps;
+    return presented.length === secret.length && timingSafeEqual(presented, secret) && sequencer.isOpen;
+  }
+
   /** Serves a stream from another front end. */
   serve(stream: ServerStream): ServerStreamHandlers {
     let session: FollowerSession | undefined;
@@ -112,11 +118,9 @@ export class Followers {
   }
 
   #admit({ kind, payload }: Frame, stream: ServerStream): FollowerSession {
-    const { secret, sequencer, store } = this.#deps;
+    const { store } = this.#deps;
     const hello = kind === frameKinds.hello ? decodeHello(payload) : undefined;
-    if (hello?.secret.length !== secret.length || !timingSafeEqual(hello.secret, secret) || !sequencer.isOpen) {
-      throw notSequencer();
-    }
+    if (hello === undefined || !this.accepts(hello.secret)) throw notSequencer();
     const session = new FollowerSession(this.#deps, hello.member, stream);
     this.#sessions.add(session);
     this.#membersChanged();

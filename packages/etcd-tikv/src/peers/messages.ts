@@ -15,6 +15,9 @@ import type { Update } from '../store/update.js';
  */
 export const followPath = '/etcdtikv.v1.Sequencer/Follow';
 
+/** The gRPC path of the unary call with which a front end checks that a sequencer serves the same store. */
+export const challengePath = '/etcdtikv.v1.Sequencer/Challenge';
+
 /** The largest message on the stream, in bytes. */
 export const maxMessageBytes = 256 * 1024 * 1024;
 
@@ -79,6 +82,23 @@ export function encodeHello({ member, secret }: Hello): Uint8Array {
 export function decodeHello(bytes: Uint8Array): Hello {
   const reader = new BinaryReader(bytes);
   return { secret: reader.bytes(), member: decodeMembers(reader.bytes())[0]! };
+}
+
+/** The request of the challenge RPC. */
+export interface Challenge {
+  /** The secret in the store's owner row. */
+  readonly secret: Uint8Array;
+  /** The name of the row to find. Empty if the caller only checks that it reaches the sequencer. */
+  readonly name: Uint8Array;
+}
+
+export function encodeChallenge({ secret, name }: Challenge): Uint8Array {
+  return new BinaryWriter().bytes(secret).bytes(name).finish();
+}
+
+export function decodeChallenge(bytes: Uint8Array): Challenge {
+  const reader = new BinaryReader(bytes);
+  return { secret: reader.bytes(), name: reader.bytes() };
 }
 
 export function encodeMembers(members: readonly Member[]): Uint8Array {

@@ -74,8 +74,7 @@ export class SequencerLink implements Route {
     this.sequencerId = memberId;
     this.ended = new Promise((resolve) => (this.#onEnded = resolve));
     this.#timer = this.#scheduleCheck();
-    const { address, isSecure } = addressOfUrl(peerUrl);
-    this.#channel = deps.transport.open(address, { maxReceiveBytes: maxMessageBytes, tls: isSecure ? {} : undefined });
+    this.#channel = openPeerChannel(deps.transport, peerUrl);
     this.#stream = this.#channel.stream(
       followPath,
       { deadline: Infinity },
@@ -205,6 +204,12 @@ export class SequencerLink implements Route {
     this.#requests.clear();
     this.#onEnded();
   }
+}
+
+/** Opens a channel to another front end's peer port. */
+export function openPeerChannel(transport: Transport, peerUrl: string): Channel {
+  const { address, isSecure } = addressOfUrl(peerUrl);
+  return transport.open(address, { maxReceiveBytes: maxMessageBytes, tls: isSecure ? {} : undefined });
 }
 
 function connectionLost(): ReplicationError {
