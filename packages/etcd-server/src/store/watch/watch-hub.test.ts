@@ -331,7 +331,7 @@ test.each([
     const isWatched = (key: string): boolean =>
       end === '' ? key === start : key >= start && (end === '\0' || key < end);
     const expected = written.flatMap((key, at) => (isWatched(key) ? [at] : []));
-    expect(received.join(), JSON.stringify([start, end])).toBe(expected.join());
+    expect(received.join(), `${start} to ${JSON.stringify(end)}`).toBe(expected.join());
   }
 });
 
