@@ -134,7 +134,9 @@ const jobs = {
     await step('simulate', node(...tsx, 'e2e/simulation/main.ts', ...args));
   },
   async mutate() {
-    await bundle();
+    await install();
+    // Ctrl-C also reaches the tool. Wait until it has cleaned up and printed its report.
+    process.on('SIGINT', () => undefined);
     await step('mutate', node('--disable-warning=ExperimentalWarning', ...tsx, 'tools/mutate/src/main.ts', ...args));
   },
   async 'coverage-map'() {

@@ -1,48 +1,36 @@
-import type { Mutant } from '@stryker-mutator/api/core';
+import { readFileSync } from 'node:fs';
 
-/** The input of a test run. */
+/** A test file of a run. */
+export interface PlannedFile {
+  /** The path from the repository's root. */
+  readonly file: string;
+  /** The ids of the tests to run. @default all */
+  readonly tests?: readonly string[];
+}
+
+/** The input of one Vitest process, and of the programs that its tests start. */
 export interface Plan {
-  /** The instrumented sources, with all mutants inactive, by absolute path. */
-  readonly sources: Readonly<Record<string, string>>;
+  /** The test files, in the order in which they run. */
+  readonly files: readonly PlannedFile[];
+  /** The id of the active mutant. Without one, the run records coverage. */
+  readonly mutant?: string;
   /** The file to which the run appends its events, as JSON lines. */
   readonly events: string;
-  /** The ids of mutants that already have a verdict. */
-  readonly settled: readonly string[];
-  /** The tests that have completed. */
-  readonly ended: readonly string[];
-  /**
-   * A test runs under no mutant if running it under all its remaining mutants would take more CPU time than this. Each
-   * mutant that it does not detect costs a full run of the test.
-   */
-  readonly longestCpuMs: number;
 }
 
 export type TestEvent =
-  /** A test starts under a mutant. If events stop, the last such mutant is the one that hangs. */
-  | { readonly kind: 'try'; readonly mutant: string }
-  | { readonly kind: 'noticed'; readonly mutant: string; readonly test: string }
-  /**
-   * The test has completed. `covered` lists the mutants whose code it executed. `spoilt` means that it now fails
-   * without a mutant. `leftOut` means that it ran under no mutant, because running it under all undetected mutants
-   * would take too long.
-   */
-  | {
-      readonly kind: 'ended';
-      readonly test: string;
-      readonly name: string;
-      readonly covered: readonly string[];
-      readonly spoilt: boolean;
-      readonly leftOut: boolean;
-    }
-  /** Mutants whose code runs while modules load. */
-  | { readonly kind: 'static'; readonly mutants: readonly string[] };
-
-export type Verdict = 'noticed' | 'hangs' | 'survived' | 'not tested' | 'constant';
-
-export interface Judged {
-  readonly mutant: Mutant;
-  readonly verdict: Verdict;
-}
+  /** A test file starts to load. */
+  | { readonly kind: 'file'; readonly file: string }
+  | { readonly kind: 'loaded' }
+  | { readonly kind: 'test'; readonly id: string }
+  /** The code of a mutant ran for the first time since the last event of another kind. */
+  | { readonly kind: 'hit'; readonly mutant: string }
+  | { readonly kind: 'result'; readonly id: string; readonly name: string; readonly ms: number; readonly state: string }
+  | { readonly kind: 'file-end'; readonly hasFailed: boolean };
 
 /** The environment variable with the path of the plan. */
 export const planVariable = 'MUTATE_PLAN';
+
+export function readPlan(): Plan {
+  return JSON.parse(readFileSync(process.env[planVariable] ?? '', 'utf8')) as Plan;
+}

@@ -1,30 +1,39 @@
-import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
-import type { Plan } from './plan.js';
-import ShortFilesFirst from './short-files-first.js';
+import { BaseSequencer } from 'vitest/node';
+import type { TestSpecification } from 'vitest/node';
+import { readPlan } from './plan.js';
 
-const { sources } = JSON.parse(readFileSync(process.env['MUTATE_PLAN'] ?? '', 'utf8')) as Plan;
+const files = readPlan().files.map(({ file }) => file);
 const beside = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
+/** The process runs in the sandbox, whose `node_modules` links to the work tree. Caches must not go there. */
+const caches = resolve('../caches');
 
-/** Runs the tests of one package on its mutated sources. Other packages come from their builds. */
+class PlannedOrder extends BaseSequencer {
+  override async sort(specifications: TestSpecification[]): Promise<TestSpecification[]> {
+    const paths = files.map((file) => resolve(file));
+    const placeOf = ({ moduleId }: TestSpecification): number => paths.indexOf(resolve(moduleId));
+    return specifications.toSorted((a, b) => placeOf(a) - placeOf(b));
+  }
+}
+
+/** Runs the planned files in one worker, with the settings of `npm test`. */
 export default defineConfig({
-  plugins: [{ name: 'mutants', enforce: 'pre', transform: (_code, id) => sources[id] }],
+  cacheDir: join(caches, 'vite'),
   test: {
-    environment: 'node',
-    server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
-    include: ['src/**/*.test.ts', 'test/**/*.test.ts'],
-    sequence: { sequencer: ShortFilesFirst },
+    include: files,
+    sequence: { sequencer: PlannedOrder },
     runner: beside('./mutant-runner.ts'),
-    setupFiles: [beside('./first-failure.ts')],
-    // The runner sets its own limits, based on each test's duration without a mutant.
-    testTimeout: 0,
-    // Use one thread, so that killing the process also stops a test that hangs.
-    pool: 'threads',
+    setupFiles: [beside('../../vitest-setup.ts'), beside('./first-failure.ts')],
+    server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
+    experimental: { fsModuleCache: true, fsModuleCachePath: join(caches, 'modules') },
+    execArgv: ['--max-semi-space-size=32'],
+    testTimeout: 60_000,
+    hookTimeout: 60_000,
     maxWorkers: 1,
     isolate: false,
-    reporters: [],
-    dangerouslyIgnoreUnhandledErrors: true,
+    reporters: [{}],
     onConsoleLog: () => false,
   },
 });
