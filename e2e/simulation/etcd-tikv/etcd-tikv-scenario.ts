@@ -17,6 +17,7 @@ import { tikvScenario } from '../tikv-scenario.js';
 import type { StartCluster } from '../tikv-scenario.js';
 import { Access } from './access.js';
 import { BatchFaults } from './batch-faults.js';
+import { copyDrillNames, runCopyDrill } from './copy-drill.js';
 import { drillNames, Drills } from './drills.js';
 import { performFrontEndFault, planFrontEndFaults } from './front-end-faults.js';
 import { frontEndNames, FrontEnds } from './front-ends.js';
@@ -67,6 +68,8 @@ export const etcdTikvFaults: readonly string[] = [
   'move-leader',
   'compact',
   ...drillNames,
+  ...copyDrillNames,
+  'legacy-sequencer',
   'authentication',
   'own-collector',
 ];
@@ -162,6 +165,7 @@ class EtcdTikvRun {
     }
     const lease = await KeptLease.grant(place('keeper'), endpoints);
     await drills.run();
+    await runCopyDrill({ world, cluster: this.#cluster, totals, connect });
     const workload = new EtcdWorkload({
       endpoints,
       clock,

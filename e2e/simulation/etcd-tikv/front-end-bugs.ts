@@ -11,6 +11,7 @@ export const frontEndBugs: Readonly<Record<string, (tikv: TikvAccess) => TikvAcc
   'skipped-log-row': skippedLogRow,
   'guessed-commit-timestamp': guessedCommitTimestamp,
   'unconfirmed-empty-batch': unconfirmedEmptyBatch,
+  'unread-challenge': unreadChallenge,
 };
 
 /** A batch reads the head that its own front end committed last, so it never sees another epoch. */
@@ -116,6 +117,19 @@ function unconfirmedEmptyBatch(tikv: TikvAccess): TikvAccess {
           if (snapshot.timestamp !== 2n ** 64n - 1n) lastHead = await snapshot.get(key, limits);
           return lastHead;
         },
+      });
+    },
+  };
+}
+
+/** A sequencer reports that it has found the row of every challenge, so the secret alone admits a front end. */
+function unreadChallenge(tikv: TikvAccess): TikvAccess {
+  return {
+    begin: (options) => tikv.begin(options),
+    async snapshot(options) {
+      const snapshot = await tikv.snapshot(options);
+      return over(snapshot, {
+        get: async (key, limits) => (isRow(key, 'P') ? Uint8Array.of(0) : snapshot.get(key, limits)),
       });
     },
   };

@@ -4,6 +4,7 @@ import type { EtcdFrontEnd } from '@tikv-client/etcd-tikv';
 import type { LogFields, Logger } from '@tikv-client/runtime';
 import { maxClockDrift } from '@tikv-client/simulator';
 import type { Machine, MachineProgram, World } from '@tikv-client/simulator';
+import type { Listener } from '@tikv-client/transport';
 import { BrokenHistory } from '../broken-history.js';
 import { clientAddress } from '../etcd/etcd-operator.js';
 import { PausableProcess } from '../faults/pausable-process.js';
@@ -20,7 +21,8 @@ const hourMs = 3_600_000;
 const restartMs = 300;
 /** Options for a collector whose retention is so short that only the store's GC barrier protects the history. */
 const eagerCollector = { retentionMs: 10_000, intervalMs: 8000, graceMs: 1000 };
-const plainPasswords = {
+/** A password hasher that costs no time. */
+export const plainPasswords = {
   hash: async (password: string) => `plain ${password}`,
   matches: async (password: string, hash: string) => hash === `plain ${password}`,
 };
@@ -37,6 +39,8 @@ export class FrontEnds implements MachineProgram {
   readonly #options: ScenarioOptions;
   readonly #running = new Map<string, { readonly frontEnd: EtcdFrontEnd; readonly process: PausableProcess }>();
   readonly #hasCollector: boolean;
+  /** The machines whose front ends lack the challenge RPC, like those of releases 0.3 and 0.4. */
+  readonly #legacy: ReadonlySet<string>;
   #fail!: (error: Error) => void;
 
   constructor(world: World, cluster: EmbeddedCluster, faults: BatchFaults, options: ScenarioOptions) {
@@ -45,6 +49,8 @@ export class FrontEnds implements MachineProgram {
     this.#faults = faults;
     this.#options = options;
     this.#hasCollector = world.random.fork('own collector').below(2) === 0;
+    const releases = world.random.fork('releases');
+    this.#legacy = new Set(frontEndNames.filter(() => releases.below(3) === 0));
     this.failure = new Promise((_resolve, reject) => (this.#fail = reject));
   }
 
@@ -103,6 +109,7 @@ export class FrontEnds implements MachineProgram {
     const note = (line: string): void => this.#world.note(line);
     const log = (message: string, fields: LogFields = {}): void => {
       if (fields['problem'] === 'another front end has taken over') totals?.count('deposals');
+      if (message === 'became the sequencer' && this.#legacy.has(name)) totals?.countFault('legacy-sequencer');
       note(`${name} ${message} ${Object.values(fields).join(' ')}`);
     };
     const logger: Logger = { debug: () => undefined, info: log, warn: log, error: log };
@@ -129,7 +136,7 @@ export class FrontEnds implements MachineProgram {
         logger,
         passwords: plainPasswords,
         clients: network,
-        peers: { transport: network, listener: network },
+        peers: { transport: network, listener: this.#legacy.has(name) ? withoutUnary(network) : network },
         tikv: {
           transport: network,
           interceptors: [interceptor, countWays((way) => totals?.count(way)), traceAttempts(name, note)],
@@ -138,6 +145,10 @@ export class FrontEnds implements MachineProgram {
       },
     );
   }
+}
+
+function withoutUnary(listener: Listener): Listener {
+  return { listen: (handlers, options) => listener.listen({ ...handlers, unary: undefined }, options) };
 }
 
 async function readyOrKilled(frontEnd: EtcdFrontEnd): Promise<void> {

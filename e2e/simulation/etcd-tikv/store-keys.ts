@@ -5,7 +5,8 @@ import { bytesOf } from '../etcd/etcd-client.js';
 /** The transactions and snapshots through which a front end uses its store. */
 export type TikvAccess = ReturnType<NonNullable<EtcdFrontEndSeams['tikv']>>;
 
-const prefix = 'etcd/default/';
+/** The prefix of the store's rows. */
+export const prefix = 'etcd/default/';
 
 /** Returns the TiKV key of a row of the store. */
 export function storeKey(name: string): Uint8Array {
@@ -13,7 +14,7 @@ export function storeKey(name: string): Uint8Array {
 }
 
 /** Returns whether a TiKV key is in one of the store's tables, as `docs/internals/etcd-on-tikv.md` names them. */
-export function isRow(key: unknown, table: 'H' | 'O' | 'R' | 'e' | 'k' | 'l' | 'st'): boolean {
+export function isRow(key: unknown, table: 'H' | 'O' | 'P' | 'R' | 'e' | 'k' | 'l' | 'st'): boolean {
   return (
     key instanceof Uint8Array &&
     Buffer.from(key)

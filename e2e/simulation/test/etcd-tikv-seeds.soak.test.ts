@@ -33,6 +33,7 @@ describe('seeded simulation of etcd on TiKV', { timeout: blockTimeoutMs }, () =>
     ['skipped-log-row', 0],
     ['guessed-commit-timestamp', 0],
     ['unconfirmed-empty-batch', 0],
+    ['unread-challenge', 0],
   ])('%s is found', async (bug, seed) => {
     expect(await findBug('etcd-tikv', bug, seed)).toMatch(/violated|gives up|never tells|takes no write/);
   });
