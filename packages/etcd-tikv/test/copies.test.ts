@@ -1,12 +1,14 @@
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { clusterMethods, kvMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
+import { commandKind } from '@tikv-client/etcd-server/internal';
 import { MemoryNetwork } from '@tikv-client/transport';
 import type { Listener, Transport } from '@tikv-client/transport';
 import { createTikvClient } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import type { EtcdFrontEndDeps } from '../src/index.js';
-import { decodeFrame } from '../src/peers/messages.js';
+import { decodeFrame, decodeHello, frameKinds } from '../src/peers/messages.js';
+import type { Frame } from '../src/peers/messages.js';
 import { everything, text, World } from './world.js';
 import type { Node } from './world.js';
 
@@ -65,20 +67,20 @@ function withPeers(world: World, open: Transport['open']): EtcdFrontEndDeps {
   return { peers: { transport: { open }, listener: world.network } };
 }
 
-/** Records the kinds of the frames that a front end sends on streams to its peers. */
-function recordFrames(world: World, name: string): { kinds: Set<number>; deps: EtcdFrontEndDeps } {
-  const kinds = new Set<number>();
+/** Records the frames that a front end sends on streams to its peers. */
+function recordFrames(world: World, name: string): { frames: Frame[]; deps: EtcdFrontEndDeps } {
+  const frames: Frame[] = [];
   const deps = withPeers(world, (address, options) => {
     const channel = world.network.from(name).open(address, options);
     const open = channel.stream.bind(channel);
     channel.stream = (...args) => {
       const stream = open(...args);
-      const send = (message: Uint8Array): boolean => (kinds.add(decodeFrame(message).kind), stream.send(message));
+      const send = (message: Uint8Array): boolean => (frames.push(decodeFrame(message)), stream.send(message));
       return { send, end: () => stream.end(), cancel: () => stream.cancel() };
     };
     return channel;
   });
-  return { kinds, deps };
+  return { frames, deps };
 }
 
 const keysOf = async (node: Node): Promise<unknown[]> =>
@@ -115,9 +117,9 @@ describe.each([
     World.run(async (world) => {
       const a = await startOriginal(world);
       await Copy.run(world, async (copy) => {
-        const { kinds, deps } = recordFrames(world, 'c');
+        const { frames, deps } = recordFrames(world, 'c');
         await expectSeparate(a, await copy.open('c', deps));
-        expect([...kinds]).toEqual([]);
+        expect(frames).toEqual([]);
         const evidence = isLegacy ? 'commits nothing here' : 'does not find a row';
         expect(world.warnings.filter((line) => line.includes('sequencer'))).toEqual([
           expect.stringMatching(`^c: ${copyWarning} \\w+ http://a:2380 .*${evidence}`),
@@ -129,16 +131,18 @@ describe.each([
     World.run(async (world) => {
       const a = await startOriginal(world);
       await Copy.run(world, async (copy) => {
-        const c = await copy.open('c');
-        const seen = new Set<string>();
-        for (let count = 0; count < 40; count += 1) {
-          await world.clock.sleep(100);
+        const { frames, deps } = recordFrames(world, 'c');
+        const c = await copy.open('c', deps);
+        for (let count = 0; count < 10; count += 1) {
+          await world.clock.sleep(400);
           await copy.refresh();
-          for (const { clientURLs } of (await a.call(clusterMethods.MemberList, {})).members)
-            for (const url of clientURLs) seen.add(url);
         }
         expect(c.frontEnd.status).toMatchObject({ leader: undefined, appliedIndex: 0n });
-        expect([...seen]).toEqual(['http://a:2379']);
+        const sent = frames.map(({ kind, payload }) => {
+          if (kind === frameKinds.hello) return `hello, with ${decodeHello(payload).member.clientUrls.length} URLs`;
+          return kind === frameKinds.propose ? commandKind(payload) : kind;
+        });
+        expect([...new Set(sent)]).toEqual(isLegacy ? ['hello, with 0 URLs', frameKinds.alive, 'expireLease'] : []);
         expect(world.warnings).toContainEqual(expect.stringMatching(`^c: ${copyWarning} .* does not find a row`));
         await expectSeparate(a, c);
       });
@@ -203,11 +207,11 @@ test("a copy's sequencer at the address in the owner row is not challenged, and 
     await world.start('a', { peerUrl: 'http://c:2380' });
     await Copy.run(world, async (copy) => {
       await (await copy.open('c')).frontEnd.ready();
-      const { kinds, deps } = recordFrames(world, 'b');
+      const { frames, deps } = recordFrames(world, 'b');
       await world.open('b', {}, deps);
       await world.until(() => world.warnings.some((line) => line.startsWith('b: ')));
       expect(world.warnings.at(-1)).toContain('not the sequencer of the store');
-      expect([[...kinds], await rowsOf(world, 'P')]).toEqual([[], 0]);
+      expect([frames, await rowsOf(world, 'P')]).toEqual([[], 0]);
     });
   }));
 
