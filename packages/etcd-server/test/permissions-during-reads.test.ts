@@ -1,4 +1,5 @@
 import { authMethods, etcdserverpb as rpc, kvMethods, leaseMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
+import type { Metadata } from '@tikv-client/transport';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { command } from '../src/server/served-member.js';
 import { ServedStore } from './served-store.js';
@@ -43,6 +44,18 @@ test.each([
 test("a lease's keys are authorized after the member has caught up", async () => {
   secureDuring(served.backend, 'linearize');
   await expect(served.call(leaseMethods.LeaseTimeToLive, { ID: 1n, keys: true })).rejects.toThrow('user name is empty');
+});
+
+test('a key that is attached to a lease while the member catches up needs a permission too', async () => {
+  await served.call(authMethods.UserAdd, { name: 'app', password: 'secret' });
+  await served.call(authMethods.AuthEnable, {});
+  const login = async (name: string): Promise<Metadata> => [
+    ['token', (await served.call(authMethods.Authenticate, { name, password: 'secret' })).token],
+  ];
+  const [root, app] = [await login('root'), await login('app')];
+  served.backend.linearize = async () => void (await served.begin(kvMethods.Put, { key, lease: 1n }, root));
+  const listing = served.call(leaseMethods.LeaseTimeToLive, { ID: 1n, keys: true }, app);
+  await expect(listing).rejects.toThrow('permission denied');
 });
 
 test('a snapshot that is taken after authentication was enabled is closed, and not sent', async () => {

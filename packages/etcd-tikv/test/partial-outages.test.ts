@@ -115,6 +115,17 @@ describe('the loss of one TiKV store', () => {
       await world.until(async () => (await statuses()).every((status) => status === 200), 8000);
     }));
 
+  test('by a follower is noticed behind many reachable regions', () =>
+    run(async (world, store) => {
+      const keys = Array.from({ length: 70 }, (_, at) => `etcd/default/ka${at}`);
+      await (await world.tikv()).admin.splitRegions(keys, { scatter: false });
+      const [, b] = await startAll(world, 'ab');
+      world.stall((from, to) => from === 'b' && to === store);
+      await expect(b!.get('x')).rejects.toThrow('timed out');
+      await world.clock.sleep(3500);
+      expect(await readiness(world, b!)).toBe(503);
+    }));
+
   test('moves the sequencer role to the only front end that reaches the store', () =>
     run(async (world, store) => {
       const [, , c] = await startAll(world, 'abc');

@@ -74,18 +74,20 @@ async function latestState(deps: SnapshotSourceDeps): Promise<Ownership> {
   throw unavailable('this front end does not have the current users and roles; use another one');
 }
 
-/** Returns whether the users, the roles and the state of authentication at `readTs` are those in memory. */
+/**
+ * Returns whether the users, the roles and the state of authentication at `readTs` are those in memory. A deletion shows
+ * in the row of the auth revision.
+ */
 async function hasSameAuth({ layout, store, tikv }: SnapshotSourceDeps, readTs: bigint): Promise<boolean> {
   const tag = tags['auth']!;
-  const known = new Map([...store.tables.rows].filter(([name]) => name.startsWith(tag)));
+  const known = store.tables.rows;
   for await (const rows of scanRows(await readAt(tikv, readTs), layout.small.within(tag))) {
     for (const { name, value } of rows) {
       const inMemory = known.get(tag + name);
       if (inMemory === undefined || Buffer.compare(inMemory, value) !== 0) return false;
-      known.delete(tag + name);
     }
   }
-  return known.size === 0;
+  return true;
 }
 
 function clientError(error: unknown): unknown {
