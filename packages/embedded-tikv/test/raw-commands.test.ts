@@ -352,6 +352,17 @@ describe('API versions (§6.5)', () => {
     expect(await plain.get('k')).toBe('\0\0\0\0\0\0\0\u0001');
   });
 
+  test('batches and atomic writes check the column family before the ttl, and RawPut after it', async () => {
+    const wrong = { key: utf8('k'), cf: 'x', ttl: 1n };
+    const responses = [
+      await call(commands.RawPut, { ...wrong, forCas: true }, plain),
+      await call(commands.RawCompareAndSwap, wrong, plain),
+      await call(commands.RawBatchPut, { pairs: [{ key: wrong.key }], cf: 'x', ttls: [1n] }, plain),
+    ];
+    for (const { error } of responses) expect(error).toBe('invalid cf name: x');
+    expect((await call(commands.RawPut, wrong, plain)).error).toContain('ttl is not enabled');
+  });
+
   test('a request of another API version is rejected with an error that names both versions', async () => {
     const v2 = { apiVersion: kvrpcpb.APIVersion.V2 };
     const get = await call(commands.RawGet, { key: utf8('k') }, sim, v2);

@@ -17,13 +17,3 @@ test('a commit that is being replicated writes its key again after UnsafeDestroy
   expect(await txn.read('b', 30n)).toBe('1');
   await txn.close();
 });
-
-test('in-memory pessimistic locks survive KvDeleteRange and UnsafeDestroyRange', async () => {
-  const txn = await TxnClient.start({ stores: 1 });
-  const range = { startKey: utf8('a'), endKey: utf8('c') };
-  await txn.lock(['b'], 10n);
-  await txn.call(commands.KvDeleteRange, 'b', range);
-  await txn.call(commands.UnsafeDestroyRange, 'b', range);
-  expect((await txn.prewrite({ b: '1' }, 20n)).errors).toMatchObject([{ locked: { lockVersion: 10n } }]);
-  await txn.close();
-});

@@ -291,20 +291,20 @@ describe('pessimistic locks in memory (§5.5)', () => {
       { maxMemoryLockBytes: 150 },
     ));
 
-  test('KvDeleteRange and UnsafeDestroyRange remove them too', () =>
+  test('survive KvDeleteRange and UnsafeDestroyRange', () =>
     withCluster(async (txn) => {
       await txn.put({ a: '1', b: '2' }, 1n, 2n);
       await txn.lock(['a', 'b', 'c'], 10n);
       await txn.call(commands.KvDeleteRange, 'a', { startKey: utf8('a'), endKey: utf8('b') });
       expect([inMemory(txn), await txn.read('a', 20n), await txn.read('b', 20n)]).toEqual([
-        ['b true', 'c true'],
+        ['a true', 'b true', 'c true'],
         undefined,
         '2',
       ]);
       for (const { id } of txn.sim.cluster.stores) {
         await txn.sim.call(commands.UnsafeDestroyRange, id, { startKey: utf8('a'), endKey: utf8('z') });
       }
-      expect([inMemory(txn), await txn.read('b', 20n)]).toEqual([[], undefined]);
+      expect([inMemory(txn), await txn.read('b', 20n)]).toEqual([['a true', 'b true', 'c true'], undefined]);
     }));
 });
 

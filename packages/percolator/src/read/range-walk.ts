@@ -33,6 +33,9 @@ export interface Walk extends EncodedRange {
 /** After skipping this many consecutive versions of a key one by one, a seek is cheaper. */
 const stepsBeforeSeek = 32;
 
+/** TiKV's reverse scan checks only this many of a key's oldest records for `RCCheckTS`, and misses a later conflict. */
+const reverseCheckedRecords = 16;
+
 /** Visits the keys of a range that have a value at the version, in the walk's order, until `visit` returns false. */
 export function walkVersions(reader: SyncEngineReader, walk: Walk, visit: (found: Found) => boolean): void {
   if (walk.reverse) walkDown(reader, walk, visit);
@@ -77,6 +80,7 @@ function walkDown(reader: SyncEngineReader, walk: Walk, visit: (found: Found) =>
   let owner: Uint8Array | undefined;
   let put: Uint8Array | undefined;
   let newer: Uint8Array | undefined;
+  let records = 0;
   const closeKey = (): boolean => {
     if (owner === undefined) return true;
     if (newer !== undefined) return visit({ encoded: owner, record: undefined, newer });
@@ -92,9 +96,11 @@ function walkDown(reader: SyncEngineReader, walk: Walk, visit: (found: Found) =>
       owner = versionOwner(at);
       put = undefined;
       newer = undefined;
+      records = 0;
     }
+    records += 1;
     if (!isAtOrBelow(at, bound)) {
-      if (forbidNewer) newer = at;
+      if (forbidNewer && records <= reverseCheckedRecords) newer ??= at;
       return true;
     }
     const kind = kindOfRecord(record);

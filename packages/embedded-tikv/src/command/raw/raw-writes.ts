@@ -114,12 +114,11 @@ export const rawCompareAndSwap: CommandHandler<kvrpcpb.RawCASRequest, kvrpcpb.Ra
 ) => {
   const { context, key, cf, ttl, value } = request;
   const { mode } = store.options;
-  const rejection =
-    checkRawKeys(mode, context, [key], 'raw_compare_and_swap') ??
-    (mode === 'V1' && ttl !== 0n ? ttlNotEnabled : undefined);
+  const rejection = checkRawKeys(mode, context, [key], 'raw_compare_and_swap');
   if (rejection !== undefined) return reject(rejection);
   const family = rawFamily(mode, cf);
   if (typeof family !== 'string') return reject(family);
+  if (mode === 'V1' && ttl !== 0n) return reject(ttlNotEnabled);
   const busy = checkBusy(store, context);
   if (busy !== undefined) return reject(busy);
   // Copy the bytes: they are views into the request's network buffer, and the command may have to wait.
@@ -173,13 +172,14 @@ function prepare(
   command: string,
 ): string | Rejection {
   const { mode } = store.options;
+  const wrongMode = checkRawKeys(mode, context, keys, forCas ? 'raw_atomic_store' : command);
+  if (wrongMode !== undefined) return wrongMode;
+  const family = rawFamily(mode, cf);
+  // Batches and atomic writes check the column family first, and the other writes last.
+  if (typeof family !== 'string' && (forCas || command.startsWith('raw_batch'))) return family;
   // Atomic writes take a different path through TiKV, which does not limit key size.
-  const rejection =
-    checkRawKeys(mode, context, keys, forCas ? 'raw_atomic_store' : command) ??
-    (forCas ? undefined : checkKeySizes(keys));
-  if (rejection !== undefined) return rejection;
-  if (mode === 'V1' && ttls.some((ttl) => ttl !== 0n)) return ttlNotEnabled;
-  return rawFamily(mode, cf);
+  const tooLong = forCas ? undefined : checkKeySizes(keys);
+  return tooLong ?? (mode === 'V1' && ttls.some((ttl) => ttl !== 0n) ? ttlNotEnabled : family);
 }
 
 /** Under API v2 every raw write except a range deletion has a timestamp. */
