@@ -93,6 +93,16 @@ describe('raw commands under API v2 (§6.4, §6.5)', () => {
     }
   });
 
+  test('RawGetKeyTTL takes a deleted key, but not an expired one, for a key without expiry', async () => {
+    const key = v2('k');
+    expect((await call(commands.RawGetKeyTTL, { key })).notFound).toBe(true);
+    await call(commands.RawDelete, { key });
+    expect(await call(commands.RawGetKeyTTL, { key })).toMatchObject({ ttl: 0n, notFound: false });
+    await call(commands.RawPut, { key, value: utf8('v'), ttl: 1n });
+    await sim.clock.advance(1_001);
+    expect((await call(commands.RawGetKeyTTL, { key })).notFound).toBe(true);
+  });
+
   test('TTL is always on; a put without one removes it', async () => {
     await call(commands.RawPut, { key: v2('k'), value: utf8('v'), ttl: 10n });
     expect(await call(commands.RawGetKeyTTL, { key: v2('k') })).toMatchObject({ ttl: 10n, notFound: false });

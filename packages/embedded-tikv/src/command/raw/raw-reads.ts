@@ -1,4 +1,5 @@
 import { kvrpcpb } from '@tikv-client/kvproto';
+import { tombstoneFamily } from '../../region/region-command.js';
 import { keyNotInRegionText, regionErrors } from '../../region/region-errors.js';
 import type { RegionPeer } from '../../region/region-peer.js';
 import { compareKeys, containsKey, containsSeek, higherStart, lowerEnd } from '../../region/region-range.js';
@@ -45,10 +46,16 @@ export const rawGetKeyTtl: CommandHandler<kvrpcpb.RawGetKeyTTLRequest, kvrpcpb.R
     if (found !== undefined && 'by' in found) return reject(found);
     const expiresAt = found?.expiresAt ?? 0n;
     const ttl = expiresAt === 0n ? 0n : expiresAt - BigInt(store.nowSeconds());
-    done({ regionError: undefined, error: '', ttl, notFound: found === undefined });
+    done({ regionError: undefined, error: '', ttl, notFound: found === undefined && !isDeleted(store, peer, key) });
   };
   readRegion(store, context, run, reject, rawReplicaQuery);
 };
+
+/** Whether a key's newest version is a tombstone of API v2. RawGetKeyTTL takes it for a value without expiry. */
+function isDeleted(store: Store, { data }: RegionPeer, key: Uint8Array): boolean {
+  const stored = rawEngineKey(store.options.mode, key);
+  return data.get(stored, tombstoneFamily) !== undefined && data.get(stored, 'default') === undefined;
+}
 
 export const rawBatchGet: CommandHandler<kvrpcpb.RawBatchGetRequest, kvrpcpb.RawBatchGetResponse> = (
   store,
