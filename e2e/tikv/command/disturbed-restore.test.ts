@@ -1,3 +1,4 @@
+import type { RpcInterceptor } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import { afterRequest, fill } from './run-command.js';
 import type { RunOptions } from './run-command.js';
@@ -58,10 +59,23 @@ describe.each([
     withDump(async ({ tikv }, dump) => {
       const disturbed = (): RunOptions => suspendedAfter(dump, 2, () => tikv(change + raw));
       expect(await tikv('restore -', disturbed())).toMatchObject(undone);
+      expect(await tikv('restore - --overwrite', disturbed())).toMatchObject(undone);
       expect((await tikv('restore - --overwrite', { stdin: dump })).code).toBe(0);
       expect(await tikv('restore - --resume', disturbed())).toMatchObject(undone);
     }),
   );
+
+  test('with --overwrite reads back only its own keys', () =>
+    withDump(async ({ tikv }, stdin) => {
+      let scans = 0;
+      const intercept: RpcInterceptor['intercept'] = (call, next) => {
+        if (call.command.name.endsWith('Scan')) scans += 1;
+        return next(call);
+      };
+      const deps = { interceptors: [{ name: 'count', intercept }] };
+      expect((await tikv('restore - --overwrite --force', { stdin, deps })).code).toBe(0);
+      expect(scans).toBe(0);
+    }));
 
   test('ignores other keys, and all changes with --allow-changes', () =>
     withDump(async ({ tikv }, dump) => {

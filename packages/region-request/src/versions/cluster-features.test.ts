@@ -98,10 +98,31 @@ describe('shared locks', () => {
     const { state, clock, assertSharedLocks } = clusterOf('8.5.7');
     await assertSharedLocks();
     state.stores.push(storeOf(2, '8.5.5'));
-    await clock.runUntil(clock.sleep(59_999));
-    await assertSharedLocks();
-    await clock.runUntil(clock.sleep(1));
+    await clock.runUntil(clock.sleep(60_000));
     await expect(assertSharedLocks()).rejects.toThrow('store 2 of version 8.5.5');
+  });
+
+  test('never wait for PD while they are in steady use', async () => {
+    const { state, clock, assertSharedLocks } = clusterOf('8.5.7');
+    await assertSharedLocks();
+    state.readMs = 5000;
+    for (let seconds = 1; seconds <= 100; seconds += 1) {
+      await clock.runUntil(clock.sleep(1000));
+      const before = clock.monotonic();
+      await clock.runUntil(assertSharedLocks());
+      expect(clock.monotonic()).toBe(before);
+    }
+    expect(state.reads).toBe(4);
+  });
+
+  test('outlast a failed renewal, which is not repeated, until the listing expires', async () => {
+    const { state, clock, assertSharedLocks } = clusterOf('8.5.7');
+    await assertSharedLocks();
+    state.isDown = true;
+    for (const ms of [31_000, 1000, 27_000]) await clock.runUntil(clock.sleep(ms).then(assertSharedLocks));
+    expect(state.reads).toBe(2);
+    await clock.runUntil(clock.sleep(1000));
+    await expect(assertSharedLocks()).rejects.toThrow('PD is down');
   });
 
   test.each([
@@ -133,6 +154,16 @@ describe('shared locks', () => {
   });
 });
 
+test('feeds survive a rolling upgrade of 9.0.0-beta.2, and shared locks pause', async () => {
+  const { state, features, assertSharedLocks } = clusterOf('9.0.0-beta.2', '9.0.0-beta.2');
+  const assertFeeds = async () => features.assertSupported('transactionalFeeds', 'a change feed', limits);
+  await assertFeeds();
+  state.lookUp((state.stores[0] = { ...storeOf(1, '9.0.0-beta.2'), gitHash: 'the next build' }));
+  await assertFeeds();
+  expect(state.probes).toBe(1);
+  await expect(assertSharedLocks()).rejects.toThrow('must be one build');
+});
+
 describe('a feature with a fallback', () => {
   test('is looked up once a minute, by all callers together', async () => {
     const { state, clock, hasFairLocks } = clusterOf('7.5.0', '7.1.0');
@@ -154,11 +185,13 @@ describe('a feature with a fallback', () => {
     expect(await hasFairLocks()).toBe(true);
   });
 
-  test("is awaited within the caller's deadline and signal", async () => {
+  test("is off after half of the caller's time, and rejects with its signal", async () => {
     const { state, clock, features } = clusterOf('8.5.7');
     state.readMs = 1000;
     const late = features.has('fairLocks', { deadline: clock.monotonic() + 10, signal: undefined });
-    await expect(clock.runUntil(late)).rejects.toMatchObject({ name: 'DeadlineExceededError' });
+    const before = clock.monotonic();
+    expect(await clock.runUntil(late)).toBe(false);
+    expect(clock.monotonic() - before).toBe(5);
     const signal = AbortSignal.abort(new Error('cancelled'));
     await expect(features.has('fairLocks', { deadline: Infinity, signal })).rejects.toThrow('cancelled');
   });

@@ -1,5 +1,6 @@
-import { InvalidArgumentError } from '@tikv-client/errors';
+import { ClosedError, InvalidArgumentError } from '@tikv-client/errors';
 import type { CallLimits, Clock, Logger } from '@tikv-client/runtime';
+import type { Feature } from './feature-table.js';
 import { featureTable, releasesOf, supportOf } from './feature-table.js';
 import { needOf } from './request-needs.js';
 import { releaseOf } from './server-version.js';
@@ -40,24 +41,33 @@ export class ClusterFeatures implements StoreFeatures {
     return Promise.reject(new InvalidArgumentError(field, 'one that TiKV can serve', 'one that would crash the store'));
   }
 
-  async has(name: FeatureName, limits: CallLimits): Promise<boolean> {
+  async has(name: FeatureName, { deadline, signal }: CallLimits): Promise<boolean> {
     if (this.#isProved(name)) return true;
+    // A slow PD must leave the caller time for its fallback.
+    const limits = { deadline: (this.#deps.clock.monotonic() + deadline) / 2, signal };
     try {
-      return (await this.#obstacle(name, this.#versions.current ?? (await this.#read(limits)), limits)) === undefined;
+      const stores = this.#versions.current ?? (await this.#versions.read(limits));
+      return (await this.#obstacle(name, stores, limits)) === undefined;
     } catch (error) {
-      if (limits.signal?.aborted === true || this.#deps.clock.monotonic() >= limits.deadline) throw error;
-      this.#warnOnce("cannot read the stores' versions: features of newer releases are off", { error });
+      signal?.throwIfAborted();
+      if (error instanceof ClosedError) throw error;
+      this.#warnOnce("cannot read the stores' versions: features of newer releases are off until that succeeds", {
+        error,
+      });
       return false;
     }
   }
 
   async assertSupported(name: FeatureName, field: string, limits: CallLimits): Promise<void> {
     if (this.#isProved(name)) return;
+    const { current } = this.#versions;
+    if (current !== undefined && (await this.#obstacle(name, current, limits)) === undefined) return;
     // A rejection never rests on an old listing, so that the first call after a rolling upgrade succeeds.
-    const obstacle = await this.#obstacle(name, await this.#read(limits), limits);
+    const obstacle = await this.#obstacle(name, await this.#versions.read(limits), limits);
     if (obstacle === undefined) return;
-    const feature = featureTable[name];
-    const limit = `used only where all stores support ${feature.title.toLowerCase()} (TiKV ${releasesOf(feature)})`;
+    const feature: Feature = featureTable[name];
+    const builds = feature.addedDuringBeta2 === true ? '; a 9.0 beta must be one build from April 2026 or later' : '';
+    const limit = `used only where all stores support ${feature.title.toLowerCase()} (TiKV ${releasesOf(feature)}${builds})`;
     throw new InvalidArgumentError(field, limit, obstacle);
   }
 
@@ -66,8 +76,28 @@ export class ClusterFeatures implements StoreFeatures {
     return listing !== undefined && this.#provedBy.get(name) === listing;
   }
 
-  async #read(limits: CallLimits): Promise<Listing> {
-    const stores = await this.#versions.read(limits);
+  /** Describes why the feature cannot be shown to be on every store. Resolves to `undefined` if it is. */
+  async #obstacle(name: FeatureName, stores: Listing, limits: CallLimits): Promise<string | undefined> {
+    if (stores.length === 0) return 'a cluster in which PD lists no store';
+    this.#warnOfUnsupported(stores);
+    const older = stores.find(({ version }) => supportOf(name, version) === 'no');
+    if (older !== undefined) return describe(older);
+    const unclear = stores.find(({ version }) => supportOf(name, version) === 'dependsOnBuild');
+    if (unclear !== undefined) {
+      // One store's response applies to the others only if they run the same build.
+      const isOneBuild = stores.every(({ gitHash }) => gitHash === unclear.gitHash);
+      const { toleratesMixedBuilds = false }: Feature = featureTable[name];
+      if (!isOneBuild && !toleratesMixedBuilds) return describe(unclear);
+      if (!stores.some(({ gitHash }) => gitHash === this.#recentBuild)) {
+        if (!(await this.#deps.isRecentBuild(limits))) return describe(unclear);
+        if (isOneBuild) this.#recentBuild = unclear.gitHash;
+      }
+    }
+    this.#provedBy.set(name, stores);
+    return undefined;
+  }
+
+  #warnOfUnsupported(stores: Listing): void {
     for (const { id: storeId, version } of stores) {
       if (releaseOf(version) === undefined) {
         this.#warnOnce('a store reports no version number: features of newer releases are off', { storeId, version });
@@ -76,25 +106,6 @@ export class ClusterFeatures implements StoreFeatures {
         this.#warnOnce(message, { storeId, version });
       }
     }
-    return stores;
-  }
-
-  /** Describes why the feature cannot be shown to be on every store. Resolves to `undefined` if it is. */
-  async #obstacle(name: FeatureName, stores: Listing, limits: CallLimits): Promise<string | undefined> {
-    if (stores.length === 0) return 'a cluster in which PD lists no store';
-    const older = stores.find(({ version }) => supportOf(name, version) === 'no');
-    if (older !== undefined) return `store ${older.id} of version ${older.version || 'unknown'}`;
-    const unclear = stores.find(({ version }) => supportOf(name, version) === 'dependsOnBuild');
-    if (unclear !== undefined) {
-      // One store's response applies to the others only if they run the same build.
-      const isOneBuild = stores.every(({ gitHash }) => gitHash === unclear.gitHash);
-      if (!isOneBuild || !(this.#recentBuild === unclear.gitHash || (await this.#deps.isRecentBuild(limits)))) {
-        return `store ${unclear.id} of version ${unclear.version}, which needs one build from April 2026 or later on all stores`;
-      }
-      this.#recentBuild = unclear.gitHash;
-    }
-    this.#provedBy.set(name, stores);
-    return undefined;
   }
 
   #warnOnce(message: string, fields: Readonly<Record<string, unknown>>): void {
@@ -102,4 +113,8 @@ export class ClusterFeatures implements StoreFeatures {
     this.#warnings.add(message);
     this.#deps.logger.warn(message, fields);
   }
+}
+
+function describe({ id, version }: Listing[number]): string {
+  return `store ${id} of version ${version || 'unknown'}`;
 }

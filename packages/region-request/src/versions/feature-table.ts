@@ -15,6 +15,11 @@ export interface Feature {
    * have it.
    */
   readonly addedDuringBeta2?: true;
+  /**
+   * One probed build of beta 2 stands for all stores, even if their builds differ. Long-running work needs that to
+   * survive a rolling upgrade of the main branch.
+   */
+  readonly toleratesMixedBuilds?: true;
   /** What its request does to a store that lacks it. A test fails unless the client checks such a feature. */
   readonly harm?: string;
   /** The client's behaviour on a cluster without the feature. */
@@ -40,6 +45,7 @@ export const featureTable = {
       [8, 5, 4],
     ],
     addedDuringBeta2: true,
+    toleratesMixedBuilds: true,
     harm: 'The store crashes when a key is prewritten after its lock was removed without a record.',
     without: '`txn.watch`, `follow` and `tikv watch` reject with `InvalidArgumentError`.',
   },

@@ -13,12 +13,17 @@ type RequestOf<Name extends keyof Commands> = Commands[Name] extends Command<inf
 
 const { Op, PessimisticLockWakeUpMode: WakeUpMode } = kvrpcpb;
 
-/** Every supported release serves the command, or rejects it with an error. */
+/** No request of the command is known to harm a supported release, other than through the store's settings or data. */
 const safe = undefined;
 
-/** A store's scheduler panics on a write that latches no key. */
-function unlessEmpty(list: readonly unknown[], need?: Need): Need {
+/** A store panics on a write that latches no key, and on a range to destroy that lacks a bound. */
+function unlessEmpty(list: { readonly length: number }, need?: Need): Need {
   return list.length === 0 ? 'impossible' : need;
+}
+
+/** A store allocates memory for `limit` rows before it scans, and aborts if it cannot. This many need 48 GiB. */
+function needOfScan({ limit }: { readonly limit: number }): Need {
+  return limit >= 2 ** 30 ? 'impossible' : undefined;
 }
 
 function needOfMutations(mutations: readonly kvrpcpb.Mutation[]): Need {
@@ -42,18 +47,19 @@ const needs: { readonly [Name in keyof Commands]: ((request: RequestOf<Name>) =>
   KvCheckSecondaryLocks: ({ keys }) => unlessEmpty(keys),
   RawBatchPut: ({ pairs, forCas }) => (forCas ? unlessEmpty(pairs) : undefined),
   RawBatchDelete: ({ keys, forCas }) => (forCas ? unlessEmpty(keys) : undefined),
+  KvResolveLock: ({ keys, startVersion }) => (keys.length > 0 && startVersion === 0n ? 'impossible' : undefined),
+  UnsafeDestroyRange: ({ startKey, endKey }) => unlessEmpty(startKey, unlessEmpty(endKey)),
+  KvScan: needOfScan,
+  KvScanLock: needOfScan,
   // TiKV's handlers of these two panic unconditionally.
   KvImport: () => 'impossible',
   BatchCoprocessor: () => 'impossible',
 
   KvGet: safe,
   KvBatchGet: safe,
-  KvScan: safe,
   KvTxnHeartBeat: safe,
   KvCheckTxnStatus: safe,
   KvCleanup: safe,
-  KvScanLock: safe,
-  KvResolveLock: safe,
   KvGC: safe,
   KvDeleteRange: safe,
   KvPrepareFlashbackToVersion: safe,
@@ -69,7 +75,6 @@ const needs: { readonly [Name in keyof Commands]: ((request: RequestOf<Name>) =>
   RawCompareAndSwap: safe,
   RawChecksum: safe,
   RawCoprocessor: safe,
-  UnsafeDestroyRange: safe,
   RegisterLockObserver: safe,
   CheckLockObserver: safe,
   RemoveLockObserver: safe,

@@ -13,6 +13,8 @@ export type VersionSource = Pick<StoreCache, 'list' | 'onLookup'>;
 
 /** How long a listing is used, from the time that it was requested. */
 const listingTtlMs = 60_000;
+/** A listing that is used this close to its expiry is renewed in the background, so that busy callers never wait for PD. */
+const renewAheadMs = 30_000;
 /** Timeout of one read of the versions, which concurrent calls share. */
 const readMs = 30_000;
 
@@ -25,6 +27,8 @@ export class StoreVersions {
   readonly #clock: Clock;
   #listing: Listing | undefined;
   #expiresAt = 0;
+  /** The listing whose background renewal was started last. */
+  #renewed: Listing | undefined;
   #reading: Promise<Listing> | undefined;
   /** The stores that were looked up while PD was being read, and which its response may predate. */
   readonly #lookedUp = new Map<bigint, metapb.Store>();
@@ -37,16 +41,26 @@ export class StoreVersions {
 
   /** The last listing, unless it has expired. */
   get current(): Listing | undefined {
-    return this.#clock.monotonic() < this.#expiresAt ? this.#listing : undefined;
+    const leftMs = this.#expiresAt - this.#clock.monotonic();
+    if (leftMs <= 0 || this.#listing === undefined) return undefined;
+    if (leftMs < renewAheadMs && this.#renewed !== this.#listing) {
+      this.#renewed = this.#listing;
+      // After a failure the listing expires, and the next caller reads again.
+      this.#share().catch(() => undefined);
+    }
+    return this.#listing;
   }
 
   /** Reads a new listing from PD, or joins a read in progress. */
   read(limits: CallLimits): Promise<Listing> {
     if (!this.#isListening) this.#source.onLookup((store) => this.#onLookup(store));
     this.#isListening = true;
-    this.#reading ??= this.#read().finally(() => (this.#reading = undefined));
     const late = (): Error => new DeadlineExceededError({ what: "reading the stores' versions" });
-    return waitWithin(this.#reading, this.#clock, limits, late);
+    return waitWithin(this.#share(), this.#clock, limits, late);
+  }
+
+  #share(): Promise<Listing> {
+    return (this.#reading ??= this.#read().finally(() => (this.#reading = undefined)));
   }
 
   async #read(): Promise<Listing> {

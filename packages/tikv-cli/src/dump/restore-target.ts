@@ -51,7 +51,10 @@ export class RestoreTarget {
     this.#client = client;
     this.#isRaw = isRaw;
     this.#remaining = remaining;
-    this.#check = flags.allowChanges === true ? undefined : new RestoreCheck(context, client, isRaw);
+    this.#check =
+      flags.allowChanges === true
+        ? undefined
+        : new RestoreCheck(context, client, { isRaw, isSparse: remaining === undefined });
   }
 
   /** Connects and runs the safety checks. Rejects if the range is not empty, unless a flag allows that. */
