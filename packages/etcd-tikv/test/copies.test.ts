@@ -1,5 +1,5 @@
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
-import { clusterMethods, kvMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
+import { clusterMethods, kvMethods, leaseMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
 import { commandKind } from '@tikv-client/etcd-server/internal';
 import { MemoryNetwork } from '@tikv-client/transport';
 import type { Listener, Transport } from '@tikv-client/transport';
@@ -223,4 +223,55 @@ test('a front end that has served the store follows a sequencer of 0.3 or 0.4 wi
     await a.call(maintenanceMethods.MoveLeader, { targetID: memberId });
     expect(a.frontEnd.status).toMatchObject({ leader: memberId, appliedIndex: b.frontEnd.status.appliedIndex });
     expect(world.clock.monotonic()).toBeLessThan(1000);
+  }));
+
+test('front ends that cannot write the row for a sequencer of 0.3 or 0.4 do not report it as unreachable', () =>
+  World.run(
+    async (world) => {
+      const { admin } = await world.tikv();
+      await admin.splitRegions([`${prefix}f`, `${prefix}g`], { scatter: false });
+      const [first, second] = world.cluster.stores;
+      for (const [at, { id }] of (await admin.regions()).entries()) {
+        world.cluster.transferLeader(id, (at === 1 ? second : first)!.id);
+      }
+      const a = await world.start('a', {}, legacy(world, 'a'));
+      const heal = world.stall((from, to) => (from === 'b' || from === 'c') && to === second!.address);
+      const others = [await world.open('b'), await world.open('c')];
+      await world.clock.sleep(30_000);
+      expect(others.map(({ frontEnd }) => frontEnd.status.leader)).toEqual([undefined, undefined]);
+      expect([a.isSequencer, await rowsOf(world, 'P')]).toEqual([true, 0]);
+      heal();
+      for (const { frontEnd } of others) await frontEnd.ready();
+      expect(a.frontEnd.status.term).toBe(1n);
+    },
+    { stores: 3 },
+  ));
+
+test('a sequencer of 0.3 or 0.4 that takes over keeps listing the members that challenge it', () =>
+  World.run(async (world) => {
+    const a = await world.start('a');
+    const b = await world.start('b', {}, legacy(world, 'b'));
+    await world.start('c');
+    const moved = a.call(maintenanceMethods.MoveLeader, { targetID: b.frontEnd.status.memberId });
+    const lists = new Set<string>();
+    for (let count = 0; count < 200; count += 1) lists.add((await membersOf(b)).join());
+    await moved;
+    // The streams of the challenges have no name.
+    expect([...lists].some((list) => list.startsWith(','))).toBe(true);
+    expect(new Set([...lists].map((list) => list.replace(/^,+/, '')))).toEqual(new Set(['a,b,c']));
+    expect(await membersOf(b)).toEqual(['a', 'b', 'c']);
+  }));
+
+test('challenges of a sequencer of 0.3 or 0.4 that break leave one member behind, and leases still expire', () =>
+  World.run(async (world) => {
+    const a = await world.start('a', {}, legacy(world, 'a'));
+    await a.put('leased', 'v', (await a.call(leaseMethods.LeaseGrant, { TTL: 10n })).ID);
+    for (const name of ['b', 'c', 'd']) {
+      const { frames, deps } = recordFrames(world, name);
+      const { frontEnd } = await world.open(name, {}, deps);
+      while (!frames.some(({ kind }) => kind === frameKinds.propose)) await world.clock.sleep(1);
+      await frontEnd.kill();
+    }
+    await world.until(async () => (await a.get('leased')) === undefined, 12_000);
+    expect(await membersOf(a)).toEqual(['', 'a']);
   }));

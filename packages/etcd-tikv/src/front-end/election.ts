@@ -151,7 +151,12 @@ export class Election {
     this.#complainIfDue(self, head.epoch);
     // The check binds the secret to this store, and no other process accepts a stream with that secret. So it does not
     // matter if the address has changed hands by the time the stream opens.
-    if (!(await this.#sequencerCheck.passes(self, found))) return timing.retryMs;
+    const isProved = await this.#sequencerCheck.passes(found).catch((error: unknown) => {
+      // The check uses TiKV only after the sequencer has responded, so this front end is not cut off from it.
+      this.#cutOff = undefined;
+      throw error;
+    });
+    if (!isProved) return timing.retryMs;
     this.#closing.signal.throwIfAborted();
     return this.#follow(self, owner, head.epoch);
   }

@@ -1,4 +1,3 @@
-import type { Member } from '@tikv-client/replication';
 import type { Logger } from '@tikv-client/runtime';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { Transport } from '@tikv-client/transport';
@@ -40,13 +39,16 @@ export class SequencerCheck {
     this.#deps = deps;
   }
 
-  /** Returns whether the owner has just proved that it serves this store. Logs the reason if it cannot. */
-  async passes(self: Member, { head: { batch }, owner }: Ownership): Promise<boolean> {
+  /**
+   * Returns whether the owner has just proved that it serves this store. Logs the reason if it cannot.
+   * @throws TiKV's error if this front end cannot write the challenge
+   */
+  async passes({ head: { batch }, owner }: Ownership): Promise<boolean> {
     const { logger, signal } = this.#deps;
     if (batch === this.#rejectedBatch) return false;
     const fields = { sequencer: owner.memberId.toString(16), url: owner.peerUrl };
     try {
-      const finding = (await this.#check(owner)) ?? (await this.#checkLegacy(self, owner, batch));
+      const finding = (await this.#check(owner)) ?? (await this.#checkLegacy(owner, batch));
       if (finding === 'missed' || finding === 'idle') {
         this.#rejectedBatch = batch;
         const message = 'not following the sequencer, because this store seems to be a copy of its store';
@@ -77,12 +79,12 @@ export class SequencerCheck {
    * The legacy challenge shows in the peer's member list for a moment. A front end that has not served the store yet
    * therefore waits until the head moves, which it does not in a copy at rest.
    */
-  async #checkLegacy(self: Member, owner: Owner, batch: number): Promise<Finding> {
+  async #checkLegacy(owner: Owner, batch: number): Promise<Finding> {
     const { clock, store, timing } = this.#deps;
     this.#first ??= { batch, at: clock.monotonic() };
     if (store.position.batch === 0 && batch === this.#first.batch) {
       return clock.monotonic() - this.#first.at < 2 * timing.heartbeatMs ? 'undecided' : 'idle';
     }
-    return (await legacyChallenge({ ...this.#deps, self }, owner)) ? 'found' : 'missed';
+    return (await legacyChallenge(this.#deps, owner)) ? 'found' : 'missed';
   }
 }

@@ -14,18 +14,23 @@ import type { SequencerLinkDeps } from './sequencer-link.js';
 // the command with the decoder's error, and one that does not rejects it with an etcd error.
 
 /** The resources for challenging a sequencer of release 0.3 or 0.4. */
-export type LegacyChallengeDeps = ChallengeDeps & Pick<SequencerLinkDeps, 'self' | 'transport'>;
+export type LegacyChallengeDeps = ChallengeDeps & Pick<SequencerLinkDeps, 'transport'>;
 
 const truncatedVarint = Uint8Array.of(0x80);
 /** Part of the error with which those releases reject `truncatedVarint`. */
 const decoderError = 'the input ends inside a field';
+/**
+ * The peer URL of every challenge's stream. Nothing connects to it. A sequencer forgets a disconnected member when another
+ * has the same URL, so broken streams leave at most one member behind, and do not add up to a missing majority.
+ */
+const placeholderUrl = 'http://challenge.invalid';
 
 /**
  * Returns whether the sequencer `owner`, of release 0.3 or 0.4, reads this front end's store.
  * @throws StatusError if the peer is unreachable or not that sequencer
  */
 export async function legacyChallenge(deps: LegacyChallengeDeps, owner: Owner): Promise<boolean> {
-  const { layout, random, self, signal, tikv, timing } = deps;
+  const { layout, random, signal, tikv, timing } = deps;
   const lease = BigInt.asIntN(64, randomId(random));
   const key = layout.attachmentsOf(lease).keyOf('');
   const write = (value: Uint8Array | undefined): Promise<void> =>
@@ -38,9 +43,11 @@ export async function legacyChallenge(deps: LegacyChallengeDeps, owner: Owner): 
   let onOpen!: () => void;
   const opened = new Promise<void>((resolve) => (onOpen = resolve));
   // The sequencer lists every stream as a member. Without a name and client URLs, etcd's clients take it for one that
-  // has not started. Nothing that the sequencer sends on this stream is used.
+  // has not started. With this front end's ID or peer URL, it would replace this front end's entry.
+  const self = { id: randomId(random), name: '', peerUrls: [placeholderUrl], clientUrls: [], isLearner: false };
+  // Nothing that the sequencer sends on this stream is used.
   const ignore = { adopt: () => true, onMembers: () => undefined };
-  const link = new SequencerLink({ ...deps, ...ignore, self: { ...self, name: '', clientUrls: [] }, onOpen }, owner);
+  const link = new SequencerLink({ ...deps, ...ignore, self, onOpen }, owner);
   try {
     await within(deps, Promise.race([opened, link.ended]));
     if (!link.isOpen) throw unavailable(link.problem);
