@@ -9,8 +9,8 @@ async function startAll(world: World, names: string): Promise<Node[]> {
   return nodes;
 }
 
-const readiness = async (world: World, { name }: Node): Promise<number | undefined> =>
-  (await world.network.http(`${name}:2379`, { method: 'GET', url: '/readyz' }))?.status;
+const readiness = async (world: World, { name }: Node, url = '/readyz'): Promise<number | undefined> =>
+  (await world.network.http(`${name}:2379`, { method: 'GET', url }))?.status;
 
 /** Puts a key again and again. Returns an object that shows whether a put has succeeded. */
 function keepWriting(node: Node, key: string, pauseMs = 100): { isWritten: boolean; stop(): void } {
@@ -113,6 +113,19 @@ describe('the loss of one TiKV store', () => {
       }
       heal();
       await world.until(async () => (await statuses()).every((status) => status === 200), 8000);
+    }));
+
+  test('by all front ends makes them unready, unless the probe excludes linearizable_read', () =>
+    run(async (world, store) => {
+      const nodes = await startAll(world, 'ab');
+      const statuses = (url?: string) => Promise.all(nodes.map((node) => readiness(world, node, url)));
+      world.stall((from, to) => (from === 'a' || from === 'b') && to === store);
+      for (const node of nodes) await expect(node.get('x')).rejects.toThrow('timed out');
+      await world.clock.sleep(3500);
+      expect(await statuses()).toEqual([503, 503]);
+      expect(await statuses('/readyz?exclude=linearizable_read')).toEqual([200, 200]);
+      await nodes[1]!.put('other', 'v');
+      expect(await nodes[0]!.get('other')).toBe('v');
     }));
 
   test('by a follower is noticed behind many reachable regions', () =>
