@@ -1,8 +1,11 @@
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { json, tuple } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
+import { Command } from '../../packages/etcd-raft/test/cli/command.js';
 import { passwords } from '../../packages/etcd-raft/test/stored/fixture-settings.js';
 import { base64, JsonClient } from '../../packages/etcd-raft/test/stored/json-client.js';
+import { runSnapshot } from '../../packages/etcd-tikv/src/cli/run-snapshot.js';
 import { startFrontEnd } from '../etcd-tikv/command/start-command.js';
 import { catchUp } from '../tikv/change-feed/follower.js';
 import { setUp } from '../tikv/command/run-command.js';
@@ -12,14 +15,30 @@ import { storeContents } from './store-contents.js';
 import { elementTypes, tupleRows } from './tuple-rows.js';
 
 interface RecordedFeed {
+  /** Missing in 0.3, whose positions name no cluster. */
+  readonly clusterId?: string;
   readonly commits: readonly Readonly<Record<'key' | 'value' | 'startTs' | 'commitTs', string>>[];
   readonly saved: string;
   readonly resumed: readonly string[];
 }
 
+const pathOf = (folder: string, file: string): string => fileURLToPath(new URL(`${folder}/${file}`, import.meta.url));
+
+/** Checks that the cluster's `etcd-tikv` store has the fixture's contents, and accepts a write. */
+async function expectStore(pd: string, folder: string): Promise<void> {
+  const endpoint = new URL((await startFrontEnd('http', `--pd=${pd}`, '--initial-cluster-state=existing')).url).host;
+  expect(await storeContents(endpoint)).toEqual(JSON.parse(readFileSync(pathOf(folder, 'etcd-store.json'), 'utf8')));
+  const root = await new JsonClient(endpoint).login('root', passwords.root);
+  const put = { key: base64('app/counter'), value: base64('five'), prev_kv: true };
+  expect(await root.call('kv/put', put)).toMatchObject({ prev_kv: { value: base64('four') } });
+}
+
 // Never regenerate these files to make a test pass: users have data in these formats.
-describe.each([['0.3', 'written-by-444ff038']])('data written by %s', (_release, folder) => {
-  const read = (file: string) => readFileSync(new URL(`${folder}/${file}`, import.meta.url), 'utf8');
+describe.each([
+  { release: '0.3', folder: 'written-by-444ff038', savedAs: 'timestamp' },
+  { release: '0.4', folder: 'written-by-0e85b169', savedAs: 'token' },
+])('data written by $release', ({ folder, savedAs }) => {
+  const read = (file: string) => readFileSync(pathOf(folder, file), 'utf8');
 
   test('a dump restores, and its tuple keys decode, sort and encode as they did', async () => {
     const { client, tikv } = await setUp();
@@ -32,27 +51,33 @@ describe.each([['0.3', 'written-by-444ff038']])('data written by %s', (_release,
   test('an etcd-tikv store serves its keys, leases and users, and accepts writes', async () => {
     const { url: pd, tikv } = await setUp();
     expect(await tikv('restore -', { stdin: read('etcd-store.dump') })).toMatchObject({ code: 0 });
-    const endpoint = new URL((await startFrontEnd('http', `--pd=${pd}`, '--initial-cluster-state=existing')).url).host;
-    expect(await storeContents(endpoint)).toEqual(JSON.parse(read('etcd-store.json')));
-    const root = await new JsonClient(endpoint).login('root', passwords.root);
-    const put = { key: base64('app/counter'), value: base64('five'), prev_kv: true };
-    expect(await root.call('kv/put', put)).toMatchObject({ prev_kv: { value: base64('four') } });
+    await expectStore(pd, folder);
   });
 
-  test('a feed resumes from a position that was saved as a timestamp', () =>
-    withTxn(
+  test(`a feed resumes from a position that was saved as a ${savedAs}`, () => {
+    const { clusterId, commits, saved, resumed } = JSON.parse(read('feed.json')) as RecordedFeed;
+    const after = savedAs === 'token' ? saved : BigInt(saved);
+    return withTxn(
       async ({ client, setup }) => {
-        const { commits, saved, resumed } = JSON.parse(read('feed.json')) as RecordedFeed;
         // A timestamp has a meaning only with its history, so the commits are repeated at their own timestamps.
         for (const { key, value, startTs, commitTs } of commits) {
           const txn = new ForeignTxn(setup, BigInt(startTs), key);
           await txn.prewrite({ [key]: value });
           expect(await txn.commit([key], BigInt(commitTs))).toBeUndefined();
         }
-        const feed = await client.txn.watch({ prefix: 'jobs/' }, { after: BigInt(saved), progress: true });
+        const feed = await client.txn.watch({ prefix: 'jobs/' }, { after, progress: true });
         expect(await catchUp(feed, client)).toEqual(resumed);
       },
       {},
-      { gcLifeTimeMs: Infinity },
-    ));
+      { gcLifeTimeMs: Infinity, ...(clusterId !== undefined && { clusterId: BigInt(clusterId) }) },
+    );
+  });
+});
+
+test('a snapshot that a front end of 0.4 saved restores with its keys, leases and users', async () => {
+  const folder = 'written-by-0e85b169';
+  const { url: pd } = await setUp();
+  const restore = new Command(runSnapshot, 'snapshot', 'restore', pathOf(folder, 'etcd-store.db'), `--pd=${pd}`);
+  expect(await restore.exitCode).toBe(0);
+  await expectStore(pd, folder);
 });

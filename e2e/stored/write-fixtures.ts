@@ -2,13 +2,16 @@
 // docs/internals/compatibility.md has the full procedure.
 import { execFile } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import type * as Embedded from '@tikv-client/embedded-tikv';
+import type * as EtcdClient from '@tikv-client/etcd-client';
 import type * as EtcdTikv from '@tikv-client/etcd-tikv';
 import type * as Runtime from '@tikv-client/runtime';
 import type * as Tikv from 'tikv-client';
+import { passwords } from '../../packages/etcd-raft/test/stored/fixture-settings.js';
 import { writeHead, writeTail } from '../../packages/etcd-raft/test/stored/history.js';
 import { JsonClient } from '../../packages/etcd-raft/test/stored/json-client.js';
 import { storeContents } from './store-contents.js';
@@ -17,6 +20,7 @@ import { elementTypes, tupleRows } from './tuple-rows.js';
 const [checkout = '', output = ''] = process.argv.slice(2).map((path) => resolve(path));
 if (output === '') throw new Error('usage: write-fixtures.ts CHECKOUT OUTPUT');
 const { createEmbeddedCluster } = await released<typeof Embedded>('embedded-tikv');
+const { createEtcdClient } = await released<typeof EtcdClient>('etcd-client');
 const { createEtcdFrontEnd } = await released<typeof EtcdTikv>('etcd-tikv');
 const { systemClock } = await released<typeof Runtime>('runtime');
 const { createTikvClient, json, tuple } = await released<typeof Tikv>('tikv-client');
@@ -44,7 +48,7 @@ async function writeTuples(): Promise<void> {
   await dump('tuples.dump', 'order/');
 }
 
-/** Records four commits, the timestamp that a consumer saved after two of them, and what it received on resuming. */
+/** Records four commits, the position that a consumer saved after two of them, and what it received on resuming. */
 async function writeFeed(): Promise<void> {
   const range = { prefix: 'jobs/' };
   const commits: object[] = [];
@@ -56,11 +60,11 @@ async function writeFeed(): Promise<void> {
   const feed = await client.txn.watch(range);
   await commit('jobs/1', 'queued');
   await commit('jobs/2', 'queued');
-  const { timestamp: saved } = await readChanges(feed, 2);
+  const { position: saved } = await readChanges(feed, 2);
   await commit('jobs/1', 'done');
   await commit('jobs/3', 'queued');
   const { changes: resumed } = await readChanges(await client.txn.watch(range, { after: saved }), 2);
-  writeJson('feed.json', { commits, saved, resumed });
+  writeJson('feed.json', { clusterId: cluster.clusterId, commits, saved, resumed });
 }
 
 async function readChanges(feed: Tikv.ChangeFeed, count: number) {
@@ -69,7 +73,7 @@ async function readChanges(feed: Tikv.ChangeFeed, count: number) {
     changes.push(
       ...batch.changes.map(({ key, value = [] }) => `${Buffer.from(key).toString()}=${Buffer.from(value).toString()}`),
     );
-    if (changes.length >= count) return { changes, timestamp: batch.timestamp };
+    if (changes.length >= count) return { changes, position: batch.position };
   }
   throw new Error('the feed closed');
 }
@@ -85,10 +89,20 @@ async function writeStore(): Promise<void> {
     await writeHead(new JsonClient(endpoint));
     await writeTail(new JsonClient(endpoint));
     writeJson('etcd-store.json', await storeContents(endpoint));
+    await saveSnapshot(endpoint);
   } finally {
     await frontEnd.close();
   }
   await dump('etcd-store.dump', 'etcd/default/');
+}
+
+async function saveSnapshot(endpoint: string): Promise<void> {
+  const etcd = createEtcdClient({ endpoints: endpoint, user: 'root', password: passwords.root });
+  try {
+    await writeFile(join(output, 'etcd-store.db'), etcd.maintenance.snapshot());
+  } finally {
+    await etcd.close();
+  }
 }
 
 async function dump(file: string, prefix: string): Promise<void> {
