@@ -86,8 +86,8 @@ export class ClusterFeatures implements StoreFeatures {
     if (unclear !== undefined) {
       // One store's response applies to the others only if they run the same build.
       const isOneBuild = stores.every(({ gitHash }) => gitHash === unclear.gitHash);
-      const { toleratesMixedBuilds = false }: Feature = featureTable[name];
-      if (!isOneBuild && !toleratesMixedBuilds) return describe(unclear);
+      const { toleratesMixedBuilds }: Feature = featureTable[name];
+      if (!isOneBuild && toleratesMixedBuilds !== true) return describe(unclear);
       if (!stores.some(({ gitHash }) => gitHash === this.#recentBuild)) {
         if (!(await this.#deps.isRecentBuild(limits))) return describe(unclear);
         if (isOneBuild) this.#recentBuild = unclear.gitHash;
