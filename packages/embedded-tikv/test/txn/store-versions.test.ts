@@ -210,6 +210,14 @@ const rows: [behaviour: string, since: TikvVersion, has: (txn: TxnClient) => Pro
     },
   ],
   [
+    'ScanLock panics on a reversed range',
+    '8.1',
+    async (txn) => {
+      await txn.call(commands.KvScanLock, 'a', { startKey: utf8('b'), endKey: key });
+      return txn.sim.cluster.violations().some(({ kind }) => kind === 'panic');
+    },
+  ],
+  [
     'the error for an empty raw batch is spelled correctly',
     '8.1',
     async (txn) => {

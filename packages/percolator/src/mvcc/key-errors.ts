@@ -103,6 +103,9 @@ export const keyErrors = {
       ),
     ),
 
+  /** Any other failure of the MVCC layer. */
+  otherInMvcc: (text: string): KeyError => abort(inMvcc(`Other("${text}")`)),
+
   /** Any other failure of a transactional command. */
   other: (text: string): KeyError => abort(inTxn(`Other("${text}")`)),
 } as const;

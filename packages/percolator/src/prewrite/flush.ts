@@ -42,7 +42,7 @@ export function flush(view: MvccView, request: kvrpcpb.FlushRequest): ActionResu
     mutations.map((mutation) => ({ mutation, check: 'none', expectedForUpdateTs: undefined })),
     writer,
   );
-  if (end.state === 'refused') return unchanged(reply([...end.errors]));
+  if (end.state === 'refused') return writer.result(reply([...end.errors]));
   return end.state === 'committed' ? unchanged(reply([])) : writer.result(reply([]));
 }
 

@@ -46,7 +46,8 @@ export function checkLock(
     if (isShared) return lockNotFound(rules, key, 'LockMissingAmendFail');
     return new Rejection('locked', keyErrors.locked(lockInfoOf(key.raw, record)));
   }
-  if (!isShared) return new Rejection('other', keyErrors.other('use Op::SharedLock to prewrite on a shared lock'));
+  if (!isShared)
+    return new Rejection('other', keyErrors.otherInMvcc('use Op::SharedLock to prewrite on a shared lock'));
   const found = checkSingleLock(key, item, rules, own.lock);
   return !(found instanceof Rejection) && found.state === 'pessimistic' ? { ...found, bundle: record } : found;
 }

@@ -76,9 +76,9 @@ export class PrewriteRun {
     }
     if (failedAssertion !== undefined) return { state: 'refused', errors: [failedAssertion] };
     const minCommitTs = this.#isTwoPhase ? 0n : this.#minCommitTs;
-    if (locked.length > 0) return { state: 'refused', errors: locked, minCommitTs };
-    this.#write(writer, minCommitTs);
-    return { state: 'prewritten', minCommitTs };
+    // Unlike a prewrite, a flush that meets locks writes its other keys.
+    if (locked.length === 0 || this.#rules.generation > 0n) this.#write(writer, minCommitTs);
+    return locked.length > 0 ? { state: 'refused', errors: locked, minCommitTs } : { state: 'prewritten', minCommitTs };
   }
 
   /**
@@ -137,7 +137,6 @@ export class PrewriteRun {
     const isOnePhase = !this.#isTwoPhase && this.#plan.tryOnePc;
     for (const { key, lock, value, replaces, bundle } of this.#prepared) {
       if (value !== undefined) writer.putValue(key, lock.startTs, value);
-      else if (replaces?.kind === 'put' && replaces.shortValue === undefined) writer.deleteValue(key, lock.startTs);
       if (!this.#isTwoPhase) writer.guard(key, lock);
       if (!isOnePhase) writer.putLock(key, lock, bundle);
       else {

@@ -1,3 +1,4 @@
+import { compareBytes } from '@tikv-client/codec';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import { mvccGetByKey, mvccGetByStartTs, scanLock } from '@tikv-client/percolator';
 import { checkBusy } from '../admission.js';
@@ -28,12 +29,15 @@ export const kvScanLock: CommandHandler<kvrpcpb.ScanLockRequest, kvrpcpb.ScanLoc
     context,
     (peer) => {
       const tooMany = scanLimitPanic(request.limit);
+      const { scansMemoryLocks } = store.options.release;
+      const isReversed = endKey.length > 0 && compareBytes(startKey, endKey) > 0;
       const beyond =
         (startKey.length === 0 ? undefined : seekOutside(peer, startKey)) ??
+        (isReversed && scansMemoryLocks ? byPanic('assertion failed: end_key >= start_key') : undefined) ??
         // TiKV allocates memory for `limit` results only once it has found a lock, so a huge limit is harmless in a
         // region without locks.
         (tooMany !== undefined && peer.data.countKeys({}, 'lock') > 0 ? byPanic(tooMany) : undefined);
-      const view = store.options.release.scansMemoryLocks ? viewOf(store, peer) : { reader: peer.data };
+      const view = scansMemoryLocks ? viewOf(store, peer) : { reader: peer.data };
       if (beyond === undefined) tryRead(() => scanLock(view, request), done, reject);
       else reject(beyond);
     },
