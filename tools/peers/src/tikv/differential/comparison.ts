@@ -1,8 +1,9 @@
+import type { kvrpcpb } from '@tikv-client/kvproto';
 import { smallestPart } from '@tikv-client/simulator';
 import { eventually } from '../../runner/eventually.js';
 import type { ApiVersion } from '../peers.js';
 import type { ComparedStore } from './compared-store.js';
-import { logicalBits, noBytes, scopeMs } from './history.js';
+import { logicalBits, maxUint64, noBytes, scopeMs, step as newStep } from './history.js';
 import type { History, Scope, Step } from './history.js';
 import { messageText, normalized } from './message-text.js';
 import { prefixOf } from './store-connection.js';
@@ -65,15 +66,34 @@ export class Comparison {
   /** Runs the whole history, or only the steps at some places. */
   async #run(history: History, only: readonly number[] | undefined): Promise<Difference | undefined> {
     const scope = await this.#newScope(history.mode);
+    const steps = [...history.steps(scope).entries()].filter(([place]) => only?.includes(place) !== false);
+    const difference = await this.#compare(history, steps, scope, only === undefined);
+    // Leftover locks would fill the stores' memory for pessimistic locks, each at its own pace.
+    for (const [, { command, request }] of steps) {
+      if (command.name !== 'KvPessimisticLock') continue;
+      const { startVersion, mutations = [] } = request as Partial<kvrpcpb.PessimisticLockRequest>;
+      if (mutations.length === 0) continue;
+      const keys = mutations.map(({ key }) => key);
+      const unlock = newStep('KVPessimisticRollback', { startVersion, forUpdateTs: maxUint64, keys });
+      await Promise.all([this.#reference, this.#imitation].map(({ connection }) => connection.send('txn', unlock)));
+    }
+    return difference;
+  }
+
+  async #compare(
+    history: History,
+    steps: readonly (readonly [place: number, step: Step])[],
+    scope: Scope,
+    isCounted: boolean,
+  ): Promise<Difference | undefined> {
     const lines: string[] = [];
     const places: number[] = [];
-    for (const [place, step] of history.steps(scope).entries()) {
-      if (only?.includes(place) === false) continue;
+    for (const [place, step] of steps) {
       const ours = await this.#send(this.#imitation, history, step, scope);
       const kind = ours.text.replaceAll(/\d+/g, 'N');
       if (ours.isPanic && this.#confirmedPanics.has(kind)) continue;
       const theirs = await this.#send(this.#reference, history, step, scope);
-      if (only === undefined) this.requests += 1;
+      if (isCounted) this.requests += 1;
       places.push(place);
       lines.push(`> ${step.command.name} ${messageText(step.request, scope)}`);
       if (ours.isPanic && theirs.isPanic) {

@@ -8,8 +8,9 @@ const varying: Readonly<Record<string, (value: unknown) => unknown>> = {
   execDetailsV2: () => undefined,
   // How long a request has waited for a lock.
   durationToLastUpdateMs: () => undefined,
-  // TiKV starts some region errors with their source file and line, which change with every patch release.
+  // TiKV starts some errors with their source file and line, which change with every patch release.
   message: (text) => String(text).replace(/^"\[[\w/.-]+:\d+\]: (.*)"$/, '$1'),
+  abort: (text) => String(text).replace(/\[[\w/.-]+:\d+\]: /, ''),
   // A shortcut past lock and rollback records. The imitation has none, and only the MVCC debug calls show it.
   lastChangeTs: () => undefined,
   versionsToLastChange: () => undefined,

@@ -93,6 +93,20 @@ export class StoreConnection {
       const { regionError } = (await this.send(mode, probe)) as { regionError?: unknown };
       if (regionError !== undefined) return false;
     }
-    return true;
+    return this.#keepsLocksInMemory();
+  }
+
+  /** A new store persists pessimistic locks until PD has told it the cluster's version. Only those in memory survive this. */
+  async #keepsLocksInMemory(): Promise<boolean> {
+    const startKey = prefixOf(this.#api, 'txn', 1);
+    const key = Buffer.concat([startKey, Buffer.from('lock')]);
+    const startVersion = await this.timestamp();
+    const mutations = [{ op: kvrpcpb.Op.PessimisticLock, key }];
+    const lock = { mutations, primaryLock: key, startVersion, forUpdateTs: startVersion, waitTimeout: -1n };
+    await this.send('txn', step('KvPessimisticLock', lock));
+    await this.send('txn', step('KvDeleteRange', { startKey, endKey: prefixOf(this.#api, 'txn', 2) }));
+    const { info } = (await this.send('txn', step('MvccGetByKey', { key }))) as kvrpcpb.MvccGetByKeyResponse;
+    await this.send('txn', step('KVPessimisticRollback', { startVersion, forUpdateTs: startVersion, keys: [key] }));
+    return info?.lock !== undefined;
   }
 }
