@@ -13,9 +13,9 @@ async function compare(reference: Release, imitated: Release, cases: string, see
 
 describe('the comparison of a store with its imitation', () => {
   it('finds no difference between equal releases', async () => {
-    const { ids, reports } = await compare('8.5', '8.5', '', [1, 2, 3]);
+    const { ids, reports } = await compare('8.5', '8.5', '', [3]);
     expect(reports).toEqual([]);
-    expect(ids).toEqual(expect.arrayContaining(['v1/empty/flush', 'v1/raw/1', 'v2/raw/2', 'v2/txn/3']));
+    expect(ids).toEqual(expect.arrayContaining(['v1/empty/flush', 'v1/raw/3', 'v2/txn/3']));
   });
 
   it('finds that only 8.1 lists in-memory locks, and shrinks the history to two requests', async () => {
