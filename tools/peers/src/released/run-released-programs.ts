@@ -46,6 +46,7 @@ const releases: readonly Release[] = [
     otherRunners,
   },
   { name: '0.3', commit: '444ff038', programs: (folder) => manualPrograms('444ff038', folder), otherRunners },
+  { name: '0.4', commit: '0e85b169', programs: (folder) => manualPrograms('0e85b169', folder), otherRunners },
 ];
 
 /** Matches the examples, the release's own test of their output, and the setup code of its README programs. */

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { cacheFolder, peersFolder, PeerUnavailable } from '../../runner/toolchains.js';
+import type { EtcdProgram } from '../etcd-servers.js';
 
 const root = join(peersFolder, '../..');
 
@@ -12,15 +13,16 @@ const root = join(peersFolder, '../..');
 const splitOff: Readonly<Record<string, readonly string[]>> = { 'etcd-raft': ['etcd-server'] };
 
 /**
- * Extracts the packages of a commit from git history and returns the folder's `etcd-raft` program, as a source file.
+ * Extracts the packages of a commit from git history and returns the command that runs one of its servers from source.
  * Nothing is installed: the old packages import each other, and take third-party modules from this checkout.
  * @throws PeerUnavailable in a clone that lacks the commit.
  */
-export function extractEtcdRaft(commit: string): string {
-  const folder = join(cacheFolder, `etcd-raft-${commit}`);
+export function releasedCommand(commit: string, server: 'etcd-raft' | 'etcd-tikv'): EtcdProgram['command'] {
+  const folder = join(cacheFolder, `release-${commit}`);
   if (!existsSync(folder)) extract(commit, folder);
   link(join(folder, 'packages'));
-  return join(folder, 'packages/etcd-raft/src/cli/main.ts');
+  const main = join(folder, 'packages', server, 'src/cli/main.ts');
+  return [process.execPath, '--conditions=source', '--import', import.meta.resolve('tsx'), main];
 }
 
 function extract(commit: string, folder: string): void {
@@ -45,6 +47,7 @@ function link(packages: string): void {
     rmSync(modules, { recursive: true, force: true });
     mkdirSync(modules);
     symlinkSync(packages, join(modules, '@tikv-client'), 'junction');
+    symlinkSync(join(packages, 'tikv-client'), join(modules, 'tikv-client'), 'junction');
     const current = [name, ...(splitOff[name] ?? [])].map((one) => join(root, 'packages', one, 'node_modules'));
     for (const installed of current.filter((folder) => existsSync(folder))) {
       for (const dependency of readdirSync(installed)) {

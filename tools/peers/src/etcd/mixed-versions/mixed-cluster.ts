@@ -11,16 +11,19 @@ export const snapshotCount = 10;
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-/** Operations on three members, with a model of what they have acknowledged. */
+/** Operations on the members of a cluster, with a model of what they have acknowledged. */
 export class MixedCluster {
   readonly #members: readonly Member[];
+  readonly #hasHashes: boolean;
   readonly #values = new Map<string, string>();
   /** The key attached to each lease. */
   readonly #leases = new Map<number, string>();
   readonly #roles: string[] = [];
 
-  constructor(members: readonly Member[]) {
+  /** `hasHashes` is false for `etcd-tikv`, which does not serve `HashKV`. */
+  constructor(members: readonly Member[], { hasHashes = true } = {}) {
     this.#members = members;
+    this.#hasHashes = hasHashes;
   }
 
   async moveLeaderTo(target: Member): Promise<void> {
@@ -79,13 +82,13 @@ export class MixedCluster {
     const histories = [];
     for (const member of this.#members) {
       const all = { key: base64('\0'), range_end: base64('\0') };
-      const { kvs } = await member.call<{ kvs: { key: string; value: string }[] }>('kv/range', all);
+      const { kvs, header } = await member.call<{ kvs: { key: string; value: string }[] }>('kv/range', all);
       deepStrictEqual(new Map(kvs.map(({ key, value }) => [key, value])), this.#values);
       for (const [ID, key] of this.#leases) {
         deepStrictEqual((await member.call<{ keys: string[] }>('lease/timetolive', { ID, keys: true })).keys, [key]);
       }
       deepStrictEqual((await member.call<{ roles: string[] }>('auth/role/list')).roles, this.#roles.toSorted());
-      const { hash, header } = await member.call<{ hash: number }>('maintenance/hashkv');
+      const hash = this.#hasHashes ? (await member.call<{ hash: number }>('maintenance/hashkv')).hash : undefined;
       histories.push(JSON.stringify({ hash, revision: header.revision, kvs }));
     }
     strictEqual(new Set(histories).size, 1, `the members' histories differ:\n${histories.join('\n')}`);

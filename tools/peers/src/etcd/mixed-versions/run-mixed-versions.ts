@@ -5,25 +5,37 @@ import { freePorts } from '@tikv-client/simulator';
 import { summary } from '../../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../../runner/peer-result.js';
 import type { EtcdProgram } from '../etcd-servers.js';
-import { engineNames, ourProgram } from '../our-program.js';
-import { extractEtcdRaft } from './extract-release.js';
+import { comparesFrontEnds, engineNames, ourProgram } from '../our-program.js';
+import { releasedCommand } from './extract-release.js';
 import { Member } from './member.js';
+import { mixFrontEnds } from './mix-front-ends.js';
 import { MixedCluster, snapshotCount } from './mixed-cluster.js';
+import { runSteps } from './run-steps.js';
+import type { Steps } from './run-steps.js';
 
-/** The commits of the releases that have `etcd-raft`. */
-const releases = { '0.2': '6db4c0f5', '0.3': '444ff038' };
+/**
+ * The releases that have an etcd server. To save time, only the latest runs `etcd-raft` on both engines. The stored-data
+ * tests open the data directories of every release on both.
+ */
+const releases = [
+  { name: '0.2', commit: '6db4c0f5', engines: ['rocksdb'], hasFrontEnd: false },
+  { name: '0.3', commit: '444ff038', engines: ['memory'], hasFrontEnd: true },
+  { name: '0.4', commit: '0e85b169', engines: engineNames, hasFrontEnd: true },
+] as const;
 
-/** A rolling upgrade: members of an earlier release and of this checkout in one cluster, on each engine. */
+/** Rolling upgrades: members of an earlier release and of this checkout in one cluster, for both etcd servers. */
 export async function runMixedVersions(): Promise<PeerResult> {
   const verdicts: Verdict[] = [];
-  for (const [name, commit] of Object.entries(releases)) {
-    const args = ['--conditions=source', '--import', import.meta.resolve('tsx'), extractEtcdRaft(commit)];
-    for (const engine of engineNames) {
-      const old: EtcdProgram = { name, command: [process.execPath, ...args, `--engine=${engine}`] };
+  for (const { name, commit, engines, hasFrontEnd } of releases) {
+    for (const engine of engines) {
+      const old: EtcdProgram = { name, command: [...releasedCommand(commit, 'etcd-raft'), `--engine=${engine}`] };
       verdicts.push(...(await upgrade(engine, old, ourProgram(engine))));
     }
+    if (hasFrontEnd && comparesFrontEnds) {
+      verdicts.push(...(await mixFrontEnds({ name, command: releasedCommand(commit, 'etcd-tikv') })));
+    }
   }
-  return summary({ name: 'etcd-mixed-versions', about: '' }, Object.keys(releases).join(', '), verdicts);
+  return summary({ name: 'etcd-mixed-versions', about: '' }, releases.map(({ name }) => name).join(', '), verdicts);
 }
 
 async function upgrade(engine: string, old: EtcdProgram, current: EtcdProgram): Promise<Verdict[]> {
@@ -31,8 +43,7 @@ async function upgrade(engine: string, old: EtcdProgram, current: EtcdProgram): 
   const members = await createMembers(folder);
   const [first, second, third] = members as [Member, Member, Member];
   const cluster = new MixedCluster(members);
-  // Each step is followed by writes through every member and a comparison of all contents.
-  const steps: Record<string, () => Promise<unknown>> = {
+  const steps: Steps = {
     'two old members and a current one form a cluster': () =>
       Promise.all([first.start(old), second.start(old), third.start(current)]),
     'an old member leads': () => cluster.moveLeaderTo(first),
@@ -45,25 +56,12 @@ async function upgrade(engine: string, old: EtcdProgram, current: EtcdProgram): 
     },
     'leadership moves from current to old': () => cluster.moveLeaderTo(first),
   };
-  const verdicts: Verdict[] = [];
   try {
-    for (const [name, step] of Object.entries(steps)) {
-      const id = `${old.name}/${engine}/${name}`;
-      try {
-        await step();
-        await cluster.write();
-        await cluster.verify();
-        verdicts.push({ id, outcome: 'passed' });
-      } catch (error) {
-        verdicts.push({ id, outcome: 'failed', detail: String(error) });
-        break;
-      }
-    }
+    return await runSteps(`${old.name}/${engine}`, cluster, steps);
   } finally {
     await Promise.all(members.map((member) => member.stop('SIGKILL')));
     rmSync(folder, { recursive: true, force: true });
   }
-  return verdicts;
 }
 
 async function createMembers(folder: string): Promise<Member[]> {
