@@ -101,7 +101,7 @@ async function saveSnapshot(endpoint: string): Promise<void> {
   try {
     await writeFile(join(output, 'etcd-store.db'), etcd.maintenance.snapshot());
   } finally {
-    await etcd.close();
+    etcd.close();
   }
 }
 
