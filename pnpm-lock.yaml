@@ -1429,6 +1429,9 @@ importers:
       '@tikv-client/codec':
         specifier: workspace:^
         version: link:../../packages/codec
+      '@tikv-client/embedded-tikv':
+        specifier: workspace:^
+        version: link:../../packages/embedded-tikv
       '@tikv-client/etcd-client':
         specifier: workspace:^
         version: link:../../packages/etcd-client

@@ -66,6 +66,20 @@ describe('raw calls at the limits', () => {
     expect(new Set(sent)).toEqual(new Set(['RawGetKeyTTL']));
   });
 
+  it.each(['v1ttl', 'v2'] as const)(
+    'getKeyTtl tells a deleted key from a permanent one under API %s',
+    async (apiVersion) => {
+      const cluster = await clusterUnderTest({ data: 'raw', apiVersion });
+      const { raw } = await cluster.connect();
+      const key = cluster.key('k');
+      await raw.put(`${key}\0`, 'the next key');
+      await raw.put(key, 'permanent');
+      expect(await raw.getKeyTtl(key)).toBe(0n);
+      await raw.delete(key);
+      expect(await raw.getKeyTtl(key)).toBeUndefined();
+    },
+  );
+
   it('a scan whose limit exceeds 32 bits returns every pair', async () => {
     const cluster = await clusterUnderTest({ data: 'raw' });
     const { raw } = await cluster.connect({ raw: { maxScanLimit: 2 ** 32 } });

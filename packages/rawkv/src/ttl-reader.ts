@@ -1,3 +1,4 @@
+import { nextKey } from '@tikv-client/codec';
 import { ConfigError } from '@tikv-client/errors';
 import { commands } from '@tikv-client/kvproto';
 import type { RegionRequester } from '@tikv-client/region-request';
@@ -34,10 +35,16 @@ export class TtlReader {
       await this.#requester.send(commands.RawBatchPut, () => ({ ...probe }), send, assertTtlEnabled);
       this.#isConfirmed = true;
     }
-    return this.#requester.send(commands.RawGetKeyTTL, { context: undefined, key, cf }, send, (response) => {
+    const ttl = await this.#requester.send(commands.RawGetKeyTTL, { context: undefined, key, cf }, send, (response) => {
       throwIfFailed('RawGetKeyTTL', response);
       return response.notFound ? undefined : response.ttl;
     });
+    if (ttl !== 0n) return ttl;
+    // Under API v2, a store reports a deleted key as one that never expires. A scan of the key tells them apart, and
+    // does not transfer the value.
+    const range = { startKey: key, endKey: nextKey(key), reverse: false };
+    const scan = { context: undefined, ...range, limit: 1, keyOnly: true, cf };
+    return this.#requester.send(commands.RawScan, scan, send, ({ kvs }) => (kvs.length === 0 ? undefined : ttl));
   }
 }
 

@@ -79,6 +79,7 @@ test.each([
   ['KVPessimisticRollback', { keys: [key] }],
   ['KvCommit', { keys: [key] }],
   ['KvResolveLock', {}],
+  ['KvScanLock', { startKey: key }],
   ['KvResolveLock', { keys: [key], startVersion: 1n }],
   ['KvScan', { limit: 65_536 }],
   ['RawBatchPut', {}],
@@ -103,9 +104,10 @@ test.each([
   ['UnsafeDestroyRange', { endKey: key }],
   ['KvScan', { limit: 2 ** 30 }],
   ['KvScanLock', { limit: 2 ** 30 }],
+  ['KvScanLock', { startKey: key, endKey: Buffer.from('a') }],
   ['KvImport', mutations(Op.Put)],
   ['BatchCoprocessor', {}],
-] as const)('a %s that crashes every release is never sent', async (name, fields) => {
+] as const)('a %s that crashes current releases is never sent', async (name, fields) => {
   const { cluster, requester } = clusterOf('8.5.7');
   await expect(send(cluster, requester, name, fields)).rejects.toThrow('would crash the store');
   expect(cluster.seen).toEqual([]);

@@ -1,10 +1,11 @@
+import { compareBytes } from '@tikv-client/codec';
 import { kvrpcpb } from '@tikv-client/kvproto';
 import type { Command, commands } from '@tikv-client/kvproto';
 import type { HarmfulFeatureName } from './feature-table.js';
 
 /**
  * What a request needs before it may be sent: a feature on every store, or nothing (`undefined`). `'impossible'` marks
- * a request that crashes every release.
+ * a malformed request that crashes current releases too.
  */
 export type Need = HarmfulFeatureName | 'impossible' | undefined;
 
@@ -24,6 +25,11 @@ function unlessEmpty(list: { readonly length: number }, need?: Need): Need {
 /** A store allocates memory for `limit` rows before it scans, and aborts if it cannot. This many need 48 GiB. */
 function needOfScan({ limit }: { readonly limit: number }): Need {
   return limit >= 2 ** 30 ? 'impossible' : undefined;
+}
+
+/** From 7.6 on, a store panics when it scans its in-memory locks with such a range. */
+function isReversed({ startKey, endKey }: kvrpcpb.ScanLockRequest): boolean {
+  return endKey.length > 0 && compareBytes(startKey, endKey) > 0;
 }
 
 function needOfMutations(mutations: readonly kvrpcpb.Mutation[]): Need {
@@ -50,7 +56,7 @@ const needs: { readonly [Name in keyof Commands]: ((request: RequestOf<Name>) =>
   KvResolveLock: ({ keys, startVersion }) => (keys.length > 0 && startVersion === 0n ? 'impossible' : undefined),
   UnsafeDestroyRange: ({ startKey, endKey }) => unlessEmpty(startKey, unlessEmpty(endKey)),
   KvScan: needOfScan,
-  KvScanLock: needOfScan,
+  KvScanLock: (request) => (isReversed(request) ? 'impossible' : needOfScan(request)),
   // TiKV's handlers of these two panic unconditionally.
   KvImport: () => 'impossible',
   BatchCoprocessor: () => 'impossible',

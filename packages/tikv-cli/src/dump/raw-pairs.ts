@@ -20,7 +20,7 @@ export async function nowSeconds(client: TikvClient, { call }: Context): Promise
 
 /**
  * Scans raw keys with their expiry. TiKV's scans omit the TTL, so on a cluster that supports TTL this takes one extra
- * request per key.
+ * request per key, and two for a key without a TTL.
  */
 export async function* scanRaw(context: Context, { start, end }: Range): AsyncGenerator<DumpPair, void> {
   const { call, clock } = context;

@@ -1,5 +1,5 @@
-import { createEmbeddedCluster } from '../../../../../packages/embedded-tikv/src/index.js';
-import type { TikvVersion } from '../../../../../packages/embedded-tikv/src/index.js';
+import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
+import type { TikvVersion } from '@tikv-client/embedded-tikv';
 import type { ApiVersion } from '../peers.js';
 import type { ComparedStore } from './compared-store.js';
 import { StoreConnection } from './store-connection.js';

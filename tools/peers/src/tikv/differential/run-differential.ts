@@ -1,5 +1,5 @@
-import { tikvVersions } from '../../../../../packages/embedded-tikv/src/index.js';
-import type { TikvVersion } from '../../../../../packages/embedded-tikv/src/index.js';
+import { tikvVersions } from '@tikv-client/embedded-tikv';
+import type { TikvVersion } from '@tikv-client/embedded-tikv';
 import { verdictOf } from '../../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../../runner/peer-result.js';
 import type { ApiVersion } from '../peers.js';
