@@ -152,6 +152,7 @@ export class PessimisticLocks {
     const isOwn = ({ key }: LockTarget): boolean => this.#held.get(textOf(key))?.shared === false;
     const own = targets.filter(isOwn);
     const shared = targets.filter((target) => !isOwn(target));
+    if (shared.length > 0) await this.#components.features.assertSupported('sharedLocks', 'options.shared', limits);
     if (shared.length > 0 && core.primary === undefined) {
       throw new InvalidArgumentError(
         'options.shared',
@@ -159,7 +160,6 @@ export class PessimisticLocks {
         'a shared first lock',
       );
     }
-    if (shared.length > 0) await this.#components.features.assertSupported('sharedLocks', 'options.shared', limits);
     const ofOwn = await this.#lockNewest(own, { ...lockSettings, shared: false }, limits);
     const ofShared = await this.#share(shared, lockSettings, limits);
     return targets.map((target) => (isOwn(target) ? ofOwn.shift() : ofShared.shift()) ?? unknown);
