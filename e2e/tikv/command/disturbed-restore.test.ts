@@ -90,6 +90,17 @@ describe.each([
     }));
 });
 
+test('a restore names a key that another client wrote before it', () =>
+  onSimulatedTime({}, async (setup) => {
+    const dump = await dumpAndDelete(setup, '');
+    const result = await setup.tikv(
+      'restore -',
+      suspendedAfter(dump, 1, () => setup.tikv('put k/01029 theirs')),
+    );
+    expect(result).toMatchObject({ code: 1, stderr: expect.stringContaining('another client wrote k/01029') });
+    expect(result.stderr).not.toContain('--resume');
+  }));
+
 test.each([
   ['between its check of the last key and its commit', 'KvGet', 1],
   ['while it reads its keys back', 'KvScan', 2],

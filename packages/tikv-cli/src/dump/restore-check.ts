@@ -14,7 +14,7 @@ const maxKeptBytes = 16 * 1024 * 1024;
 /** The memory of a kept key, beyond its bytes. */
 const keyOverheadBytes = 200;
 
-/** Another client has deleted or changed keys that a restore had written. Resuming cannot repair that. */
+/** Another client has deleted or changed keys of a restore, or written them first. Resuming cannot repair that. */
 export class RestoreUndoneError extends CommandError {
   constructor(finding: string) {
     const advice =
@@ -91,7 +91,8 @@ export class RestoreCheck {
       print.progress(() => `Reading back: ${formatCount(count, 'key')}`);
     }
     const missing = this.#expected.countMissing(await this.#expiredBySeconds());
-    if (missing > 0) throw new RestoreUndoneError(`it lacks at least ${formatCount(missing, 'pair')} of the dump`);
+    if (missing > 0)
+      throw new RestoreUndoneError(`it lacks at least ${formatCount(missing, 'pair')} of the dump, deleted or changed`);
     // The scan does not see a deletion that happened while the command was suspended in it.
     await this.checkLast();
   }

@@ -1,4 +1,5 @@
-import type { TikvClient } from 'tikv-client';
+import { KeyExistsError } from 'tikv-client';
+import type { TikvClient, Transaction } from 'tikv-client';
 import { CommandError } from '../command-error.js';
 import type { Context } from '../context/context.js';
 import { escapeBytes } from '../format/escape.js';
@@ -10,7 +11,7 @@ import { sizeOf } from './dump-format.js';
 import type { DumpHeader, DumpPair, DumpPosition } from './dump-format.js';
 import { expiryToleranceSeconds, nowSeconds, scanRaw } from './raw-pairs.js';
 import { RemainingPairs } from './remaining-pairs.js';
-import { RestoreCheck } from './restore-check.js';
+import { RestoreCheck, RestoreUndoneError } from './restore-check.js';
 import { scanCurrent } from './scan-current.js';
 
 /** The flags that decide what a restore may change. */
@@ -102,10 +103,14 @@ export class RestoreTarget {
     // An insert fails if another client has written the key since the range was compared.
     const method = this.#remaining === undefined ? 'put' : 'insert';
     this.hasSentWrites = true;
-    await this.#client.runTransaction(async (txn) => {
+    const write = async (txn: Transaction): Promise<void> => {
       await this.#check?.fence(txn);
       for (const { key, value } of pairs) txn[method](key, value);
-    }, this.#context.call);
+    };
+    await this.#client.runTransaction(write, this.#context.call).catch((error: unknown) => {
+      if (!(error instanceof KeyExistsError)) throw error;
+      throw new RestoreUndoneError(`another client wrote ${escapeBytes(error.key)}`);
+    });
     this.written += pairs.length;
     this.#check?.add(pairs);
   }
