@@ -68,8 +68,11 @@ describe('client-go: integration_tests/2pc_test.go', () => {
         for (const key of keys) txn.put(key, 'never');
         // Leave `a0`, `a00` and the primary `b` out of the prewrite, so that their locks stay pessimistic.
         setup.respond = ({ command, request }) => {
-          if (command.name === 'KvPrewrite') leaveOut(request as kvrpcpb.PrewriteRequest, ['a0', 'a00', 'b']);
-          return undefined;
+          if (command.name !== 'KvPrewrite') return undefined;
+          const prewrite = request as kvrpcpb.PrewriteRequest;
+          leaveOut(prewrite, ['a0', 'a00', 'b']);
+          // A store panics on a prewrite without keys.
+          return prewrite.mutations.length === 0 ? kvrpcpb.PrewriteResponse.fromPartial({}) : undefined;
         };
         await setup.dieAfterPrewrite(txn);
         const kinds = setup.cluster.locks().map(({ key, lock }) => [text(key), lock.kind]);

@@ -1,6 +1,9 @@
 import type { ApiVersion } from '../peers.js';
 
-/** PD's configuration. Balancing and merging are off, so that regions and leaders stay where a test puts them. */
+/**
+ * PD's configuration. Balancing, merging and the eviction of slow stores are off, so that regions and leaders stay where
+ * a test puts them, also on a busy machine.
+ */
 export function pdConfig(replicas: number): string {
   return `
 [replication]
@@ -11,6 +14,9 @@ hot-region-schedule-limit = 0
 merge-schedule-limit = 0
 low-space-ratio = 0.99
 high-space-ratio = 0.98
+[[schedule.schedulers]]
+type = "evict-slow-store"
+disable = true
 [pd-server]
 dashboard-address = "none"
 [dashboard]
