@@ -316,26 +316,12 @@ describe('a transactional feed', () => {
     }));
 
   test('reports why it could not start', () =>
-    withTxn(
-      async ({ client, cluster }) => {
-        for (const { id } of cluster.stores) await cluster.stopStore(id);
-        const error = await failure(client.txn.watch(range, { timeoutMs: 3000 }));
-        expect(error).toMatchObject({ code: 'DEADLINE_EXCEEDED' });
-        expect(error.message).toMatch(/the stream to .* ended: connection refused.*0 of 3 regions registered/);
-        expect(client.debugSnapshot().feeds).toEqual([]);
-      },
-      {},
-      { version: '8.5' },
-    ));
-
-  test('reports why it could not check the build of the main branch', () =>
     withTxn(async ({ client, cluster }) => {
       for (const { id } of cluster.stores) await cluster.stopStore(id);
       const error = await failure(client.txn.watch(range, { timeoutMs: 3000 }));
-      expect(error).toMatchObject({
-        code: 'DEADLINE_EXCEEDED',
-        message: expect.stringContaining('connection refused'),
-      });
+      expect(error).toMatchObject({ code: 'DEADLINE_EXCEEDED' });
+      expect(error.message).toMatch(/the stream to .* ended: connection refused.*0 of 3 regions registered/);
+      expect(client.debugSnapshot().feeds).toEqual([]);
     }));
 
   test('fails on a store without the CDC service', () =>

@@ -160,7 +160,7 @@ test('feeds survive a rolling upgrade of 9.0.0-beta.2, and shared locks pause', 
   await assertFeeds();
   state.lookUp((state.stores[0] = { ...storeOf(1, '9.0.0-beta.2'), gitHash: 'the next build' }));
   await assertFeeds();
-  expect(state.probes).toBe(1);
+  expect(state.probes).toBe(0);
   await expect(assertSharedLocks()).rejects.toThrow('must be one build');
 });
 

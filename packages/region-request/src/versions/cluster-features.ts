@@ -17,6 +17,11 @@ export interface ClusterFeaturesDeps {
   readonly logger: Logger;
 }
 
+const betasWith = {
+  probed: '; a 9.0 beta must be one build from April 2026 or later',
+  assumed: '; a 9.0 beta must be beta 2 or later',
+} as const;
+
 /** Decides from the stores' versions which features a cluster has, and holds back requests that need a missing one. */
 export class ClusterFeatures implements StoreFeatures {
   readonly #deps: ClusterFeaturesDeps;
@@ -66,7 +71,7 @@ export class ClusterFeatures implements StoreFeatures {
     const obstacle = await this.#obstacle(name, await this.#versions.read(limits), limits);
     if (obstacle === undefined) return;
     const feature: Feature = featureTable[name];
-    const builds = feature.addedDuringBeta2 === true ? '; a 9.0 beta must be one build from April 2026 or later' : '';
+    const builds = feature.onBeta2 === undefined ? '' : betasWith[feature.onBeta2];
     const limit = `used only where all stores support ${feature.title.toLowerCase()} (TiKV ${releasesOf(feature)}${builds})`;
     throw new InvalidArgumentError(field, limit, obstacle);
   }
@@ -85,13 +90,9 @@ export class ClusterFeatures implements StoreFeatures {
     const unclear = stores.find(({ version }) => supportOf(name, version) === 'dependsOnBuild');
     if (unclear !== undefined) {
       // One store's response applies to the others only if they run the same build.
-      const isOneBuild = stores.every(({ gitHash }) => gitHash === unclear.gitHash);
-      const { toleratesMixedBuilds }: Feature = featureTable[name];
-      if (!isOneBuild && toleratesMixedBuilds !== true) return describe(unclear);
-      if (!stores.some(({ gitHash }) => gitHash === this.#recentBuild)) {
-        if (!(await this.#deps.isRecentBuild(limits))) return describe(unclear);
-        if (isOneBuild) this.#recentBuild = unclear.gitHash;
-      }
+      if (stores.some(({ gitHash }) => gitHash !== unclear.gitHash)) return describe(unclear);
+      if (this.#recentBuild !== unclear.gitHash && !(await this.#deps.isRecentBuild(limits))) return describe(unclear);
+      this.#recentBuild = unclear.gitHash;
     }
     this.#provedBy.set(name, stores);
     return undefined;

@@ -11,15 +11,10 @@ export interface Feature {
   /** Later releases that lack it, from the first of these up to but excluding the second. */
   readonly gap?: readonly [from: Release, until: Release];
   /**
-   * It was added or restored while the main branch had the version 9.0.0-beta.2. Beta 1 lacks it, and only some builds of beta 2
-   * have it.
+   * Set if the main branch got it while it had the version 9.0.0-beta.2, so that earlier betas lack it. A build of beta 2
+   * is either probed, or assumed to have it.
    */
-  readonly addedDuringBeta2?: true;
-  /**
-   * One probed build of beta 2 stands for all stores, even if their builds differ. Long-running work needs that to
-   * survive a rolling upgrade of the main branch.
-   */
-  readonly toleratesMixedBuilds?: true;
+  readonly onBeta2?: 'probed' | 'assumed';
   /** What its request does to a store that lacks it. A test fails unless the client checks such a feature. */
   readonly harm?: string;
   /** The client's behaviour on a cluster without the feature. */
@@ -44,8 +39,8 @@ export const featureTable = {
       [8, 4, 0],
       [8, 5, 4],
     ],
-    addedDuringBeta2: true,
-    toleratesMixedBuilds: true,
+    // A probe would make every feed depend on the first region, and fail it during a rolling upgrade.
+    onBeta2: 'assumed',
     harm: 'The store crashes when a key is prewritten after its lock was removed without a record.',
     without: '`txn.watch`, `follow` and `tikv watch` reject with `InvalidArgumentError`.',
   },
@@ -90,13 +85,13 @@ export const featureTable = {
   commitTimestamps: {
     title: 'Commit timestamps in reads',
     since: [8, 5, 6],
-    addedDuringBeta2: true,
+    onBeta2: 'probed',
     without: '`getWithCommitTs` and `batchGetWithCommitTs` reject with `ServerError`.',
   },
   sharedLocks: {
     title: 'Shared locks',
     since: [8, 5, 6],
-    addedDuringBeta2: true,
+    onBeta2: 'probed',
     harm: 'It crashes the store.',
     without: '`lockKeys` with `shared` rejects with `InvalidArgumentError`.',
   },
@@ -115,14 +110,14 @@ export function releasesOf({ since, gap }: Feature): string {
 
 /** Whether a store of this version has a feature. A version without numbers has none. */
 export function supportOf(name: FeatureName, version: string): 'yes' | 'no' | 'dependsOnBuild' {
-  const { since, gap, addedDuringBeta2 }: Feature = featureTable[name];
+  const { since, gap, onBeta2 }: Feature = featureTable[name];
   const release = releaseOf(version);
   if (release === undefined) return 'no';
   const first = gap === undefined || isBefore(release, gap[0]) ? since : gap[1];
   if (isBefore(release, first)) return 'no';
   // A branch calls itself alpha for the whole development of a release, also before it gets the feature.
   if (!isBefore(first, release) && /^v?[\d.]+-(alpha|beta|rc)/.test(version)) return 'no';
-  if (addedDuringBeta2 !== true) return 'yes';
+  if (onBeta2 === undefined) return 'yes';
   if (/^v?9\.0\.0-(alpha|beta\.1\b)/.test(version)) return 'no';
-  return /^v?9\.0\.0-beta\.2\b/.test(version) ? 'dependsOnBuild' : 'yes';
+  return onBeta2 === 'probed' && /^v?9\.0\.0-beta\.2\b/.test(version) ? 'dependsOnBuild' : 'yes';
 }
