@@ -5,7 +5,8 @@ import { Refusal } from '../store/etcd-errors.js';
 import type { Gate } from './gate.js';
 import type { Passwords } from './passwords.js';
 import { command } from './served-member.js';
-import type { CallContext, ServedMember } from './served-member.js';
+import type { CallContext } from './call-context.js';
+import type { ServedMember } from './served-member.js';
 
 const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const tokenLength = 16;

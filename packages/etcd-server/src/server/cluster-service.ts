@@ -5,8 +5,9 @@ import type { Handlers, ServerCall } from '@tikv-client/transport';
 import { capability } from './backend.js';
 import type { MembershipChanges } from './backend.js';
 import type { Gate } from './gate.js';
-import { bounds } from './served-member.js';
-import type { CallContext, ServedMember } from './served-member.js';
+import { bounds } from './call-context.js';
+import type { CallContext } from './call-context.js';
+import type { ServedMember } from './served-member.js';
 
 /** The `etcdserverpb.Cluster` service. */
 export function clusterHandlers(member: ServedMember, gate: Gate): NonNullable<Handlers['unary']> {

@@ -6,7 +6,7 @@ import type { Gate } from './gate.js';
 import { withPlainErrors } from './lock-service.js';
 import { observeLeaders } from './observe-leaders.js';
 import type { ObserveDeps } from './observe-leaders.js';
-import type { CallContext } from './served-member.js';
+import type { CallContext } from './call-context.js';
 
 /**
  * The `v3electionpb.Election` service. Each candidate writes a key (its claim) under the election's name. The oldest

@@ -21,7 +21,7 @@ import { Quota } from './quota.js';
 import { bcryptPasswords } from './passwords.js';
 import type { Passwords } from './passwords.js';
 import { ServedMember } from './served-member.js';
-import type { CallContext } from './served-member.js';
+import type { CallContext } from './call-context.js';
 import { resolveServiceOptions } from './server-options.js';
 import type { EtcdServiceOptions } from './server-options.js';
 import { SharedEvents } from './shared-events.js';

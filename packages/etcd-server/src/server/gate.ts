@@ -11,7 +11,7 @@ import type {
 import { ResponseStream } from './response-stream.js';
 import { Refusal } from '../store/etcd-errors.js';
 import { toEtcdError } from './to-etcd-error.js';
-import { metadataValue } from './served-member.js';
+import { metadataValue } from './call-context.js';
 import type { ServedMember } from './served-member.js';
 
 /** The number of election timeouts without a leader after which streams that require one are ended. */

@@ -6,8 +6,10 @@ import type { LeaseTtl } from '../store/lease/lease-table.js';
 import type { LeaseTime } from '../store/lease/lease-times.js';
 import { leaseResponses, leaseRequests } from './lease-requests.js';
 import type { LeaseResponse, LeaseRequest } from './lease-requests.js';
-import { command, unbounded } from './served-member.js';
-import type { CallContext, ServedMember } from './served-member.js';
+import { unbounded } from './call-context.js';
+import { command } from './served-member.js';
+import type { CallContext } from './call-context.js';
+import type { ServedMember } from './served-member.js';
 
 const tickMs = 500;
 /** The maximum number of revocations per tick. */

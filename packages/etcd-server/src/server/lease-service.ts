@@ -10,7 +10,8 @@ import type { Gate } from './gate.js';
 import type { LeaseKeeper } from './lease-keeper.js';
 import type { Quota } from './quota.js';
 import { command } from './served-member.js';
-import type { CallContext, ServedMember } from './served-member.js';
+import type { CallContext } from './call-context.js';
+import type { ServedMember } from './served-member.js';
 
 /** The number of renewals in flight on one stream at which backpressure starts. */
 const maxRenewalsInFlight = 1_000;

@@ -8,7 +8,8 @@ import type { WatchHub } from '../store/watch/watch-hub.js';
 import type { Claims } from './claim.js';
 import { claimPrefix, prefixRange } from './claim.js';
 import type { MessageStream } from './gate.js';
-import type { CallContext, ServedMember } from './served-member.js';
+import type { CallContext } from './call-context.js';
+import type { ServedMember } from './served-member.js';
 
 export interface ObserveDeps {
   readonly member: ServedMember;

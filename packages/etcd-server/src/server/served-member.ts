@@ -1,9 +1,9 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
-import type { ReplicatorCall } from '@tikv-client/replication';
 import type { Clock, Logger, Random } from '@tikv-client/runtime';
-import type { ServerCall } from '@tikv-client/transport';
+import { Authenticator } from './authenticator.js';
 import type { Backend } from './backend.js';
-import { tokenIndex } from '../store/auth/simple-tokens.js';
+import { bounds } from './call-context.js';
+import type { CallContext } from './call-context.js';
 import type { SimpleTokens } from '../store/auth/simple-tokens.js';
 import { anonymous } from '../store/auth/auth-table.js';
 import type { Caller } from '../store/auth/auth-table.js';
@@ -16,6 +16,9 @@ import type { SignedTokens } from './signed-tokens.js';
 import { toEtcdError } from './to-etcd-error.js';
 import type { ResolvedServiceOptions } from './server-options.js';
 
+export { unbounded } from './call-context.js';
+export type { CallContext } from './call-context.js';
+
 export interface ServedMemberDeps {
   readonly backend: Backend;
   readonly clock: Clock;
@@ -23,14 +26,6 @@ export interface ServedMemberDeps {
   readonly logger: Logger;
   /** The JWT provider, which replaces simple tokens. */
   readonly signedTokens?: SignedTokens | undefined;
-}
-
-/** The parts of a call that services use. */
-export interface CallContext extends Pick<ServerCall, 'metadata' | 'signal' | 'deadline' | 'clientName'> {
-  /** The client's address. Absent for calls that the member makes itself. */
-  readonly peer?: string | undefined;
-  /** The user that a long-running call was authenticated as. It stays valid after the token expires. */
-  readonly user?: string | undefined;
 }
 
 /** The member as its services use it: authentication, proposals, linearizable reads and response headers. */
@@ -42,7 +37,7 @@ export class ServedMember {
   readonly logger: Logger;
   readonly options: ResolvedServiceOptions;
   readonly signedTokens: SignedTokens | undefined;
-  readonly #tokens: SimpleTokens;
+  readonly #authenticator: Authenticator;
 
   constructor(deps: ServedMemberDeps, options: ResolvedServiceOptions, tokens: SimpleTokens) {
     this.store = deps.backend.store;
@@ -52,7 +47,7 @@ export class ServedMember {
     this.logger = deps.logger;
     this.signedTokens = deps.signedTokens;
     this.options = options;
-    this.#tokens = tokens;
+    this.#authenticator = new Authenticator(this, tokens);
   }
 
   get isLeader(): boolean {
@@ -72,59 +67,26 @@ export class ServedMember {
     response.header = this.header(revision === 0n ? undefined : revision);
   }
 
-  /**
-   * Authenticates a call by its token, or else by its client certificate. Returns `undefined` if it has neither or
-   * authentication is off.
-   * @throws Refusal `invalid-auth-token`
-   */
-  async caller(call: CallContext): Promise<Caller | undefined> {
-    const { auth } = this.store.state;
-    if (!auth.enabled) return undefined;
-    if (call.user !== undefined) return { user: call.user, authRevision: auth.revision };
-    const sent = tokenOf(call);
-    if (sent === undefined) return this.#certificateUser(call);
-    const token = sent.startsWith('Bearer ') ? sent.slice('Bearer '.length) : sent;
-    if (this.signedTokens !== undefined) {
-      const signer = await this.signedTokens.verify(token);
-      if (signer === undefined) throw new Refusal('invalid-auth-token');
-      return signer;
-    }
-    let user = this.#tokens.user(token, this.clock.monotonic());
-    if (user === undefined && (tokenIndex(token) ?? 0n) > this.store.appliedIndex) {
-      await this.catchUp(call);
-      user = this.#tokens.user(token, this.clock.monotonic());
-    }
-    if (user === undefined) throw new Refusal('invalid-auth-token');
-    return { user, authRevision: auth.revision };
-  }
-
-  /** Returns the user that the client certificate names. That user need not exist. */
-  #certificateUser(call: CallContext): Caller | undefined {
-    const { clientName } = call;
-    if (!this.options.certificateUsers || clientName === undefined) return undefined;
-    // A request forwarded by a gateway carries the gateway's certificate, not the user's.
-    if (metadataValue(call, 'grpcgateway-accept') !== undefined) return undefined;
-    return { user: clientName, authRevision: this.store.state.auth.revision };
-  }
-
   /** Pins the user of a call that may outlast its token. @throws Refusal `invalid-auth-token` */
   async lasting(call: CallContext): Promise<CallContext> {
     const { metadata, signal, deadline, clientName } = call;
-    const caller = await this.caller(call);
+    const caller = await this.#authenticator.caller(call);
     // A JWT may predate a change to users or roles. Reject it here, as all other calls do.
     if (caller !== undefined && caller.authRevision < this.store.state.auth.revision)
       throw new Refusal('old-auth-revision');
     return { metadata, signal, deadline, clientName, user: caller?.user };
   }
 
-  /** Like `caller`, but returns `anonymous` instead of `undefined`. It is synchronous while authentication is off. */
+  /** Authenticates a call, which is `anonymous` without credentials. It is synchronous while authentication is off. */
   callerOrAnonymous(call: CallContext): Caller | Promise<Caller> {
-    return this.store.state.auth.enabled ? this.caller(call).then((caller) => caller ?? anonymous) : anonymous;
+    if (!this.store.state.auth.enabled) return anonymous;
+    return this.#authenticator.caller(call).then((caller) => caller ?? anonymous);
   }
 
   /** @throws Refusal while authentication is on and neither a token nor a client certificate authenticates the call */
   async requireCaller(call: CallContext): Promise<void> {
-    if (this.store.state.auth.enabled && (await this.caller(call)) === undefined) throw new Refusal('user-empty');
+    if (this.store.state.auth.enabled && (await this.#authenticator.caller(call)) === undefined)
+      throw new Refusal('user-empty');
   }
 
   /** @throws Refusal while authentication is on and the caller lacks the root role */
@@ -194,10 +156,6 @@ export class ServedMember {
   }
 }
 
-function tokenOf(call: CallContext): string | undefined {
-  return metadataValue(call, 'token') ?? metadataValue(call, 'authorization');
-}
-
 function rethrowAsEtcdError(error: unknown): never {
   throw toEtcdError(error);
 }
@@ -208,18 +166,4 @@ export function command<Kind extends CommandKind>(
   request: Command<Kind>['request'],
 ): Omit<Command, 'caller'> {
   return { kind, request } as Omit<Command, 'caller'>;
-}
-
-export function bounds(call: CallContext): ReplicatorCall {
-  return { signal: () => call.signal, deadline: call.deadline };
-}
-
-/** Returns the context for the member's own calls. Only the backend's timeout limits them. */
-export function unbounded(): CallContext {
-  return { metadata: [], signal: new AbortController().signal, deadline: Infinity };
-}
-
-export function metadataValue({ metadata }: Pick<CallContext, 'metadata'>, wanted: string): string | undefined {
-  const value = metadata.find((field) => field[0] === wanted)?.[1];
-  return value === undefined || typeof value === 'string' ? value : Buffer.from(value).toString();
 }

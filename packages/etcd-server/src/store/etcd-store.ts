@@ -4,7 +4,6 @@ import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import type { CommittedEntry, StateMachine, StateMachineSnapshot } from '@tikv-client/replication';
 import type { Clock } from '@tikv-client/runtime';
 import { applyCommand } from './apply/apply-command.js';
-import type { ApplyEvents } from './apply/command-handler.js';
 import { runTxn } from './apply/txn.js';
 import { databaseBytes } from './database-bytes.js';
 import { decodeCommand } from './command.js';
@@ -14,15 +13,15 @@ import type { Coroutine } from './coroutine.js';
 import type { KeyString } from './key-string.js';
 import type { Change } from './mvcc/key-value-store.js';
 import { readPreviousRecords } from './mvcc/previous-records.js';
-import { removeCompacted } from './mvcc/compaction.js';
-import { hashKeys } from './mvcc/store-hash.js';
+import { HistoryMaintenance } from './mvcc/history-maintenance.js';
 import { decodeRange, readStoredRange } from './mvcc/stored-range.js';
 import type { StoredRange } from './mvcc/stored-range.js';
 import type { StoredTxn } from './apply/stored-response.js';
 import type { StoreHash } from './mvcc/store-hash.js';
 import { Refusal } from './etcd-errors.js';
 import { RecordMissing } from './mvcc/record-store.js';
-import { pairsOf, readSnapshot, writeSnapshot } from './store-snapshot.js';
+import { StoreObservers } from './store-observers.js';
+import { fillFromSnapshot, pairsOf, writeSnapshot } from './store-snapshot.js';
 import type { ServedStore, StoreObserver, StoreSnapshot } from './served-store.js';
 import { engineFamilies, StoreSpace } from './store-space.js';
 import type { SpaceSnapshot } from './store-space.js';
@@ -49,7 +48,6 @@ export interface StoreDeps {
 }
 
 const leaseBytes = 24;
-const rememberedHashes = 10;
 /**
  * The number of entries and changed keys that are applied, written and reported to observers per event-loop iteration.
  */
@@ -64,22 +62,13 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
   readonly persist: StateMachine<StoreResult>['persist'];
   readonly #engine: OrderedEngine;
   readonly #clock: Pick<Clock, 'nextTurn'>;
-  readonly #observers = new Set<StoreObserver>();
-  readonly #events: ApplyEvents = this.#fanOut();
+  readonly #observers = new StoreObservers((revision, before) => this.#maintenance.compact(revision, before));
+  readonly #maintenance: HistoryMaintenance;
   #space: StoreSpace;
   #state: StoreState;
   #appliedIndex: bigint;
   /** The newest revision in the engine. The state is ahead of it while a batch is being written. */
   #written: number;
-  /** The revision up to which compaction has physically completed. */
-  #compacted: number;
-  /** The queue of compactions and hash computations, which run one at a time. */
-  #maintenance: Promise<unknown> = Promise.resolve();
-  #epoch = 0;
-  /** The work since the last write to the engine, in the unit of `recordsPerSlice`. */
-  #sliceRecords = 0;
-  /** The hashes of the latest compactions, oldest first. */
-  #hashes: readonly StoreHash[] = [];
   /** The allocated size. Compaction frees space within it, and defragmentation shrinks it. */
   #allocatedBytes = 0;
 
@@ -93,10 +82,11 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     this.#space = space;
     this.#state = state;
     this.#written = state.keys.revision;
-    this.#compacted = state.keys.compactRevision;
     this.#appliedIndex = appliedIndex;
     this.persist = engine.isPersistent ? (index) => this.#persist(index) : undefined;
-    if (state.keys.compactRevision > 0) this.#compact(state.keys.compactRevision);
+    const current = () => ({ space: this.#space, keys: this.#state.keys, written: this.#written });
+    this.#maintenance = new HistoryMaintenance(current, this.#nextTurn);
+    this.#maintenance.start();
   }
 
   /** Opens a store and loads any state that its engine holds. */
@@ -170,8 +160,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
 
   /** Adds an observer. Returns a function that removes it. */
   observe(observer: StoreObserver): () => void {
-    this.#observers.add(observer);
-    return () => void this.#observers.delete(observer);
+    return this.#observers.add(observer);
   }
 
   /**
@@ -184,19 +173,20 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
 
   *#applyAll(entries: readonly CommittedEntry[]): Coroutine<readonly StoreResult[]> {
     const results: StoreResult[] = [];
+    let entryRecords = 0;
     for (const entry of entries) {
       const result = this.#applyOne(entry);
       results.push(result instanceof Promise ? ((yield result) as StoreResult) : result);
-      this.#sliceRecords += recordsIn(entry.data.length);
+      entryRecords += recordsIn(entry.data.length);
       const isLast = results.length === entries.length;
-      if (!isLast && this.#sliceRecords < recordsPerSlice) continue;
+      if (!isLast && entryRecords + this.#observers.pendingChanges < recordsPerSlice) continue;
       saveStatus(this.#state, entry.index);
       yield* settled(this.#space.writeInTurns(this.#state.writes.take(), this.#nextTurn));
       this.#state.keys.records.written();
       this.#written = this.#state.keys.revision;
       this.#appliedIndex = entry.index;
-      this.#sliceRecords = 0;
-      this.#publish();
+      entryRecords = 0;
+      this.#observers.publish();
       if (!isLast) yield this.#nextTurn();
     }
     return results;
@@ -237,21 +227,11 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
    * Replaces the whole state with a snapshot taken at `index`. If the snapshot cannot be read, the state is unchanged.
    */
   async restore(index: bigint, chunks: AsyncIterable<Uint8Array>): Promise<void> {
-    this.#epoch += 1;
-    await this.#maintenance;
+    this.#maintenance.interrupt();
+    await this.#maintenance.idle();
     const before = this.#space;
     const space = before.other;
-    await space.clear();
-    try {
-      for await (const pairs of readSnapshot(chunks)) {
-        const batch = space.batch();
-        for (const { family, key, value } of pairs) batch.put(family, key, value);
-        await space.write(batch);
-      }
-    } catch (error) {
-      await space.clear();
-      throw error;
-    }
+    await fillFromSnapshot(space, chunks);
     const state = createState(space);
     await loadState(space, state, this.#nextTurn);
     saveStatus(state, index);
@@ -260,13 +240,10 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     this.#space = space;
     this.#state = state;
     this.#written = state.keys.revision;
-    this.#compacted = state.keys.compactRevision;
     this.#appliedIndex = index;
     this.#allocatedBytes = 0;
-    this.#hashes = [];
-    this.#afterWrite.length = 0;
-    if (state.keys.compactRevision > 0) this.#compact(state.keys.compactRevision);
-    for (const observer of this.#observers) observer.restored();
+    this.#maintenance.start();
+    this.#observers.restored();
     await before.clear();
   }
 
@@ -295,7 +272,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
 
   /** Resolves when all compactions so far have physically completed. */
   async compacted(): Promise<void> {
-    await this.#maintenance;
+    await this.#maintenance.idle();
   }
 
   /** Releases the space that compaction has freed, so that the file system can reuse it. */
@@ -306,7 +283,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
 
   /** Closes the store and its engine. No entry may be applied afterwards. Idempotent. */
   async close(): Promise<void> {
-    this.#epoch += 1;
+    this.#maintenance.interrupt();
     try {
       await this.#engine.close();
     } catch {
@@ -320,20 +297,13 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
    * or compacted revision.
    */
   hashKeys(requested: bigint): Promise<StoreHash> {
-    return this.#afterMaintenance(async () => {
-      const { keys } = this.#state;
-      const atCompaction = this.#hashes.find(({ revision }) => requested !== 0n && BigInt(revision) === requested);
-      if (atCompaction !== undefined) return atCompaction;
-      const revision = requested === 0n ? this.#written : keys.readRevision(requested, this.#written);
-      const history = { revision, compactRevision: this.#compacted, isCompaction: false };
-      return hashKeys(this.#space, keys, history, this.#nextTurn);
-    });
+    return this.#maintenance.hash(requested);
   }
 
   #applyOne({ index, term, data, isAwaited }: CommittedEntry): Awaitable<StoreResult> {
     try {
       const position = { index, term, isAwaited };
-      const context = { state: this.#state, events: this.#events, position, budget: this.#applyBudget };
+      const context = { state: this.#state, events: this.#observers.events, position, budget: this.#applyBudget };
       const result = applyCommand(decodeCommand(data), context);
       return result instanceof Promise ? result.catch(refusalOf) : result;
     } catch (error) {
@@ -362,71 +332,9 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     await this.#space.write(this.#state.writes.take(), { durable: true });
   }
 
-  /** Schedules a physical compaction. `before` is the revision of the previous compaction. */
-  #compact(revision: number, before?: number): void {
-    const epoch = this.#epoch;
-    const compaction = this.#afterMaintenance(async () => {
-      const { keys } = this.#state;
-      if (epoch !== this.#epoch) return;
-      if (before !== undefined) {
-        // This hash lets members be compared at the compacted revision, even after some have applied later writes.
-        const history = { revision, compactRevision: before, isCompaction: true };
-        const hash = await hashKeys(this.#space, keys, history, this.#nextTurn);
-        this.#hashes = [...this.#hashes, hash].slice(-rememberedHashes);
-      }
-      await removeCompacted(this.#space, keys, revision, this.#nextTurn, () => epoch !== this.#epoch);
-      this.#compacted = revision;
-    });
-    // A failure can be ignored here: the next start completes the compaction, and the next write reports a failed
-    // engine.
-    compaction.catch(() => undefined);
-  }
-
-  #afterMaintenance<Result>(task: () => Promise<Result>): Promise<Result> {
-    const result = this.#maintenance.then(task);
-    this.#maintenance = result.catch(() => undefined);
-    return result;
-  }
-
   readonly #nextTurn: NextTurn = () => turnsOf(this.#clock)();
   /** The work budget that all applied entries share. */
   readonly #applyBudget = new TurnBudget(this.#nextTurn);
-
-  /**
-   * Notifications that wait until the changes are in the engine, so that observers never see a change that could be
-   * lost.
-   */
-  readonly #afterWrite: (() => void)[] = [];
-
-  #publish(): void {
-    for (const act of this.#afterWrite) act();
-    this.#afterWrite.length = 0;
-    for (const observer of this.#observers) observer.applied?.();
-  }
-
-  #fanOut(): ApplyEvents {
-    const later = (notify: (observer: StoreObserver) => void): void => {
-      this.#afterWrite.push(() => {
-        for (const observer of this.#observers) notify(observer);
-      });
-    };
-    return {
-      changed: (revision, changes) => {
-        this.#sliceRecords += changes.length;
-        this.#afterWrite.push(() => {
-          for (const observer of this.#observers) observer.changed(revision, changes);
-        });
-      },
-      leaseGranted: (lease) => later((observer) => observer.leaseGranted(lease)),
-      leaseRevoked: (id) => later((observer) => observer.leaseRevoked(id)),
-      assigned: (token, user) => later((observer) => observer.assigned(token, user)),
-      revoked: (user) => later((observer) => observer.revoked(user)),
-      compacted: (revision, before) => {
-        later((observer) => observer.compacted(revision, before));
-        this.#afterWrite.push(() => this.#compact(revision, before));
-      },
-    };
-  }
 }
 
 interface LoadedState {

@@ -1,5 +1,5 @@
 import { storeFamilies } from './store-space.js';
-import type { SpaceSnapshot, StoreFamily } from './store-space.js';
+import type { SpaceSnapshot, StoreFamily, StoreSpace } from './store-space.js';
 
 /** The first bytes of a snapshot, which identify the format and its version. */
 export const snapshotHead: Buffer = Buffer.from('tikv-client etcd store 1\n');
@@ -93,6 +93,21 @@ export async function* readSnapshot(chunks: AsyncIterable<Uint8Array>): AsyncGen
     if (pairs.length > 0) yield pairs;
   }
   if (!begun || rest.some((byte) => byte !== 0)) throw new Error('the store snapshot is truncated');
+}
+
+/** Replaces the contents of `space` with a snapshot. If the snapshot cannot be read, it leaves `space` empty. */
+export async function fillFromSnapshot(space: StoreSpace, chunks: AsyncIterable<Uint8Array>): Promise<void> {
+  await space.clear();
+  try {
+    for await (const pairs of readSnapshot(chunks)) {
+      const batch = space.batch();
+      for (const { family, key, value } of pairs) batch.put(family, key, value);
+      await space.write(batch);
+    }
+  } catch (error) {
+    await space.clear();
+    throw error;
+  }
 }
 
 /** Decodes the complete pairs, and returns the number of bytes consumed. */

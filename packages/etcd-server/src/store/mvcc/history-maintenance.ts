@@ -1,0 +1,86 @@
+import type { StoreSpace } from '../store-space.js';
+import type { NextTurn } from '../work-in-turns.js';
+import { removeCompacted } from './compaction.js';
+import type { KeyValueStore } from './key-value-store.js';
+import { hashKeys } from './store-hash.js';
+import type { StoreHash } from './store-hash.js';
+
+const rememberedHashes = 10;
+
+/** The history that a store serves now. Restoring a snapshot replaces it. */
+interface CurrentHistory {
+  readonly space: StoreSpace;
+  readonly keys: KeyValueStore;
+  /** The newest revision in the engine. */
+  readonly written: number;
+}
+
+/** Runs physical compactions and hash computations one at a time, because a compaction would disturb a hash. */
+export class HistoryMaintenance {
+  readonly #current: () => CurrentHistory;
+  readonly #nextTurn: NextTurn;
+  #queue: Promise<unknown> = Promise.resolve();
+  #epoch = 0;
+  /** The revision up to which compaction has physically completed. */
+  #compacted = 0;
+  /** The hashes of the latest compactions, oldest first. */
+  #hashes: readonly StoreHash[] = [];
+
+  constructor(current: () => CurrentHistory, nextTurn: NextTurn) {
+    this.#current = current;
+    this.#nextTurn = nextTurn;
+  }
+
+  /** Starts on a state that has just been loaded, whose last compaction may have been interrupted. */
+  start(): void {
+    this.#compacted = this.#current().keys.compactRevision;
+    this.#hashes = [];
+    if (this.#compacted > 0) this.compact(this.#compacted);
+  }
+
+  /** Stops the running compaction, and cancels those that are queued. */
+  interrupt(): void {
+    this.#epoch += 1;
+  }
+
+  /** Resolves when all work queued so far has ended. */
+  idle(): Promise<unknown> {
+    return this.#queue;
+  }
+
+  /** Schedules a physical compaction. `before` is the revision of the previous compaction. */
+  compact(revision: number, before?: number): void {
+    const epoch = this.#epoch;
+    const compaction = this.#enqueue(async ({ space, keys }) => {
+      if (epoch !== this.#epoch) return;
+      if (before !== undefined) {
+        // This hash lets members be compared at the compacted revision, even after some have applied later writes.
+        const history = { revision, compactRevision: before, isCompaction: true };
+        const hash = await hashKeys(space, keys, history, this.#nextTurn);
+        this.#hashes = [...this.#hashes, hash].slice(-rememberedHashes);
+      }
+      await removeCompacted(space, keys, revision, this.#nextTurn, () => epoch !== this.#epoch);
+      this.#compacted = revision;
+    });
+    // A failure can be ignored here: the next start completes the compaction, and the next write reports a failed
+    // engine.
+    compaction.catch(() => undefined);
+  }
+
+  /** Implements `EtcdStore.hashKeys`. */
+  hash(requested: bigint): Promise<StoreHash> {
+    return this.#enqueue(async ({ space, keys, written }) => {
+      const atCompaction = this.#hashes.find(({ revision }) => requested !== 0n && BigInt(revision) === requested);
+      if (atCompaction !== undefined) return atCompaction;
+      const revision = requested === 0n ? written : keys.readRevision(requested, written);
+      const history = { revision, compactRevision: this.#compacted, isCompaction: false };
+      return hashKeys(space, keys, history, this.#nextTurn);
+    });
+  }
+
+  #enqueue<Result>(task: (history: CurrentHistory) => Promise<Result>): Promise<Result> {
+    const result = this.#queue.then(() => task(this.#current()));
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+}
