@@ -2,6 +2,9 @@ import { createRequire } from 'node:module';
 
 // Types for the part of rocksdb-native that is used here. The package ships none.
 
+/** The value of `bottommostLevelCompaction` that also rewrites the last level. */
+export const forceBottommostLevel = 2;
+
 /** The read operations of a database or of one of its snapshots. */
 export interface RocksDbSession {
   /** Creates a batch of reads that see one consistent state. */
@@ -15,8 +18,8 @@ export interface RocksDbDatabase extends RocksDbSession {
   ready(): Promise<void>;
   snapshot(): RocksDbSession;
   write(options: { readonly capacity: number; readonly autoDestroy: true }): RocksDbWriteBatch;
-  /** Rewrites all tables without the deleted data. */
-  compact(): Promise<void>;
+  /** Rewrites tables without the deleted data. By default, it skips those that are already in the last level. */
+  compact(options: { readonly bottommostLevelCompaction: number }): Promise<void>;
   /** Returns the current WAL file. `path` starts with `/`, and is relative to the database's directory. */
   currentWalFile(): Promise<{ readonly path: string; readonly number: number }>;
 }

@@ -1,4 +1,4 @@
-import { mkdir } from 'node:fs/promises';
+import { mkdir, realpath } from 'node:fs/promises';
 import { loadBinding } from './binding.js';
 import { checkRoom, freeBytesAt } from './free-space.js';
 import { FamilyKeys } from './family-keys.js';
@@ -43,7 +43,9 @@ export async function openRocksDbEngine(
 ): Promise<RocksDbEngine> {
   const RocksDb = loadBinding();
   await mkdir(path, { recursive: true });
-  const db = new RocksDb(path, { writeBufferSize: writeBufferBytes, maxBackgroundJobs: 2 });
+  // Within a process, RocksDB's lock compares only the text of paths. An absolute path also survives `chdir`.
+  const folder = await realpath(path);
+  const db = new RocksDb(folder, { writeBufferSize: writeBufferBytes, maxBackgroundJobs: 2 });
   await db.ready();
   try {
     const read = db.read({ capacity: 1, autoDestroy: true });
@@ -53,7 +55,7 @@ export async function openRocksDbEngine(
     const batch = db.write({ capacity: 1, autoDestroy: true });
     batch.tryPut(FamilyKeys.listKey, families.encode());
     await flushBatch(batch);
-    return new RocksDbEngine(db, new LogSync(db, path, openToSync), families, () => checkRoom(path, freeBytes));
+    return new RocksDbEngine(db, new LogSync(db, folder, openToSync), families, () => checkRoom(folder, freeBytes));
   } catch (error) {
     await db.close();
     throw error;

@@ -8,6 +8,7 @@ import type {
   WriteOperation,
   WriteOptions,
 } from '@tikv-client/engine';
+import { forceBottommostLevel } from './binding.js';
 import type { RocksDbDatabase } from './binding.js';
 import type { FamilyKeys } from './family-keys.js';
 import { flushBatch } from './flush-batch.js';
@@ -112,7 +113,7 @@ export class RocksDbEngine implements OrderedEngine {
     this.#assertOpen();
     await this.#checkRoom();
     await this.#writing;
-    await this.#db.compact();
+    await this.#db.compact({ bottommostLevelCompaction: forceBottommostLevel });
   }
 
   close(): Promise<void> {

@@ -27,9 +27,13 @@ export class RocksDbMachines {
     return this.#open(await this.#newFolder(), options);
   }
 
+  folderOf(engine: OrderedEngine): string {
+    return this.#machines.get(engine)!.folder;
+  }
+
   /** Reopens the directory of a closed engine. */
   openAgain(engine: OrderedEngine, options: Machine['options'] = {}): Promise<OrderedEngine> {
-    return this.#open(this.#machines.get(engine)!.folder, options);
+    return this.#open(this.folderOf(engine), options);
   }
 
   /**

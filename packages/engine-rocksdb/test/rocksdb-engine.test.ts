@@ -1,7 +1,11 @@
 import { WriteBatch } from '@tikv-client/engine';
 import type { OrderedEngine } from '@tikv-client/engine';
 import { engineCompliance } from '@tikv-client/engine/compliance';
+import { randomBytes } from 'node:crypto';
+import { readdirSync, statSync, symlinkSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { openRocksDbEngine } from '../src/open-rocksdb-engine.js';
 import { RocksDbMachines } from './power-failure.js';
 import { needRocksDb } from './need-rocksdb.js';
 
@@ -110,5 +114,40 @@ describe('the RocksDB engine', () => {
     const engine = await machines.open();
     await expect(machines.openAgain(engine)).rejects.toThrow('lock');
     await engine.close();
+  });
+
+  test('locks its directory under every path that leads to it', async () => {
+    const engine = await machines.open();
+    const folder = machines.folderOf(engine);
+    symlinkSync(folder, join(folder, 'link'), 'junction');
+    for (const path of [`${folder}/.`, relative('.', folder), join(folder, 'link')]) {
+      await expect(openRocksDbEngine({ path })).rejects.toThrow('lock');
+    }
+    await engine.write(put('key'), { durable: true });
+    await engine.close();
+    const again = await machines.openAgain(engine);
+    expect(await keysOf(again)).toBe('key');
+    await again.close();
+  });
+
+  test('reclaims overwritten values that a snapshot kept during an earlier reclaim', async () => {
+    const engine = await machines.open();
+    const folder = machines.folderOf(engine);
+    const overwrite = async (): Promise<void> =>
+      engine.write(new WriteBatch().put(bytes('key'), randomBytes(1_000_000)));
+    const tableMegabytes = (): number => {
+      const tables = readdirSync(folder).filter((name) => name.endsWith('.sst'));
+      const sizes = tables.map((name) => statSync(join(folder, name), { throwIfNoEntry: false })?.size ?? 0);
+      return Math.round(sizes.reduce((sum, size) => sum + size, 0) / 1_000_000);
+    };
+    await overwrite();
+    const snapshot = engine.snapshot();
+    await overwrite();
+    await engine.reclaim();
+    expect(tableMegabytes()).toBeGreaterThanOrEqual(2);
+    snapshot.close();
+    await engine.reclaim();
+    await engine.close();
+    expect(tableMegabytes()).toBe(1);
   });
 });
