@@ -293,6 +293,7 @@ test('a member whose disk fails stops acknowledging and reports the cause, and t
     code: 'failed',
     file: expect.stringContaining('log/') as string,
   });
+  expect(await leader.node!.failed).toBe(leader.node!.status.failure);
   // It no longer knows a leader, and its listeners must be notified.
   expect([leader.node!.status.leader, notified]).toEqual([undefined, [undefined]]);
   await cluster.until(() =>

@@ -10,7 +10,8 @@ import {
   withFlagNames,
 } from '@tikv-client/etcd-server/internal';
 import type { CommandProcess, ServerLogger } from '@tikv-client/etcd-server/internal';
-import { createSystemDisk, systemClock, systemRandom } from '@tikv-client/runtime';
+import { ReplicationError } from '@tikv-client/replication';
+import { createSystemDisk, systemClock, systemRandom, waitWithin } from '@tikv-client/runtime';
 import { join } from 'node:path';
 import { version } from '../../package.json';
 import { CorruptionError } from '../member/corruption-check.js';
@@ -32,7 +33,7 @@ import type { ServerConfig } from './server-config.js';
 import { usage, usageLine } from './usage.js';
 import { readFlags } from './member-flags.js';
 
-/** Runs one member until the process is asked to stop. Resolves with the exit code. */
+/** Runs one member until the process is asked to stop, or the member is removed or fails. Resolves with the exit code. */
 export function runServer(io: CommandProcess, resolver: Resolver = systemResolver): Promise<number> {
   return runServerCommand(io, {
     name: 'etcd-raft',
@@ -90,31 +91,44 @@ async function serve(config: ServerConfig, log: ServerLogger, io: CommandProcess
   }
   const { clusterId, memberId } = member.node.status;
   log.info('started', { 'cluster-id': clusterId.toString(16), 'member-id': memberId.toString(16) });
-  let failWith!: (error: CorruptionError) => void;
-  const corrupted = new Promise<CorruptionError>((resolve) => (failWith = resolve));
-  const joined = member.join(stopping.signal).then(
-    () => {
-      announceReady(member.endpoints, config, log, io);
-    },
-    (error: unknown) => {
-      if (error instanceof CorruptionError) failWith(error);
-      else if (!stopping.signal.aborted) log.error('failed to join the cluster', { error: messageOf(error) });
-    },
-  );
-  const reason = await Promise.race([io.stopped, member.node.stopped, corrupted]);
+  const joined = member.join(stopping.signal).then(() => announceReady(member.endpoints, config, log, io));
+  const reason = await Promise.race([io.stopped, member.node.stopped, fatalErrorOf(member, joined)]);
   stopping.abort();
-  await joined;
+  await joined.catch(() => undefined);
+  if (typeof reason !== 'string') {
+    // The process must exit with the cause even if the disk that failed also prevents a clean shutdown.
+    const deadline = systemClock.monotonic() + member.node.maxCallMs;
+    await waitWithin(member.close(), systemClock, { deadline }, () => new Error('timed out')).catch((error: unknown) =>
+      log.warn('failed to stop the etcd server', { error: messageOf(error) }),
+    );
+    log.fatal(reason.message, { error: messageOf(reason.error) });
+    return 1;
+  }
   if (reason === 'removed')
     log.warn(
       'the member has been permanently removed from the cluster; the server stops. To add it again, remove its data directory first',
     );
   await member.close();
-  if (reason instanceof CorruptionError) {
-    log.fatal('checkInitialHashKV failed', { error: reason.message });
-    return 1;
-  }
   log.info('stopped the etcd server', { name });
   return 0;
+}
+
+/** An error after which the member cannot serve until it is restarted, with the message to log. */
+interface FatalError {
+  readonly message: string;
+  readonly error: unknown;
+}
+
+function fatalErrorOf({ node }: EtcdMember, joined: Promise<void>): Promise<FatalError> {
+  return new Promise((resolve) => {
+    void node.failed.then((error) => resolve({ message: 'the member can no longer use its storage', error }));
+    joined.catch((error: unknown) => {
+      // A member that is removed while it joins exits normally.
+      if (error instanceof ReplicationError && error.code === 'stopped') return;
+      const message = error instanceof CorruptionError ? 'checkInitialHashKV failed' : 'failed to join the cluster';
+      resolve({ message, error });
+    });
+  });
 }
 
 function discoverBy(discovery: Discovery, deps: DiscoverDeps): EtcdMemberDeps['discover'] {

@@ -66,9 +66,17 @@ export class RaftNode<Result> implements Replicator<Result> {
     return peerHandlers(this.#driver, this.#peerCalls);
   }
 
-  /** Resolves when the node has stopped. A disk failure does not stop it: it sets `status.failure`. */
+  /** Resolves when the node has stopped. A disk failure does not stop it: see `failed`. */
   get stopped(): Promise<StopReason> {
     return this.#stopped;
+  }
+
+  /**
+   * Resolves with `status.failure` if the disk or the state machine fails. The node then rejects all calls. Close it,
+   * and open the data directory again to recover.
+   */
+  get failed(): Promise<Error> {
+    return this.#driver.failed;
   }
 
   /** All members, sorted by ID. */

@@ -58,11 +58,14 @@ export class RaftDriver
   readonly applier: Applier;
   readonly backlog: ApplyBacklog;
   readonly snapshots: SnapshotExchange;
+  /** Resolves with `failure`. */
+  readonly failed: Promise<Error>;
   readonly #raft: RawNode;
   readonly #wal: WalWriter;
   readonly #acks = new DelayedAcks();
   readonly #deps: RaftNodeDeps;
   readonly #onRemoved: () => void;
+  #onFailed!: (failure: Error) => void;
   #confState: ConfState;
   /** The index of the last entry that was handed to the WAL. */
   #appended = 0n;
@@ -84,6 +87,7 @@ export class RaftDriver
     this.id = identity.memberId;
     this.#deps = deps;
     this.#onRemoved = onRemoved;
+    this.failed = new Promise((resolve) => (this.#onFailed = resolve));
     this.#confState = opened.confState;
     this.#committed = hardState.commit;
     this.#applied = opened.applied;
@@ -303,6 +307,7 @@ export class RaftDriver
     if (!this.#isRunning) return;
     const cause = failureOf(reason);
     this.#failure = cause;
+    this.#onFailed(cause);
     this.#deps.logger.error('this member accepts no more writes until it is restarted', { reason: cause.message });
     this.calls.close('storage-failed', `the member takes no more writes: ${cause.message}`, cause);
     this.#halt();
