@@ -1,8 +1,8 @@
 import { sqlWorkloads } from '../../../packages/sql-test/src/workloads/sql-workloads.js';
 import { Command } from 'commander';
 import { parseCli } from '../../../packages/embedded-tikv/src/cli/cli-options.js';
-import { flags, idleFlags } from '../../../packages/etcd-server/src/cli/flags.js';
-import { parseFlags as parseEtcdFlags, parseFlagsOf } from '../../../packages/etcd-server/src/cli/parse-flags.js';
+import { parseFlagsOf } from '../../../packages/etcd-server/src/cli/parse-flags.js';
+import { flagTable as memberTable } from '../../../packages/etcd-raft/src/cli/flags.js';
 import { serverConfig } from '../../../packages/etcd-raft/src/cli/server-config.js';
 import { serverLogLevel } from '../../../packages/etcd-server/src/cli/server-log.js';
 import { snapshotFlags } from '../../../packages/etcd-raft/src/cli/snapshot-flags.js';
@@ -100,10 +100,10 @@ async function harnessRows(): Promise<Row[]> {
 function etcdRows(): Row[] {
   const cli = 'etcd-raft/src/cli';
   const valuesOf = (name: string, help: string): string[] =>
-    choicesOf((value) => serverConfig(parseEtcdFlags([`--${name}=${value}`], {})), help);
+    choicesOf((value) => serverConfig(parseFlagsOf(memberTable, [`--${name}=${value}`], {})), help);
   return [
-    ...Object.entries(flags).map(([name, { help }]): Row => [`etcd-raft --${name}`, valuesOf(name, help)]),
-    ...Object.keys(idleFlags).map((name): Row => [`etcd-raft --${name}`]),
+    ...Object.entries(memberTable.flags).map(([name, { help }]): Row => [`etcd-raft --${name}`, valuesOf(name, help)]),
+    ...Object.keys(memberTable.idle).map((name): Row => [`etcd-raft --${name}`]),
     ...sharedServerRows('etcd-raft'),
     ...keysOfTable(`${cli}/snapshot-flags.ts`, 'defaults').map((name): Row => [`etcd-raft snapshot --${name}`]),
     ['etcd-raft snapshot --write-out', choicesOf((value) => snapshotFlags(['file', `--write-out=${value}`]), '')],

@@ -42,6 +42,11 @@ describe('the command line', () => {
 });
 
 describe('a configuration file', () => {
+  test('sets the discovery flags from their section', async () => {
+    const { given, warnings } = await fromFile('discovery-config: { token: t, client: { endpoints: [a:1] } }');
+    expect([[...given], warnings]).toEqual([expect.arrayContaining(['discovery-token', 'discovery-endpoints']), []]);
+  });
+
   test('replaces the environment, even where that is invalid', async () => {
     const { values, warnings } = await fromFile('name: a', { ETCD_MAX_TXN_OPS: 'many' });
     expect([values.name, warnings]).toEqual(['a', [expect.stringContaining('ignored (ETCD_MAX_TXN_OPS)')]]);

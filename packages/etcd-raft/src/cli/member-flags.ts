@@ -1,11 +1,13 @@
-import { FlagError, flagTable, preferExact, readFlagsOf, withWarning } from '@tikv-client/etcd-server/internal';
-import type { CommandProcess, FlagName, GivenFlags, ParseReading } from '@tikv-client/etcd-server/internal';
+import { FlagError, preferExact, readFlagsOf, withWarning } from '@tikv-client/etcd-server/internal';
+import type { CommandProcess, ParseReading } from '@tikv-client/etcd-server/internal';
 import { readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { flagTable } from './flags.js';
+import type { FlagName, MemberFlags } from './flags.js';
 import { dataDirOf, serverConfig } from './server-config.js';
 
 /** Reads the settings of `etcd-raft`. @throws FlagError */
-export function readFlags(io: Pick<CommandProcess, 'args' | 'environment'>): Promise<GivenFlags> {
+export function readFlags(io: Pick<CommandProcess, 'args' | 'environment'>): Promise<MemberFlags> {
   return readFlagsOf(flagTable, io, flagsInFile);
 }
 
@@ -13,7 +15,7 @@ export function readFlags(io: Pick<CommandProcess, 'args' | 'environment'>): Pro
  * Reads the flags of a configuration file. Release 0.2 ignored some keys that now take effect. Such a key must not keep
  * an existing member from starting, or make it use another data directory.
  */
-async function flagsInFile(parse: ParseReading<FlagName>, file: string): Promise<GivenFlags> {
+async function flagsInFile(parse: ParseReading<FlagName>, file: string): Promise<MemberFlags> {
   const all = preferExact(parse('exact', serverConfig), parse('repaired', serverConfig));
   const earlier = parse('earlier', serverConfig);
   if (all instanceof FlagError) {
@@ -32,10 +34,10 @@ async function flagsInFile(parse: ParseReading<FlagName>, file: string): Promise
 
 async function rejectAbandonedData(
   file: string,
-  earlier: GivenFlags['values'],
-  now: GivenFlags['values'],
+  earlier: MemberFlags['values'],
+  now: MemberFlags['values'],
 ): Promise<void> {
-  const logDirOf = (values: GivenFlags['values']): string => join(values['wal-dir'] || dataDirOf(values), 'log');
+  const logDirOf = (values: MemberFlags['values']): string => join(values['wal-dir'] || dataDirOf(values), 'log');
   for (const directoryOf of [dataDirOf, logDirOf]) {
     const [from, to] = [resolve(directoryOf(earlier)), resolve(directoryOf(now))];
     if (from === to || !(await hasData(from))) continue;

@@ -1,10 +1,12 @@
-import { durationMs, featureGates, FlagError, flags, idleFlags, parseFlags } from '@tikv-client/etcd-server/internal';
+import { durationMs, featureGates, FlagError, idleFlags, parseFlagsOf } from '@tikv-client/etcd-server/internal';
 import { readFile } from 'node:fs/promises';
 import { describe, expect, test } from 'vitest';
+import { flags, flagTable } from './flags.js';
 import { serverConfig } from './server-config.js';
 import { usage } from './usage.js';
 
-const read = (args: readonly string[], environment: Record<string, string> = {}) => parseFlags(args, environment);
+const read = (args: readonly string[], environment: Record<string, string> = {}) =>
+  parseFlagsOf(flagTable, args, environment);
 
 describe('flags', () => {
   test.each([

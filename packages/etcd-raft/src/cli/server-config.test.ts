@@ -1,8 +1,9 @@
-import { parseFlags } from '@tikv-client/etcd-server/internal';
+import { parseFlagsOf } from '@tikv-client/etcd-server/internal';
 import { expect, test } from 'vitest';
+import { flagTable } from './flags.js';
 import { serverConfig } from './server-config.js';
 
-const configOf = (...args: string[]) => serverConfig(parseFlags(args, {}));
+const configOf = (...args: string[]) => serverConfig(parseFlagsOf(flagTable, args, {}));
 
 test('0 selects the default or lifts the limit where it does in etcd', () => {
   const { member } = configOf(

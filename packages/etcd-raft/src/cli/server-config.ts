@@ -4,7 +4,6 @@ import {
   durationMs,
   featuresOf,
   FlagError,
-  flags,
   isTrue,
   maxRequestBytesOf,
   networkOf,
@@ -14,7 +13,7 @@ import {
   servicesOf,
   settingsOf,
 } from '@tikv-client/etcd-server/internal';
-import type { GivenFlags, NetworkConfig } from '@tikv-client/etcd-server/internal';
+import type { NetworkConfig } from '@tikv-client/etcd-server/internal';
 import type { LogFields } from '@tikv-client/runtime';
 import type { CorruptionChecks } from '../member/corruption-check.js';
 import type { EtcdMemberOptions } from '../member/etcd-member.js';
@@ -22,6 +21,8 @@ import { engineNames, isEngineName } from '../member/open-engine.js';
 import type { EngineName } from '../member/open-engine.js';
 import { discoveryOf } from './discovery/discovery-flags.js';
 import type { Discovery } from './discovery/discovery-flags.js';
+import { flags } from './flags.js';
+import type { MemberFlags } from './flags.js';
 import { initialClusterOf } from './initial-cluster-flags.js';
 import { walDirOf } from './wal-dir.js';
 
@@ -44,7 +45,7 @@ export interface ServerConfig extends NetworkConfig {
 }
 
 /** Validates the flags and builds the configuration. @throws FlagError for an invalid value or combination */
-export function serverConfig({ values, given, warnings }: GivenFlags): ServerConfig {
+export function serverConfig({ values, given, warnings }: MemberFlags): ServerConfig {
   const integer = (name: keyof typeof values): number => Number(values[name]);
   checkUrls(values);
   const discovery = discoveryOf(values);
@@ -73,9 +74,10 @@ export function serverConfig({ values, given, warnings }: GivenFlags): ServerCon
     engine,
     authToken: values['auth-token'],
     discovery,
-    ...networkOf(values, features, allWarnings),
+    ...networkOf(values, features, allWarnings, values['discovery-srv'] || undefined),
     warnings: allWarnings,
-    settings: settingsOf(flags, values),
+    // Credentials must never be logged.
+    settings: settingsOf(flags, { ...values, 'discovery-user': '', 'discovery-password': '' }),
     inlineWalWrites: isTrue(values['inline-wal-writes']),
     member: {
       ...portsOf(values),
@@ -104,11 +106,11 @@ export function serverConfig({ values, given, warnings }: GivenFlags): ServerCon
   };
 }
 
-export function dataDirOf(values: GivenFlags['values']): string {
+export function dataDirOf(values: MemberFlags['values']): string {
   return values['data-dir'] || `${values.name}.etcd`;
 }
 
-function corruptionChecksOf(values: GivenFlags['values'], features: ReadonlySet<string>): CorruptionChecks {
+function corruptionChecksOf(values: MemberFlags['values'], features: ReadonlySet<string>): CorruptionChecks {
   const compactionMs = durationMs(values['compact-hash-check-time'])!;
   if (compactionMs === 0) throw new FlagError('--compact-hash-check-time must be >0 (set to 0s)');
   const comparesCompactions = isTrue(values['compact-hash-check-enabled']) || features.has('CompactHashCheck');

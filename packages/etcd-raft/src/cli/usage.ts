@@ -1,4 +1,5 @@
-import { flagGroups, flagSections, helpSection, helpText, idleFlags, wrap } from '@tikv-client/etcd-server/internal';
+import { flagSections, helpSection, helpText, idleFlags, wrap } from '@tikv-client/etcd-server/internal';
+import { flagGroups } from './flags.js';
 
 const commands = helpSection('Usage', [
   ['etcd-raft [flags]', 'Run one member of an etcd-compatible cluster.'],

@@ -1,5 +1,18 @@
 import { expect, test } from 'vitest';
 import { flagsOfFile } from './config-file.js';
+import type { FlagKind } from './flag.js';
+import { idleFlags, sharedFlags } from './flags.js';
+
+const ofKind = (kind: FlagKind, names: string) => Object.fromEntries(names.split(' ').map((name) => [name, { kind }]));
+const idle = {
+  ...idleFlags,
+  ...ofKind('text', 'data-dir wal-dir initial-cluster-token'),
+  ...ofKind('text', 'discovery-token discovery-endpoints discovery-cacert discovery-user discovery-password'),
+  ...ofKind('boolean', 'pre-vote force-new-cluster discovery-insecure-transport'),
+  ...ofKind('integer', 'snapshot-count'),
+  ...ofKind('duration', 'discovery-dial-timeout corrupt-check-time compact-hash-check-time'),
+};
+const read = (file: string) => flagsOfFile(file, { flags: sharedFlags, idle });
 
 test('keys in sections map to prefixed flags', () => {
   const file = `
@@ -16,7 +29,7 @@ discovery-config:
     auth: { username: ann, password: secret }
 later: 1
 `;
-  expect(flagsOfFile(file)).toEqual({
+  expect(read(file)).toEqual({
     args: [
       '--name=one',
       '--cert-file=a.pem',
@@ -46,7 +59,7 @@ client-transport-security: { client-cert-auth: yes, auto-tls: off }
 ---
 name: three
 `;
-  expect(flagsOfFile(file).args).toEqual([
+  expect(read(file).args).toEqual([
     '--enable-pprof=true',
     '--name=two',
     '--pre-vote=false',
@@ -57,7 +70,7 @@ name: three
 });
 
 test('empty settings count as unset', () => {
-  expect(flagsOfFile('wal-dir: ""\nlog-level: ""\nlog-outputs: []\ninitial-cluster-state:\ndata-dir: d')).toEqual({
+  expect(read('wal-dir: ""\nlog-level: ""\nlog-outputs: []\ninitial-cluster-state:\ndata-dir: d')).toEqual({
     args: ['--data-dir=d'],
     warnings: [],
   });
@@ -76,7 +89,7 @@ test.each([
   ['socket-options: { reuse-port: true }', ['--socket-reuse-port=true']],
   ['self-signed-cert-validity: 0', []],
 ])('%j is read as etcd reads it', (file, args) => {
-  expect(flagsOfFile(file)).toEqual({ args, warnings: [] });
+  expect(read(file)).toEqual({ args, warnings: [] });
 });
 
 test.each([
@@ -88,9 +101,9 @@ test.each([
   ['Force-New-Cluster: true', [], 'ignored unless it is in lower case'],
   ['# nothing yet', [], 'has no settings'],
 ])('%j, which etcd reads differently, gets a warning', (file, args, warning) => {
-  expect(flagsOfFile(file)).toEqual({ args, warnings: [expect.stringContaining(warning)] });
+  expect(read(file)).toEqual({ args, warnings: [expect.stringContaining(warning)] });
 });
 
 test('broken YAML is rejected with its line', () => {
-  expect(() => flagsOfFile('name: a\ndata-dir: "b')).toThrow(/line 2/);
+  expect(() => read('name: a\ndata-dir: "b')).toThrow(/line 2/);
 });

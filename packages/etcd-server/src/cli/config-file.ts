@@ -1,7 +1,6 @@
 import { checkNesting, decodeText, normalizeSpaces, readBytes, TextFileError } from '@tikv-client/text-file';
 import { isSection, parseConfigYaml, Unquoted } from './config-yaml.js';
 import type { FlagKind, FlagTable } from './flag.js';
-import { flagTable } from './flags.js';
 import { FlagError, kindOf } from './parse-flags.js';
 
 /** A configuration file as command-line arguments. */
@@ -55,13 +54,13 @@ const olderBooleans = new Map([
  * Reads a configuration file of at most 1 MiB. It is read once, because it may be a pipe.
  * @throws FlagError
  */
-export function readConfigFile(path: string, table: FlagTable<string> = flagTable): FileReadings {
+export function readConfigFile(path: string, table: FlagTable<string>): FileReadings {
   const bytes = withFlagErrors(() => readBytes(path, 2 ** 20));
   const reading = (decode: () => string, keys?: KeySet) => (): FileFlags =>
     withFlagErrors(() => {
       const text = decode();
       checkNesting(text, path, 'yaml', 64);
-      return flagsOfFile(text, keys, table);
+      return flagsOfFile(text, table, keys);
     });
   return {
     exact: reading(() => decodeText(bytes, path)),
@@ -88,7 +87,7 @@ function withFlagErrors<T>(read: () => T): T {
  * numeric duration is in nanoseconds. An empty value counts as unset, because templates leave unused settings empty.
  * @throws FlagError if it is not such a file
  */
-export function flagsOfFile(text: string, keys: KeySet = 'all keys', table: FlagTable<string> = flagTable): FileFlags {
+export function flagsOfFile(text: string, table: FlagTable<string>, keys: KeySet = 'all keys'): FileFlags {
   const args: string[] = [];
   const warnings: string[] = [];
   const warn = (warning: string): void => void warnings.push(`the configuration file ${warning}`);

@@ -1,52 +1,25 @@
 import { boolean, duration, integer, text, urls } from './flag.js';
-import type { Flag, FlagTable } from './flag.js';
+import type { Flag } from './flag.js';
 
-const member = {
+/** The flags that each command lists in a section of its own choice. */
+const general = {
   'config-file': text(
     'FILE',
     'Read the configuration from a YAML file whose keys are flag names. All other flags and environment variables are then ignored.',
   ),
   name: text('NAME', 'Name of this member.', 'default'),
-  'data-dir': text('DIR', 'Data directory. Default: NAME.etcd, where NAME is the value of --name'),
   'feature-gates': {
     kind: 'features',
     placeholder: 'GATE=BOOL,...',
     default: '',
     help: 'Feature gates. LeaseCheckpoint=true saves the remaining TTL of leases every 5 minutes. InitialCorruptCheck, CompactHashCheck and SetMemberLocalAddr act like the corresponding flags. The other gates of etcd are accepted and have no effect.',
   },
-} satisfies Record<string, Flag>;
-
-const storage = {
-  engine: text(
-    'ENGINE',
-    'Storage engine: "memory", or "rocksdb" for data that does not fit in memory. Both are durable: every write is in the write-ahead log before it is acknowledged.',
-    'memory',
-  ),
-  'wal-dir': text(
-    'DIR',
-    'Directory for the write-ahead log (WAL), such as one on a dedicated disk. Default: inside the data directory',
-  ),
   'quota-backend-bytes': {
     kind: 'signed integer',
     placeholder: 'BYTES',
     default: '0',
     help: 'Data size above which writes are rejected. 0 means 2 GiB, and a negative value means no limit.',
   },
-  'snapshot-count': integer(
-    'N',
-    'Number of applied entries after which the member takes a snapshot and truncates its Raft log.',
-    10_000,
-  ),
-  'snapshot-catchup-entries': integer(
-    'N',
-    'Number of Raft entries that are kept before a snapshot, so that slow followers can catch up from the log.',
-    5_000,
-  ),
-  'snapshot-catchup-bytes': integer(
-    'BYTES',
-    'Size of the Raft log that is kept in memory for a follower while it receives a snapshot. If more is written meanwhile, the follower needs another snapshot.',
-    268_435_456,
-  ),
   'auto-compaction-mode': text(
     'MODE',
     'How --auto-compaction-retention is interpreted: "periodic" for a duration, or "revision" for a number of revisions.',
@@ -57,7 +30,23 @@ const storage = {
     'Key history that automatic compaction keeps: a duration, where a plain number means hours, or a number of revisions. 0 keeps everything.',
     '0',
   ),
-  'unsafe-no-fsync': boolean('Skip disk syncs. A power failure then loses acknowledged writes.'),
+  'listen-peer-urls': urls('URLs on which to serve other members.', 'http://localhost:2380'),
+  'initial-advertise-peer-urls': urls('URLs at which other members reach this one.', 'http://localhost:2380'),
+  'set-member-localaddr': boolean('Connect to other members from the IP address in --initial-advertise-peer-urls.'),
+  'initial-cluster-state': {
+    kind: 'cluster state',
+    placeholder: 'STATE',
+    default: 'new',
+    help: '"new" to bootstrap a cluster, or "existing" for a member that was added to a running cluster.',
+  },
+  'election-timeout': integer(
+    'MS',
+    'Time without a heartbeat after which a follower starts an election, in milliseconds. It must be at least 5 heartbeat intervals.',
+    1_000,
+  ),
+  'defer-bdp-ping-acks': boolean(
+    'Delay acks of the bandwidth-delay product (BDP) pings of Go and Java clients until 16 KiB have been sent or one second has passed. This saves one wake-up for each sequential call.',
+  ),
 } satisfies Record<string, Flag>;
 
 const clientTraffic = {
@@ -92,80 +81,6 @@ const clientTraffic = {
   'max-txn-ops': integer('N', 'Maximum number of operations in a transaction.', 128),
   'max-request-bytes': integer('BYTES', 'Maximum size of a request.', 1_572_864),
   'max-concurrent-streams': integer('N', 'Maximum number of concurrent calls on one client connection.', 4_294_967_295),
-} satisfies Record<string, Flag>;
-
-const clustering = {
-  'listen-peer-urls': urls('URLs on which to serve other members.', 'http://localhost:2380'),
-  'initial-advertise-peer-urls': urls('URLs at which other members reach this one.', 'http://localhost:2380'),
-  'set-member-localaddr': boolean('Connect to other members from the IP address in --initial-advertise-peer-urls.'),
-  'initial-cluster': text(
-    'NAME=URL,...',
-    'Names and peer URLs of all members at the first start. Default: only this member',
-  ),
-  'initial-cluster-state': {
-    kind: 'cluster state',
-    placeholder: 'STATE',
-    default: 'new',
-    help: '"new" to bootstrap a cluster, or "existing" for a member that was added to a running cluster.',
-  },
-  'initial-cluster-token': text(
-    'TOKEN',
-    'Token that distinguishes this cluster from others with the same peer URLs.',
-    'etcd-cluster',
-  ),
-  'force-new-cluster': boolean('Keep the data, remove all other members, and continue as a one-member cluster.'),
-  'strict-reconfig-check': boolean('Reject membership changes that could lose the quorum.', true),
-  'max-learners': integer('N', 'Maximum number of learners in the cluster.', 1),
-  'heartbeat-interval': integer('MS', 'Interval between the heartbeats of a leader, in milliseconds.', 100),
-  'election-timeout': integer(
-    'MS',
-    'Time without a heartbeat after which a follower starts an election, in milliseconds. It must be at least 5 heartbeat intervals.',
-    1_000,
-  ),
-  'initial-election-tick-advance': boolean(
-    'Shorten the first election timeout after a start, if other members are reachable.',
-    true,
-  ),
-  'pre-vote': boolean('Use the pre-vote phase of Raft, so that a rejoining member does not disrupt the leader.', true),
-} satisfies Record<string, Flag>;
-
-const discovery = {
-  'discovery-endpoints': text(
-    'URL,...',
-    'Endpoints of the discovery service: another etcd, through which the members of a new cluster find each other.',
-  ),
-  'discovery-token': text(
-    'TOKEN',
-    'Name of the new cluster in the discovery service. The key /_etcd/registry/TOKEN/_config/size must hold the number of members.',
-  ),
-  'discovery-user': text('NAME[:PASSWORD]', 'User for the discovery service.'),
-  'discovery-password': text('PASSWORD', 'Password of --discovery-user.'),
-  'discovery-cacert': text('FILE', 'CA certificates that verify the discovery service (PEM).'),
-  'discovery-cert': text('FILE', 'Client certificate for the discovery service (PEM).'),
-  'discovery-key': text('FILE', 'Private key of --discovery-cert (PEM).'),
-  'discovery-insecure-transport': boolean('Use plain text for discovery endpoints that have no scheme.', true),
-  'discovery-insecure-skip-tls-verify': boolean('Do not verify the certificate of the discovery service.'),
-  'discovery-dial-timeout': duration('Timeout of one attempt to connect to the discovery service.', '2s'),
-  'discovery-request-timeout': duration('Timeout of one request to the discovery service.', '5s'),
-  'discovery-keepalive-time': duration(
-    'Interval between keepalive pings to the discovery service during a request.',
-    '2s',
-  ),
-  'discovery-keepalive-timeout': duration(
-    'Time to wait after a keepalive ping before disconnecting from the discovery service.',
-    '6s',
-  ),
-  'discovery-fallback': {
-    kind: 'discovery fallback',
-    placeholder: 'ACTION',
-    default: 'exit',
-    help: 'Action if discovery fails. Only "exit" is supported.',
-  },
-  'discovery-srv': text('DOMAIN', 'Domain whose DNS SRV records list the members of a new cluster.'),
-  'discovery-srv-name': text(
-    'SUFFIX',
-    'Suffix of the SRV service names for --discovery-srv: _etcd-server-SUFFIX and _etcd-server-ssl-SUFFIX.',
-  ),
 } satisfies Record<string, Flag>;
 
 const clientTls = {
@@ -239,16 +154,6 @@ const authentication = {
   'bcrypt-cost': integer('N', 'Cost of password hashing, from 4 to 31. Each step doubles the time.', 10),
 } satisfies Record<string, Flag>;
 
-const corruptionChecks = {
-  'initial-corrupt-check': boolean('Compare the data with that of the other members before serving clients.'),
-  'corrupt-check-time': duration(
-    'Interval at which the leader compares the data of all members. 0 disables the check.',
-    '0s',
-  ),
-  'compact-hash-check-enabled': boolean('Let the leader compare the hashes that members compute at each compaction.'),
-  'compact-hash-check-time': duration('Interval between the comparisons of --compact-hash-check-enabled.', '1m'),
-} satisfies Record<string, Flag>;
-
 const logsAndMetrics = {
   metrics: text(
     'LEVEL',
@@ -270,57 +175,23 @@ const logsAndMetrics = {
     '{"maxsize": 100, "maxage": 0, "maxbackups": 0, "localtime": false, "compress": false}',
   ),
   'warning-unary-request-duration': duration('Log a warning for each unary call that takes longer than this.', '300ms'),
-  'warning-apply-duration': duration('Log a warning for each write that takes longer than this to apply.', '100ms'),
 } satisfies Record<string, Flag>;
 
-const cpuTuning = {
-  'inline-wal-writes': boolean(
-    'Write small WAL appends on the event loop while the disk is fast, instead of on a worker thread. This saves CPU for each sequential write. If the disk stalls during such a write, heartbeats and health checks stall too.',
-  ),
-  'defer-bdp-ping-acks': boolean(
-    'Delay acks of the bandwidth-delay product (BDP) pings of Go and Java clients until 16 KiB have been sent or one second has passed. This saves one wake-up for each sequential call.',
-  ),
-} satisfies Record<string, Flag>;
+/** The sections of `--help` that both commands have. */
+export const sharedGroups = { clientTraffic, clientTls, peerTls, allTls, authentication, logsAndMetrics } as const;
 
-const deprecated = {
-  'batch-appends': boolean('Has no effect. Followers always receive entries immediately.', true),
-} satisfies Record<string, Flag>;
-
-/** The sections of `--help`, by title. */
-export const flagGroups = {
-  Member: member,
-  Storage: storage,
-  'Client traffic': clientTraffic,
-  Clustering: clustering,
-  Discovery: discovery,
-  'Client TLS': clientTls,
-  'Peer TLS': peerTls,
-  'TLS on all ports': allTls,
-  Authentication: authentication,
-  'Corruption checks': corruptionChecks,
-  'Logs and metrics': logsAndMetrics,
-  'CPU tuning': cpuTuning,
-  Deprecated: deprecated,
-} as const;
-
-/** The server's flags. A flag that etcd also has uses etcd's name. */
-export const flags = {
-  ...member,
-  ...storage,
+/** The flags that have an effect in both commands. A flag that etcd also has uses etcd's name. */
+export const sharedFlags = {
+  ...general,
   ...clientTraffic,
-  ...clustering,
-  ...discovery,
   ...clientTls,
   ...peerTls,
   ...allTls,
   ...authentication,
-  ...corruptionChecks,
   ...logsAndMetrics,
-  ...cpuTuning,
-  ...deprecated,
 } as const;
 
-export type FlagName = keyof typeof flags;
+export type FlagName = keyof typeof sharedFlags;
 
 /** Flags of etcd that are accepted with a warning and have no effect. The parser must know which are booleans. */
 export const idleFlags: Readonly<Record<string, Pick<Flag, 'kind'>>> = Object.fromEntries([
@@ -340,8 +211,6 @@ export const idleFlags: Readonly<Record<string, Pick<Flag, 'kind'>>> = Object.fr
     'distributed-tracing-instance-id distributed-tracing-sampling-rate',
   ].flatMap((names) => names.split(' ').map((name) => [name, { kind: 'text' as const }])),
 ]);
-
-export const flagTable: FlagTable<FlagName> = { flags, idle: idleFlags };
 
 /** Flags of etcd 0.x that etcd still accepts and ignores. A value must follow an equals sign. */
 export const retiredFlags: ReadonlySet<string> = new Set(

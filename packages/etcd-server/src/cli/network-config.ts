@@ -24,11 +24,15 @@ export interface NetworkConfig {
   readonly peerTls: SecurePorts | undefined;
 }
 
-/** @throws FlagError for invalid TLS flags */
+/**
+ * @param peerDomain The name that peer certificates are verified against, if there is no `--peer-trusted-ca-file`.
+ * @throws FlagError for invalid TLS flags
+ */
 export function networkOf(
   values: GivenFlags['values'],
   features: ReadonlySet<string>,
   warnings: string[],
+  peerDomain?: string,
 ): NetworkConfig {
   return {
     localAddress:
@@ -36,7 +40,7 @@ export function networkOf(
         ? localAddressOf(values['initial-advertise-peer-urls'], warnings)
         : undefined,
     clientTls: securePorts('', values, warnings),
-    peerTls: securePorts('peer-', values, warnings),
+    peerTls: securePorts('peer-', values, warnings, peerDomain),
     deferBdpPingAcks: isTrue(values['defer-bdp-ping-acks']),
     reusePort: reusePortOf(values, warnings),
     keepalive: {

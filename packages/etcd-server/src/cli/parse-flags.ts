@@ -1,6 +1,6 @@
 import { readValue } from './flag-values.js';
 import type { Flag, FlagKind, FlagTable } from './flag.js';
-import { flagTable, retiredFlags } from './flags.js';
+import { retiredFlags } from './flags.js';
 import type { FlagName } from './flags.js';
 
 export { durationMs, isTrue } from './flag-values.js';
@@ -27,11 +27,6 @@ export class UsageError extends FlagError {
 type Environment = Readonly<Record<string, string | undefined>>;
 
 const oldPrefix = 'experimental-';
-
-/** Parses etcd's flags. */
-export function parseFlags(args: readonly string[], environment: Environment): GivenFlags {
-  return parseFlagsOf(flagTable, args, environment);
-}
 
 /**
  * Parses flags as Go programs do: `--name=value` or `--name value`, with one dash or two, and a boolean alone or with

@@ -3,16 +3,13 @@ import type { Flag } from './flag.js';
 import { isTrue } from './parse-flags.js';
 import { listOf } from './urls.js';
 
-/** The flags that must never be logged. */
-const secret: ReadonlySet<string> = new Set(['discovery-user', 'discovery-password']);
-
-/** Returns the effective flags, including defaults, as log fields. As in etcd, the fields are named after the flags. */
+/** Returns the flags that are not empty, including defaults, as log fields. As in etcd, they have the flags' names. */
 export function settingsOf<Name extends string>(
   flags: Readonly<Record<Name, Flag>>,
   values: Readonly<Record<NoInfer<Name>, string>>,
 ): LogFields {
   const fields = Object.entries<Flag>(flags)
-    .filter(([name]) => !secret.has(name) && values[name as Name] !== '')
+    .filter(([name]) => values[name as Name] !== '')
     .map(([name, flag]) => [name, readable(values[name as Name], flag)]);
   return Object.fromEntries(fields) as LogFields;
 }

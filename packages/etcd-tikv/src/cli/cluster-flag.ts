@@ -2,10 +2,10 @@ import { FlagError, listOf } from '@tikv-client/etcd-server/internal';
 import type { CommandProcess } from '@tikv-client/etcd-server/internal';
 import { parseConnectionUrl } from 'tikv-client';
 import type { ConnectionUrlOptions } from 'tikv-client';
-import type { FlagName, FrontEndFlags } from './flags.js';
+import type { FrontEndFlags } from './flags.js';
 
 /** Flags which show that the user expects durable or shared data. Without `--pd`, they are an error. */
-const durableFlags: readonly FlagName[] = [
+const durableFlags = [
   'data-dir',
   'wal-dir',
   'engine',
@@ -51,7 +51,7 @@ export function parsePdFlag(written: string): ConnectionUrlOptions {
 }
 
 function mistakeOf(
-  { given }: FrontEndFlags,
+  { given }: { readonly given: ReadonlySet<string> },
   { args, environment }: Pick<CommandProcess, 'args' | 'environment'>,
 ): string | undefined {
   if (given.has('pd')) return '--pd is empty';

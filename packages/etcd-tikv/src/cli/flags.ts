@@ -1,10 +1,10 @@
 import {
   boolean,
   duration,
-  flagGroups as etcdGroups,
-  flags as etcdFlags,
   idleFlags,
   integer,
+  sharedFlags,
+  sharedGroups,
   text,
   urls,
 } from '@tikv-client/etcd-server/internal';
@@ -13,10 +13,10 @@ import type { Flag, FlagTable, GivenFlags } from '@tikv-client/etcd-server/inter
 const mib = 1024 * 1024;
 
 const frontEnd = {
-  'config-file': etcdFlags['config-file'],
+  'config-file': sharedFlags['config-file'],
   name: text('NAME', 'Name of this front end in the member list.', 'default'),
   'feature-gates': {
-    ...etcdFlags['feature-gates'],
+    ...sharedFlags['feature-gates'],
     help: 'Feature gates. LeaseCheckpoint=true saves the remaining TTL of leases every 5 minutes. SetMemberLocalAddr acts like --set-member-localaddr. The other gates of etcd are accepted and have no effect.',
   },
 } satisfies Record<string, Flag>;
@@ -32,7 +32,7 @@ const tikv = {
     'default',
   ),
   'initial-cluster-state': {
-    ...etcdFlags['initial-cluster-state'],
+    ...sharedFlags['initial-cluster-state'],
     help: '"new" to create the store if it does not exist, or "existing" to exit with an error instead.',
   },
   gc: boolean(
@@ -46,18 +46,18 @@ const tikv = {
 } satisfies Record<string, Flag>;
 
 const historyAndLimits = {
-  'auto-compaction-mode': etcdFlags['auto-compaction-mode'],
+  'auto-compaction-mode': sharedFlags['auto-compaction-mode'],
   'auto-compaction-retention': text(
     'AMOUNT',
     'Key history that automatic compaction keeps: a duration, where a plain number means hours, or a number of revisions. With 0, TiKV cannot collect garbage unless clients compact.',
     '1h',
   ),
   'quota-backend-bytes': {
-    ...etcdFlags['quota-backend-bytes'],
+    ...sharedFlags['quota-backend-bytes'],
     help: 'Data size above which writes are rejected. 0 or a negative value means no limit.',
   },
-  'max-txn-ops': etcdFlags['max-txn-ops'],
-  'max-request-bytes': { ...etcdFlags['max-request-bytes'], help: 'Maximum size of a request, up to 5 MiB.' },
+  'max-txn-ops': sharedFlags['max-txn-ops'],
+  'max-request-bytes': { ...sharedFlags['max-request-bytes'], help: 'Maximum size of a request, up to 5 MiB.' },
   'max-command-bytes': integer(
     'BYTES',
     'Memory that one write may fill with the keys that it reads or deletes, up to 128 MiB. Each key counts as its size plus 512 bytes. It also limits the keys of one lease.',
@@ -92,15 +92,15 @@ export const flagGroups: Readonly<Record<string, Readonly<Record<string, Flag>>>
   TiKV: tikv,
   'History and limits': historyAndLimits,
   'Client traffic': {
-    ...without(etcdGroups['Client traffic'], Object.keys(historyAndLimits)),
-    'defer-bdp-ping-acks': etcdFlags['defer-bdp-ping-acks'],
+    ...without(sharedGroups.clientTraffic, Object.keys(historyAndLimits)),
+    'defer-bdp-ping-acks': sharedFlags['defer-bdp-ping-acks'],
   },
   'Peer traffic': peerTraffic,
-  'Client TLS': etcdGroups['Client TLS'],
-  'Peer TLS': etcdGroups['Peer TLS'],
-  'TLS on all ports': etcdGroups['TLS on all ports'],
-  Authentication: etcdGroups.Authentication,
-  'Logs and metrics': without(etcdGroups['Logs and metrics'], ['warning-apply-duration']),
+  'Client TLS': sharedGroups.clientTls,
+  'Peer TLS': sharedGroups.peerTls,
+  'TLS on all ports': sharedGroups.allTls,
+  Authentication: sharedGroups.authentication,
+  'Logs and metrics': sharedGroups.logsAndMetrics,
 };
 
 /** The flags that have an effect. */
@@ -108,25 +108,49 @@ export const activeFlags: Readonly<Record<string, Flag>> = Object.fromEntries(
   Object.values(flagGroups).flatMap((group) => Object.entries(group)),
 );
 
+/** The flags of `etcd-raft` that mean nothing to a front end, by the syntax of their values. */
+const raftFlags = {
+  text: [
+    'data-dir engine wal-dir initial-cluster initial-cluster-token discovery-endpoints discovery-token discovery-user',
+    'discovery-password discovery-cacert discovery-cert discovery-key discovery-srv discovery-srv-name',
+  ],
+  boolean: [
+    'unsafe-no-fsync strict-reconfig-check initial-election-tick-advance pre-vote discovery-insecure-transport',
+    'discovery-insecure-skip-tls-verify initial-corrupt-check compact-hash-check-enabled inline-wal-writes batch-appends',
+  ],
+  integer: ['snapshot-count snapshot-catchup-entries snapshot-catchup-bytes max-learners heartbeat-interval'],
+  duration: [
+    'discovery-dial-timeout discovery-request-timeout discovery-keepalive-time discovery-keepalive-timeout',
+    'corrupt-check-time compact-hash-check-time warning-apply-duration',
+  ],
+  'discovery fallback': ['discovery-fallback'],
+};
+
+const ignored = [
+  ...Object.entries(idleFlags).map(([name, { kind }]) => ({ name, kind })),
+  ...Object.entries(raftFlags).flatMap(([kind, lines]) =>
+    lines.flatMap((line) => line.split(' ')).map((name) => ({ name, kind: kind as keyof typeof raftFlags })),
+  ),
+];
+
 const flags = {
   // These are parsed like any other flag, so that one warning can name all that have no effect.
-  ...Object.fromEntries(Object.entries(idleFlags).map(([name, { kind }]) => [name, { ...text('', ''), kind }])),
-  ...etcdFlags,
+  ...Object.fromEntries(ignored.map(({ name, kind }) => [name, { ...text('', ''), kind }])),
+  'force-new-cluster': boolean('Always rejected.'),
+  ...sharedFlags,
   ...frontEnd,
   ...tikv,
   ...historyAndLimits,
   ...peerTraffic,
 };
 
-export type FlagName = keyof typeof flags;
+type FlagName = keyof typeof flags;
 export type FrontEndFlags = GivenFlags<FlagName>;
 
 export const flagTable: FlagTable<FlagName> = { flags, idle: {} };
 
 /** The flags for Raft, disks and discovery. They are accepted so that a unit file for etcd works. */
-export const ignoredFlags: readonly string[] = Object.keys(
-  without(flags, [...Object.keys(activeFlags), 'force-new-cluster']),
-);
+export const ignoredFlags: readonly string[] = ignored.map(({ name }) => name);
 
 function without(group: Readonly<Record<string, Flag>>, names: readonly string[]): Record<string, Flag> {
   return Object.fromEntries(Object.entries(group).filter(([name]) => !names.includes(name)));

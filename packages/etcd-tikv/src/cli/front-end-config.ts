@@ -51,8 +51,7 @@ function configOf(flags: FrontEndFlags, tikv: ConnectionUrlOptions | undefined):
   const warnings = [...flags.warnings];
   checkUrls(flags.values);
   const peerUrl = peerUrlOf(flags.values, warnings);
-  // Discovery is ignored, so it must not select the name that peer certificates are verified against.
-  const values = { ...flags.values, 'initial-advertise-peer-urls': peerUrl, 'discovery-srv': '' };
+  const values = { ...flags.values, 'initial-advertise-peer-urls': peerUrl };
   requireClientUrls(flags.given);
   if (isTrue(values['force-new-cluster'])) {
     throw new FlagError(

@@ -1,5 +1,5 @@
 import { durationMs, FlagError, isTrue, listOf } from '@tikv-client/etcd-server/internal';
-import type { GivenFlags } from '@tikv-client/etcd-server/internal';
+import type { MemberFlags } from '../flags.js';
 
 /** How a new member discovers its peers. */
 export type Discovery = RegistryDiscovery | SrvDiscovery;
@@ -36,7 +36,7 @@ export interface SrvDiscovery {
  * Returns the discovery method that the flags select, or `undefined` if the members are listed statically.
  * @throws FlagError for conflicting flags
  */
-export function discoveryOf(values: GivenFlags['values']): Discovery | undefined {
+export function discoveryOf(values: MemberFlags['values']): Discovery | undefined {
   if (values['discovery-fallback'] === 'proxy') {
     throw new FlagError(`v2 proxy is deprecated, and --discovery-fallback can't be configured as "proxy"`);
   }

@@ -36,7 +36,12 @@ const versions: Readonly<Record<string, TlsLimits['minVersion']>> = {
  * plain-text peer ports still needs its TLS files to reach peers that have already switched to TLS.
  * @throws FlagError for an invalid value or combination
  */
-export function securePorts(side: Side, values: GivenFlags['values'], warnings: string[]): SecurePorts | undefined {
+export function securePorts(
+  side: Side,
+  values: GivenFlags['values'],
+  warnings: string[],
+  domain?: string,
+): SecurePorts | undefined {
   const limits = limitsOf(values);
   const urls = urlFlags[side].flatMap((flag) => listOf(values[flag]).map((url) => ({ flag, url })));
   const [secure, plain] = [true, false].map((speaks) =>
@@ -64,7 +69,7 @@ export function securePorts(side: Side, values: GivenFlags['values'], warnings: 
     throw new FlagError(`KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]`);
   }
   const addresses = (of: typeof urls): Set<string> => new Set(of.map(({ url }) => addressOfUrl(url).address));
-  const files = isOwn ? { ...withoutFiles, isOwn, limits } : { ...filesOf(side, values), limits };
+  const files = isOwn ? { ...withoutFiles, isOwn, limits } : { ...filesOf(side, values, domain), limits };
   return {
     addresses: addresses(secure),
     plain: addresses(plain),
@@ -85,7 +90,7 @@ const withoutFiles: Omit<TlsFiles, 'limits'> = {
   isOwn: false,
 };
 
-function filesOf(side: Side, values: GivenFlags['values']): Omit<TlsFiles, 'limits'> {
+function filesOf(side: Side, values: GivenFlags['values'], domain: string | undefined): Omit<TlsFiles, 'limits'> {
   const isPeer = side === 'peer-';
   const [clientCert, clientKey] = isPeer ? [values['peer-client-cert-file'], values['peer-client-key-file']] : ['', ''];
   if ((clientCert === '') !== (clientKey === '')) {
@@ -100,15 +105,14 @@ function filesOf(side: Side, values: GivenFlags['values']): Omit<TlsFiles, 'limi
     throw new FlagError(`AllowedCNs and AllowedHostnames are mutually exclusive (cns=${cns}, hostnames=${hostnames})`);
   }
   const trustedCa = values[`${side}trusted-ca-file`];
-  // With SRV discovery and no trusted CA, expect publicly signed certificates for the discovery domain.
-  const isForDomain = isPeer && trustedCa === '' && values['discovery-srv'] !== '';
   return {
     cert: values[`${side}cert-file`],
     key: values[`${side}key-file`],
     clientCert,
     clientKey,
     trustedCa,
-    serverName: isForDomain ? values['discovery-srv'] : undefined,
+    // With SRV discovery and no trusted CA, expect publicly signed certificates for the discovery domain.
+    serverName: trustedCa === '' ? domain : undefined,
     requiresClientCert: isTrue(values[`${side}client-cert-auth`]),
     revoked: values[isPeer ? 'peer-crl-file' : 'client-crl-file'],
     clients: { names, hosts, checksOrigin: isPeer && !isTrue(values['peer-skip-client-san-verification']) },
