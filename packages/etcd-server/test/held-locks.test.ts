@@ -33,6 +33,15 @@ test('a leader that campaigns again stays the leader, even if the request fails'
   await served.close();
 });
 
+test('the key of a lock or campaign ends in the lease ID as clientv3 prints it, with its sign', async () => {
+  const served = await ServedStore.start();
+  await served.call(leaseMethods.LeaseGrant, { ID: -26n, TTL: 1_000n });
+  const { key } = await served.call(lockMethods.Lock, { name, lease: -26n });
+  const { leader } = await served.call(electionMethods.Campaign, { name: Buffer.from('vote'), lease: -26n });
+  expect([key, leader!.key].map((bytes) => Buffer.from(bytes).toString())).toEqual(['lock/-1a', 'vote/-1a']);
+  await served.close();
+});
+
 test('a lock request without a leader fails with DEADLINE_EXCEEDED', async () => {
   const served = await ServedStore.start();
   served.backend.propose = () => Promise.reject(new ReplicationError('timeout-not-proposed', 'nobody leads'));

@@ -222,11 +222,12 @@ describe('limits', () => {
     const codec = codecOf(Tree, { ...defaultDecodeLimits, maxDepth: 5 });
     expect(codec.decode(codec.encode(chain(5)))).toEqual(chain(5));
     expect(() => codec.decode(codec.encode(chain(6)))).toThrow(wireError('limit'));
-    expect(() => codecOf(Tree).decode(codec.encode(chain(101)))).toThrow(wireError('limit'));
+    expect(() => codecOf(Tree).decode(codec.encode(chain(1000)))).not.toThrow();
+    expect(() => codecOf(Tree).decode(codec.encode(chain(1001)))).toThrow(wireError('limit'));
   });
 
   test('depth also bounds groups inside groups', () => {
-    expect(() => reading(...Array<number>(200).fill(0x0b)).skip(0x0b)).toThrow(wireError('limit'));
+    expect(() => reading(...Array<number>(2000).fill(0x0b)).skip(0x0b)).toThrow(wireError('limit'));
   });
 
   test('values: as many messages as allowed, not one more', () => {

@@ -44,6 +44,11 @@ describe('messages as JSON', () => {
     expect(decodeMessage(rpc.WatchRequest.encode(watch).finish(), 'etcdserverpb.WatchRequest')).toBe(filters);
   });
 
+  test.each([127, 330])('converts a transaction that is nested %i deep', (depth) => {
+    const text = `${'{"success":[{"request_txn":'.repeat(depth)}{}${'}]}'.repeat(depth)}`;
+    expect(decodeMessage(encode(text, 'etcdserverpb.TxnRequest'), 'etcdserverpb.TxnRequest')).toBe(text);
+  });
+
   test('accepts a value of many megabytes', () => {
     const value = 'QUFB'.repeat(4_000_000);
     const put = rpc.PutRequest.decode(encode(`{"value":"${value}"}`, 'etcdserverpb.PutRequest'));
@@ -60,7 +65,7 @@ describe('messages as JSON', () => {
     ['nonsense', "invalid character 'o' in literal null (expecting 'u')"],
     ['{"key":fals', 'unexpected EOF'],
     ['[1 2]', "invalid character '2' after array element"],
-    [`${'['.repeat(200)}`, 'exceeded max depth'],
+    [`${'['.repeat(2000)}`, 'exceeded max depth'],
     ['"text"', 'proto: syntax error (line 1:1): unexpected token "text"'],
     [
       '{\n  "limit": "9223372036854775808"}',

@@ -16,7 +16,8 @@ export class JsonSyntaxError extends Error {
   override readonly name = 'JsonSyntaxError';
 }
 
-const maxDepth = 100;
+/** Each nested transaction takes three levels, and the default `--max-txn-ops` allows 127 of them. */
+const maxDepth = 1000;
 const blanks = new Set([0x20, 0x09, 0x0d, 0x0a]);
 const literal = /true|false|null/y;
 const number = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;

@@ -59,7 +59,8 @@ export class Claims {
    */
   async claim(name: Uint8Array, lease: bigint, value: Uint8Array, call: CallContext): Promise<Claim> {
     const held = lease === 0n ? (await this.#leases.grant({ TTL: defaultTtl, ID: 0n }, call)).ID : lease;
-    const key = Buffer.concat([claimPrefix(name), Buffer.from(BigInt.asUintN(64, held).toString(16))]);
+    // A negative ID keeps its sign, as in the keys of clientv3's `Mutex` and `Election`.
+    const key = Buffer.concat([claimPrefix(name), Buffer.from(held.toString(16))]);
     const oldest = {
       $case: 'requestRange',
       requestRange: { ...prefixRange(claimPrefix(name)), ...oldestFirst },

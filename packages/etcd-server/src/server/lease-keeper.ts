@@ -4,6 +4,7 @@ import { Refusal, UndeterminedOutcome } from '../store/etcd-errors.js';
 import { LeaseClock } from '../store/lease/lease-clock.js';
 import type { LeaseTtl } from '../store/lease/lease-table.js';
 import type { LeaseTime } from '../store/lease/lease-times.js';
+import { isDepthProbe } from './deep-txns.js';
 import { leaseResponses, leaseRequests } from './lease-requests.js';
 import type { LeaseResponse, LeaseRequest } from './lease-requests.js';
 import { unbounded } from './call-context.js';
@@ -54,7 +55,9 @@ export class LeaseKeeper {
     this.#member = member;
     this.#leaseTime = member.backend.leaseTime ?? (() => this.#now());
     this.#unlisten = member.backend.onLeaderChange(() => this.#leaderChanged());
-    member.backend.setPeerHandler((request) => this.#servePeer(leaseRequests.decode(request)));
+    member.backend.setPeerHandler(async (request) =>
+      isDepthProbe(request) ? request : this.#servePeer(leaseRequests.decode(request)),
+    );
     this.#leaderChanged();
     this.#tick();
   }

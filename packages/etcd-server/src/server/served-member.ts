@@ -4,6 +4,7 @@ import { Authenticator } from './authenticator.js';
 import type { Backend } from './backend.js';
 import { bounds } from './call-context.js';
 import type { CallContext } from './call-context.js';
+import { DeepTxns, isDeepTxn } from './deep-txns.js';
 import type { SimpleTokens } from '../store/auth/simple-tokens.js';
 import { anonymous } from '../store/auth/auth-table.js';
 import type { Caller } from '../store/auth/auth-table.js';
@@ -38,6 +39,7 @@ export class ServedMember {
   readonly options: ResolvedServiceOptions;
   readonly signedTokens: SignedTokens | undefined;
   readonly #authenticator: Authenticator;
+  readonly #deepTxns: DeepTxns;
 
   constructor(deps: ServedMemberDeps, options: ResolvedServiceOptions, tokens: SimpleTokens) {
     this.store = deps.backend.store;
@@ -48,6 +50,7 @@ export class ServedMember {
     this.signedTokens = deps.signedTokens;
     this.options = options;
     this.#authenticator = new Authenticator(this, tokens);
+    this.#deepTxns = new DeepTxns(deps.backend);
   }
 
   get isLeader(): boolean {
@@ -127,13 +130,15 @@ export class ServedMember {
     call: CallContext,
     caller: Caller | Promise<Caller> = this.callerOrAnonymous(call),
   ): Promise<Response> {
-    const data = encodeCommand({
+    const proposal = {
       kind,
       request,
       // Every write passes here, so avoid an unnecessary `await`.
       caller: caller instanceof Promise ? await caller : caller,
-    } as Command);
+    } as Command;
+    const data = encodeCommand(proposal);
     if (data.length > this.options.maxRequestBytes) throw new Refusal('too-large');
+    if (proposal.kind === 'txn' && isDeepTxn(proposal.request)) await this.#deepTxns.requireSupport(bounds(call));
     let result: StoreResult;
     try {
       result = await this.backend.propose(data, bounds(call));
