@@ -102,10 +102,9 @@ test('a compaction frees nothing until the store has polled the safe point', asy
   expect(versions(0)).toEqual([1, 1, 1]);
 });
 
-test('the metrics show the safe point that the store has polled, and make it poll early', async () => {
+test('the metrics show the safe point that the store has polled, and make it poll at once', async () => {
   const metrics = async (): Promise<string> => (await txn.sim.call(debugCommands.GetMetrics, 1n, {})).prometheus;
   await advance(undefined, 50n);
   expect(await metrics()).toBe('tikv_gcworker_autogc_safe_point 0\n');
-  await txn.sim.clock.advance(100);
   expect(await metrics()).toBe('tikv_gcworker_autogc_safe_point 50\n');
 });

@@ -55,11 +55,12 @@ async function compact(
 
 /**
  * Returns the GC safe point, the only metric that clients read. A client that reads this metric is waiting for a new
- * safe point, so this also makes the store poll PD early, which keeps tests fast.
+ * safe point, so the store then polls PD, which keeps tests fast. It polls before it responds, because the metric is a
+ * float: the client cannot tell safe points apart that are only a few timestamps from each other.
  */
 function metrics(store: Store): debugpb.GetMetricsResponse {
   const prometheus = `tikv_gcworker_autogc_safe_point ${Number(store.gc.safePoint)}\n`;
-  store.gc.pollSoon();
+  store.gc.poll();
   return debugpb.GetMetricsResponse.fromPartial({ prometheus, storeId: store.storeId });
 }
 
