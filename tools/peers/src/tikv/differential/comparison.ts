@@ -24,6 +24,7 @@ interface Difference {
 }
 
 const maxShrinkRuns = 150;
+const lostLockReason = /(PessimisticLockNotFound \{[^}]*), reason: \w+/g;
 
 /** Runs histories on a reference store and on its imitation, one request at a time. */
 export class Comparison {
@@ -115,7 +116,9 @@ export class Comparison {
     const panic = await store.recover(response instanceof Error);
     if (panic === undefined) {
       const text = response instanceof Error ? response.message : messageText(normalized(response), scope);
-      return { text, isPanic: false };
+      // The imitation always adds the reason for a lost lock, which TiKV does from 7.1 on. No client reads it.
+      const hasReasons = !store.connection.version.startsWith('6.');
+      return { text: hasReasons ? text : text.replaceAll(lostLockReason, '$1'), isPanic: false };
     }
     // A restart raises `max_ts` to the present.
     if (store === this.#reference) this.#nextTs = undefined;

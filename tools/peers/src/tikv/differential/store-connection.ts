@@ -100,13 +100,19 @@ export class StoreConnection {
   async #keepsLocksInMemory(): Promise<boolean> {
     const startKey = prefixOf(this.#api, 'txn', 1);
     const key = Buffer.concat([startKey, Buffer.from('lock')]);
-    const startVersion = await this.timestamp();
-    const mutations = [{ op: kvrpcpb.Op.PessimisticLock, key }];
-    const lock = { mutations, primaryLock: key, startVersion, forUpdateTs: startVersion, waitTimeout: -1n };
-    await this.send('txn', step('KvPessimisticLock', lock));
+    const [owner, rival] = [await this.timestamp(), await this.timestamp()];
+    const lock = async (startVersion: bigint): Promise<kvrpcpb.PessimisticLockResponse> => {
+      const mutations = [{ op: kvrpcpb.Op.PessimisticLock, key }];
+      const request = { mutations, primaryLock: key, startVersion, forUpdateTs: startVersion, waitTimeout: -1n };
+      return (await this.send('txn', step('KvPessimisticLock', request))) as kvrpcpb.PessimisticLockResponse;
+    };
+    await lock(owner);
     await this.send('txn', step('KvDeleteRange', { startKey, endKey: prefixOf(this.#api, 'txn', 2) }));
-    const { info } = (await this.send('txn', step('MvccGetByKey', { key }))) as kvrpcpb.MvccGetByKeyResponse;
-    await this.send('txn', step('KVPessimisticRollback', { startVersion, forUpdateTs: startVersion, keys: [key] }));
-    return info?.lock !== undefined;
+    // `MvccGetByKey` cannot show the lock: on 8.5 it fails if a raw key of API v1 follows the key.
+    const { errors } = await lock(rival);
+    for (const startVersion of [owner, rival]) {
+      await this.send('txn', step('KVPessimisticRollback', { startVersion, forUpdateTs: startVersion, keys: [key] }));
+    }
+    return errors[0]?.locked?.lockVersion === owner;
   }
 }
