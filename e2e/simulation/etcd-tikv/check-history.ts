@@ -19,7 +19,7 @@ export interface Replay {
     readonly change: Change;
     /** As `describeKey` gives it. */
     readonly previous: string | undefined;
-    /** Whether the revision before the change may have been compacted. */
+    /** Whether the watch may have started at the compact revision, and the change is of that revision. */
     readonly mayLackPrevious: boolean;
   }[];
 }

@@ -145,7 +145,7 @@ export class HistoryWorkload {
       (changes, events) => {
         for (const [at, change] of changes.entries()) {
           const { prevKv } = events[at]!;
-          const mayLackPrevious = change.revision <= this.oldestRevision;
+          const mayLackPrevious = change.revision === replay.from && change.revision <= this.oldestRevision;
           replay.events.push({ change, previous: prevKv && describeKey(prevKv), mayLackPrevious });
         }
       },
@@ -157,7 +157,8 @@ export class HistoryWorkload {
     totals?.count('replayedEvents', replay.events.length);
     const next = (replay.events.at(-1)?.change.revision ?? replay.from - 1) + 1;
     world.note(`replayer sees ${replay.from} to ${next - 1} at ${endpoint}, ${end}`);
-    if (end === compactedEnd && next < this.oldestRevision) totals?.count('compactedReads');
+    // The previous values of the compact revision itself are gone too.
+    if (end === compactedEnd && next <= this.oldestRevision) totals?.count('compactedReads');
     else if (end === compactedEnd || /^canceled|LogGapError/.test(end)) {
       this.#unexpected.push(`a watch at ${endpoint} ends before revision ${next}: ${end}`);
     }

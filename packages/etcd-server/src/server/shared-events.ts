@@ -14,6 +14,8 @@ export interface EncodedEvents {
   readonly bytes: Uint8Array;
   /** How many of the bytes are previous values. */
   readonly previousBytes: number;
+  /** The newest revision with an event whose previous value has been compacted, or 0. */
+  readonly lostRevision: number;
 }
 
 /** Locates a change's previous value: at index `at` of a batched read, which may still be in flight. */
@@ -29,7 +31,7 @@ export class SharedEvents {
    * watchers wait for the same events, and so all become ready at once.
    */
   readonly lateBudget: SendBudget;
-  readonly #store: Pick<ServedStore, 'previousRecords'>;
+  readonly #store: Pick<ServedStore, 'previousRecords' | 'state'>;
   readonly #nextTurn: NextTurn;
   /**
    * The encoded events, by array of changes. `WatchHub` passes the same array to all watchers of a range, and drops the
@@ -43,7 +45,7 @@ export class SharedEvents {
    */
   readonly #reads = new Map<Change, PreviousRead>();
 
-  constructor(store: Pick<ServedStore, 'previousRecords'>, clock: Pick<Clock, 'nextTurn'>) {
+  constructor(store: Pick<ServedStore, 'previousRecords' | 'state'>, clock: Pick<Clock, 'nextTurn'>) {
     this.lateBudget = new SendBudget(clock);
     this.#store = store;
     this.#nextTurn = turnsOf(clock);
@@ -59,11 +61,20 @@ export class SharedEvents {
         continueWith(encodeEvents(changes, previous, new TurnBudget(this.#nextTurn)), (bytes) => ({
           bytes,
           previousBytes: previous.reduce((sum, record) => sum + (record?.length ?? 0), 0),
+          lostRevision: prevKv ? this.#lostRevision(changes, previous) : 0,
         })),
       );
       known.set(changes, events);
     }
     return events;
+  }
+
+  #lostRevision(changes: readonly Change[], previous: PreviousRecords): number {
+    const { compactRevision } = this.#store.state.keys;
+    if (changes[0]!.main > compactRevision) return 0;
+    const isLost = ({ main, created }: Change, at: number): boolean =>
+      main <= compactRevision && created !== main && previous[at] === undefined;
+    return changes.findLast(isLost)?.main ?? 0;
   }
 
   #readPrevious(changes: readonly Change[]): Awaitable<PreviousRecords> {

@@ -35,6 +35,13 @@ interface Watch extends Readonly<Pick<rpc.WatchCreateRequest, 'fragment' | 'prev
   readonly watcher: Watcher;
   /** False if it has received events since the last progress interval. */
   isIdle: boolean;
+  /**
+   * The compact revision when the watch was created, or 0. As in etcd, a watch may start at that revision, whose events
+   * have no previous values. Cancelling it would tell the client to start at the same revision again.
+   */
+  readonly compactedAtStart: number;
+  /** Set once a delivery has been dropped because previous values were compacted. No later events may be sent. */
+  hasGap: boolean;
 }
 
 /** The watchers of one client stream. */
@@ -106,7 +113,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     if (watch === undefined) return 0;
     watch.isIdle = false;
     const events = this.#events.encode(changes, watch.prevKv);
-    const isReady = !(events instanceof Promise) && this.#reading === undefined;
+    const isReady = !(events instanceof Promise) && this.#reading === undefined && events.lostRevision === 0;
     if (isReady && events.bytes.length <= (watch.fragment ? this.#member.options.maxRequestBytes : maxResponseBytes)) {
       const { bytes, previousBytes } = events;
       const response = allocateResponse(this.#member.header(BigInt(revision)), watch.id, false, bytes.length);
@@ -120,7 +127,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
 
   /**
    * Sends events once they are encoded and all earlier responses have been sent. It yields to the event loop whenever
-   * the send budget is spent.
+   * the send budget is spent. If previous values have been compacted, it cancels the watch instead.
    */
   async #sendLater(
     watch: Watch,
@@ -132,12 +139,17 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     const budget = this.#events.lateBudget;
     const memory = memoryOf(changes);
     this.#unwrittenBytes += memory;
-    const { bytes } = await encoded;
+    const { bytes, lostRevision } = await encoded;
     await before;
+    if (lostRevision > watch.compactedAtStart) {
+      watch.hasGap = true;
+      this.#hub.cancel(watch.watcher);
+      this.sendCompacted(watch.watcher, this.#member.store.state.keys.compactRevision);
+    }
     const parts = watch.fragment
       ? splitIntoFragments(bytes, this.#member.options.maxRequestBytes + requestOverheadBytes)
       : splitAtRevisions(bytes, changes, maxResponseBytes);
-    for (const { events, fragment } of parts) {
+    for (const { events, fragment } of watch.hasGap ? [] : parts) {
       let response: Uint8Array | undefined;
       // Copy the events in pieces, because one revision may have hundreds of megabytes.
       for (let done = 0; done < events.length; done += maxResponseBytes) {
@@ -203,9 +215,11 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
       withoutPuts: request.filters.includes(Filter.NOPUT),
       withoutDeletes: request.filters.includes(Filter.NODELETE),
     };
-    const watcher = this.#hub.watch(options, this, this.#member.store.state.keys.revision);
+    const { revision, compactRevision } = this.#member.store.state.keys;
+    const watcher = this.#hub.watch(options, this, revision);
     const { fragment, prevKv, progressNotify } = request;
-    const watch = { id, watcher, fragment, prevKv, progressNotify, isIdle: false };
+    const compactedAtStart = Math.max(compactRevision, 0);
+    const watch = { id, watcher, fragment, prevKv, progressNotify, isIdle: false, compactedAtStart, hasGap: false };
     this.#watches.set(id, watch);
     this.#byWatcher.set(watcher, watch);
     this.#respond({ watchId: id, created: true });
