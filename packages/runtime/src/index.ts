@@ -23,6 +23,7 @@ export { SeededRandom } from './simulated/seeded-random.js';
 export { SimulatedClock, SimulationStalledError } from './simulated/simulated-clock.js';
 export type { RunOptions, SimulatedClockOptions } from './simulated/simulated-clock.js';
 export { keepExitCodeAfterHangup } from './system/hung-up-terminal.js';
+export { connectToHost, lookupAddress, lookupHost } from './system/names/system-names.js';
 export { systemClock } from './system/system-clock.js';
 export { createSystemDisk } from './system/system-disk.js';
 export type { SystemDiskOptions } from './system/system-disk.js';

@@ -373,6 +373,16 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       expect(failure?.message).toContain('name resolution of nowhere.invalid failed: ENOTFOUND');
     });
 
+    test('closing a channel cancels its lookup, which would keep the process alive', async () => {
+      const signals: (AbortSignal | undefined)[] = [];
+      const transport = createGrpcTransport({ implementation, lookup: (_host, _done, signal) => signals.push(signal) });
+      const channel = open('silent.invalid:1', { connectTimeoutMs: 600_000 }, transport);
+      await callTimed(channel, 50);
+      expect(signals.map((signal) => signal?.aborted)).toEqual([false]);
+      channel.close();
+      expect(signals.map((signal) => signal?.aborted)).toEqual([true]);
+    });
+
     test('name resolution that hangs is bounded by the deadline, and a later lookup recovers', async () => {
       const server = await echoServer();
       let silent = true;

@@ -197,12 +197,15 @@ export class Http2Connection implements Dialed, CallHost {
       this.#dial([{ host, port, localAddress }]);
       return;
     }
-    this.#target.lookup(host, (error, found) => {
+    const resolving = new AbortController();
+    this.#stopDialing = () => resolving.abort();
+    const onResolved: Parameters<Lookup>[1] = (error, found) => {
       if (this.#phase !== 'dialing') return;
       if (error !== null) this.#fail(`name resolution of ${host} failed: ${error.message}`);
       else if (found.length === 0) this.#fail(`name resolution of ${host} failed: no addresses`);
       else this.#dial(found.map((one) => ({ host: one, port, localAddress })));
-    });
+    };
+    this.#target.lookup(host, onResolved, resolving.signal);
   }
 
   #dial(places: readonly Place[]): void {

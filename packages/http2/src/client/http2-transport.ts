@@ -29,7 +29,7 @@ export interface TransportDeps {
   readonly clock?: Clock | undefined;
   /** The logger for failed connections. @default silentLogger */
   readonly logger?: Logger | undefined;
-  /** The function that resolves host names. @default `lookup` of `node:dns` */
+  /** The function that resolves host names. @default `lookupHost` of `@tikv-client/runtime` */
   readonly lookup?: Lookup | undefined;
   /** The local IP address to connect from. @default chosen by the operating system */
   readonly localAddress?: string | undefined;

@@ -1,6 +1,6 @@
-import { createConnection, createServer } from 'node:net';
+import { createServer } from 'node:net';
 import type { Server, Socket } from 'node:net';
-import { systemClock, systemRandom } from '@tikv-client/runtime';
+import { connectToHost, systemClock, systemRandom } from '@tikv-client/runtime';
 import type { Clock, Random } from '@tikv-client/runtime';
 import { reservePort } from '../process/free-ports.js';
 import type { ReservedPort } from '../process/free-ports.js';
@@ -250,7 +250,7 @@ class SocketProxy implements TcpProxy {
 
   #connect(connection: Connection): void {
     const { client } = connection;
-    const server = createConnection({ ...splitAddress(this.#target), allowHalfOpen: true });
+    const server = connectToHost({ ...splitAddress(this.#target), allowHalfOpen: true });
     connection.server = server;
     server.setNoDelay(true);
     server.on('error', () => client.resetAndDestroy());

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { request as httpRequest } from 'node:http';
-import type { RequestOptions } from 'node:http';
-import { connect } from 'node:net';
+import type { Socket } from 'node:net';
+import { connectToHost } from '@tikv-client/runtime';
 import { parseAddress, resolveAddressMap, secureHttpSocket } from '@tikv-client/transport';
 import type { AddressMap, ChannelTls } from '@tikv-client/transport';
 
@@ -19,7 +19,9 @@ export function systemHttpGet(tls: ChannelTls | undefined): HttpGet {
   return async (url, signal, authority) => {
     const target = new URL(url);
     const headers = { host: authority ?? target.host };
-    const connection = target.protocol === 'https:' ? await overTls(target, authority, tls, signal) : { agent: false };
+    const socket = await connect(target, authority, tls, signal);
+    // The socket does any encryption, so the request on it is plain HTTP.
+    const connection = { protocol: 'http:', createConnection: () => socket };
     return new Promise((resolve, reject) => {
       const request = httpRequest(target, { ...connection, signal, headers }, (response) => {
         const chunks: Uint8Array[] = [];
@@ -59,20 +61,21 @@ export function mappedHttpGet(get: HttpGet | undefined, map: AddressMap | undefi
   };
 }
 
-/** Connects as gRPC channels do, so that both trust the same servers. Returns the options that use the connection. */
-async function overTls(
-  { hostname, port }: URL,
+/** Connects as gRPC channels do, so that both resolve names alike and trust the same servers. */
+async function connect(
+  { hostname, port, protocol }: URL,
   authority: string | undefined,
   tls: ChannelTls | undefined,
   signal: AbortSignal,
-): Promise<RequestOptions> {
+): Promise<Socket> {
   const host = hostname.replaceAll(/[[\]]/g, '');
-  const socket = connect({ host, port: Number(port || 443), signal });
+  const isSecure = protocol === 'https:';
+  const socket = connectToHost({ host, port: Number(port || (isSecure ? 443 : 80)), signal });
+  // The request reports errors, but it starts to listen only in a later tick.
+  socket.on('error', () => {});
   try {
     await once(socket, 'connect');
-    const secured = await secureHttpSocket(socket, parseAddress(authority ?? '')?.host ?? host, tls ?? {});
-    // The socket is encrypted already, so the request on it is plain HTTP.
-    return { protocol: 'http:', createConnection: () => secured };
+    return isSecure ? await secureHttpSocket(socket, parseAddress(authority ?? '')?.host ?? host, tls ?? {}) : socket;
   } catch (error) {
     socket.destroy();
     throw error;

@@ -1,4 +1,6 @@
-import { lookup, resolveSrv } from 'node:dns/promises';
+import { lookupHost } from '@tikv-client/runtime';
+import { resolveSrv } from 'node:dns/promises';
+import { isIPv4 } from 'node:net';
 import type { Resolver } from './srv-records.js';
 
 /** The system's DNS resolver, with Go's error messages. */
@@ -10,10 +12,10 @@ export const systemResolver: Resolver = {
     return records.map((record) => ({ host: record.name, port: record.port }));
   },
   address: async (host) => {
-    const { address } = await lookup(host, { verbatim: false }).catch((error: unknown) => {
+    const addresses = await lookupHost(host).catch((error: unknown) => {
       throw explained(host, error);
     });
-    return address;
+    return addresses.find((address) => isIPv4(address)) ?? addresses[0]!;
   },
 };
 

@@ -57,6 +57,17 @@ describe('the origin check accepts a certificate', () => {
     await requireOrigin(certificate, address, hostNames);
   });
 
+  test.each([
+    ['namesOf', '10.0.0.2'],
+    ['addressesOf', '10.0.0.3'],
+  ])('although %s hangs or fails, and cancels that lookup', async (lookup, address) => {
+    const signals: AbortSignal[] = [];
+    const hang = (_: string, signal: AbortSignal) => new Promise(() => signals.push(signal));
+    await requireOrigin(certificate, address, { ...hostNames, [lookup]: hang });
+    expect(signals.map(({ aborted }) => aborted)).toEqual([true]);
+    await requireOrigin(certificate, address, { ...hostNames, [lookup]: () => Promise.reject(new Error('failed')) });
+  });
+
   test('from no other address, unless it lists no hosts', async () => {
     const check = requireOrigin(certificate, '10.0.0.4', hostNames);
     await expect(check).rejects.toThrow(

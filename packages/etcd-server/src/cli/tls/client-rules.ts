@@ -14,8 +14,8 @@ export interface ClientRules {
 
 /** The system's name resolution. */
 export interface HostNames {
-  readonly namesOf: (address: string) => Promise<readonly string[]>;
-  readonly addressesOf: (name: string) => Promise<readonly string[]>;
+  readonly namesOf: (address: string, signal: AbortSignal) => Promise<readonly string[]>;
+  readonly addressesOf: (name: string, signal: AbortSignal) => Promise<readonly string[]>;
 }
 
 /** The error for a certificate that `isAllowed` rejects. It starts with etcd's message, which operators search for. */
@@ -52,12 +52,28 @@ export async function requireOrigin(
     const addresses = names.filter(({ type }) => type === 'ip').map(({ value }) => value);
     throw new Error(`x509: certificate is valid for ${addresses.join(', ')}, not ${address}`);
   }
-  const own = await namesOf(address);
-  if (hosts.some((host) => own.some((name) => (host.startsWith('*.') ? name.endsWith(host.slice(1)) : name === host))))
-    return;
-  for (const host of hosts) {
-    if (!host.startsWith('*.') && (await addressesOf(host)).includes(address)) return;
-  }
+  // The first match decides, because a certificate that members share can list the name of a dead site.
+  const decided = new AbortController();
+  const isListed = (name: string): boolean =>
+    hosts.some((host) => (host.startsWith('*.') ? name.endsWith(host.slice(1)) : name === host));
+  const isMatch = await anyIsTrue([
+    namesOf(address, decided.signal).then((own) => own.some(isListed)),
+    ...hosts
+      .filter((host) => !host.startsWith('*.'))
+      .map(async (host) => (await addressesOf(host, decided.signal)).includes(address)),
+  ]);
+  decided.abort();
+  if (isMatch) return;
   const listed = hosts.map((host) => JSON.stringify(host)).join(' ');
   throw new Error(`tls: ${JSON.stringify(address)} does not match any of DNSNames [${listed}]`);
+}
+
+/** Resolves to true as soon as one check does. A check that rejects counts as false. */
+function anyIsTrue(checks: readonly Promise<boolean>[]): Promise<boolean> {
+  return new Promise((resolve) => {
+    const settled = checks.map(async (check) => {
+      if (await check) resolve(true);
+    });
+    void Promise.allSettled(settled).then(() => resolve(false));
+  });
 }

@@ -1,8 +1,7 @@
-import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import { createConnection } from 'mysql2/promise';
 import type { Connection, SslOptions } from 'mysql2/promise';
-import { shareSignal } from '@tikv-client/runtime';
+import { connectToHost, shareSignal } from '@tikv-client/runtime';
 import type { ConnectOptions } from '../connection.js';
 import type { ServerAddress } from '../server-address.js';
 import { toSqlError } from './errors.js';
@@ -17,7 +16,7 @@ interface Dialled {
 export async function dial(address: ServerAddress, { database, signal }: ConnectOptions): Promise<Dialled> {
   signal?.throwIfAborted();
   // Create the socket here, because mysql2 cannot drop a socket whose peer is unresponsive.
-  const socket = connect({ host: address.host, port: address.port, noDelay: true, keepAlive: true });
+  const socket = connectToHost({ host: address.host, port: address.port, noDelay: true, keepAlive: true });
   const serverName = address.serverName ?? address.host;
   // mysql2 passes no name to TLS for an IP address. Node then reads this field, and without it would verify "localhost".
   if (address.tls !== undefined) socket.once('connect', () => Object.assign(socket, { _host: serverName }));

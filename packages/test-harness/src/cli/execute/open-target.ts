@@ -1,3 +1,7 @@
+import { get } from 'node:http';
+import type { IncomingMessage } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { connectToHost } from '@tikv-client/runtime';
 import type { Logger } from '@tikv-client/runtime';
 import { createProxiedTransport } from '@tikv-client/simulator';
 import type { ProxiedTransport } from '@tikv-client/simulator';
@@ -102,9 +106,14 @@ function tlsOf({ ca, cert, key }: DemoOptions): ChannelTls | undefined {
  * requests bypass the proxy, so network faults do not affect them.
  */
 async function http(url: string, signal: AbortSignal): Promise<string> {
-  const response = await fetch(url, { signal });
-  if (!response.ok) throw new Error(`status ${response.status}`);
-  return response.text();
+  const { hostname, port } = new URL(url);
+  const createConnection = () => connectToHost({ host: hostname.replaceAll(/[[\]]/g, ''), port: Number(port || 80) });
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    get(url, { createConnection, defaultPort: 80, signal }, resolve).on('error', reject);
+  });
+  const body = await text(response);
+  if (response.statusCode !== 200) throw new Error(`status ${response.statusCode}`);
+  return body;
 }
 
 async function openEmbedded(options: DemoOptions, logger: Logger | undefined): Promise<Target> {

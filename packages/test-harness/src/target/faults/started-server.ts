@@ -1,5 +1,4 @@
-import { connect } from 'node:net';
-import { systemClock } from '@tikv-client/runtime';
+import { connectToHost, systemClock } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
 import { ServerProcess } from '@tikv-client/simulator';
 import type { TargetFault, TargetFaults } from '@tikv-client/workloads';
@@ -94,7 +93,7 @@ async function listening(addresses: readonly string[], greets: boolean): Promise
 function acceptsConnections(address: string, greets: boolean): Promise<boolean> {
   const [, host = '', port = ''] = /^\[?(.*?)\]?:(\d+)$/.exec(address) ?? [];
   return new Promise((resolve) => {
-    const socket = connect(Number(port), host);
+    const socket = connectToHost({ host, port: Number(port) });
     const end = (isUp: boolean): void => {
       socket.destroy();
       resolve(isUp);

@@ -88,12 +88,13 @@ export class Connection implements Dialed {
       this.#dial(target, tls, [target.host]);
       return;
     }
-    lookup(target.host, (error, found) => {
+    const onResolved: Parameters<Lookup>[1] = (error, found) => {
       if (this.#phase !== 'resolving') return;
       if (error !== null) this.#fail(`name resolution of ${target.host} failed: ${error.message}`);
       else if (found.length === 0) this.#fail(`name resolution of ${target.host} failed: no addresses`);
       else this.#dial(target, tls, found);
-    });
+    };
+    lookup(target.host, onResolved, this.#abort.signal);
   }
 
   progressAt(): number {
