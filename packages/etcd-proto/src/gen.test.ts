@@ -19,8 +19,8 @@ describe('etcd messages', () => {
         depth === 0 ? {} : { success: [{ request: { $case: 'requestTxn', requestTxn: nest(depth - 1) } }] },
       );
     const codec = kvMethods.Txn.request;
-    expect(codec.decode(codec.encode(nest(20)))).toEqual(nest(20));
-    expect(() => codec.decode(codec.encode(nest(80)))).toThrow(
+    expect(codec.decode(codec.encode(nest(127)))).toEqual(nest(127));
+    expect(() => codec.decode(codec.encode(nest(500)))).toThrow(
       expect.objectContaining({ name: 'WireError', reason: 'limit' }),
     );
   });

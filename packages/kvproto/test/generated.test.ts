@@ -73,10 +73,10 @@ describe('generated messages', () => {
     expect(() => metapb.Region.decode(bytes(hex))).toThrow(expect.objectContaining({ name: 'WireError' }));
   });
 
-  test('a lock nested 200 levels deep is rejected by the nesting limit', () => {
+  test('a lock nested 2,000 levels deep is rejected by the nesting limit', () => {
     let wire = bytes('');
     const number = 12 * 8 + 2;
-    for (let depth = 0; depth < 200; depth++) {
+    for (let depth = 0; depth < 2000; depth++) {
       const writer = kvrpcpb.LockInfo.encode(kvrpcpb.LockInfo.fromPartial({}));
       wire = writer
         .uint32(sharedLockInfosTag() || number)
