@@ -1,5 +1,5 @@
 import { kvMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
-import { decodeStatus, EtcdDatabase } from '@tikv-client/etcd-server/internal';
+import { decodeEntry, EtcdDatabase } from '@tikv-client/etcd-server/internal';
 import type { Random } from '@tikv-client/runtime';
 import type { World } from '@tikv-client/simulator';
 import { StatusCode } from '@tikv-client/transport';
@@ -84,7 +84,7 @@ export class RestoreClients {
     const database = await EtcdDatabase.open(async (at, length) => file.subarray(at, at + length));
     let revision = 0;
     for await (const pairs of database.pairs()) {
-      for (const { family, value } of pairs) if (family === 'meta') revision = decodeStatus(value)!.revision;
+      for (const entry of pairs.map(decodeEntry)) if (entry.family === 'meta') revision = entry.status.revision;
     }
     return { pairs: () => database.pairs(), revision };
   }

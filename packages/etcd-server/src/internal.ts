@@ -9,7 +9,6 @@ export type { ClientPortOptions } from './member/client-ports.js';
 export { MemberMetrics } from './member/member-metrics.js';
 export { readCounter } from './member/read-counter.js';
 export type { Backend, Capabilities, MembershipChanges } from './server/backend.js';
-export { encodeResponse } from './server/encode-response.js';
 export { serveBackend } from './server/etcd-services.js';
 export type { ServiceDeps } from './server/etcd-services.js';
 export { etcdVersion, resolveServiceOptions } from './server/server-options.js';
@@ -53,25 +52,12 @@ export { EtcdDatabase } from './database/etcd-database.js';
 export { restoredTerm } from './database/restored-term.js';
 export { openSnapshotFile } from './database/snapshot-file.js';
 export { bumpRevision } from './store/bump-revision.js';
-export { decodeRevisionKey, revisionKey } from './store/mvcc/revision.js';
 export type { StoredPair } from './store/store-snapshot.js';
-export { decodeStatus, encodeStatus, statusKey } from './store/store-storage.js';
 
 // Keys, records and the rules of range reads.
 export { keyFromString, keyToString } from './store/key-string.js';
 export type { KeyString } from './store/key-string.js';
-export type { KeyState } from './store/mvcc/key-history.js';
-export { keyRange } from './store/mvcc/key-range.js';
 export { mayHavePrevious } from './store/mvcc/previous-records.js';
-export {
-  compareValues,
-  filtered,
-  headerAt,
-  isByValue,
-  isDescendingByKey,
-  orderOf,
-  scanLimit,
-} from './store/mvcc/range-read.js';
 export {
   encodeRecord,
   encodeTombstone,
@@ -79,35 +65,35 @@ export {
   readRecordHead,
   readRecordValue,
 } from './store/mvcc/record.js';
-export { decodeRange, finishRange, recordsOf, selectKeys } from './store/mvcc/stored-range.js';
+export { decodeRange } from './store/mvcc/stored-range.js';
 export type { StoredRange } from './store/mvcc/stored-range.js';
 
 // Commands, and the state that they are applied to.
-export { AlarmTable } from './store/alarm-table.js';
-export { applyCommand, footprintOf } from './store/apply/apply-command.js';
-export type { AppliedState, ApplyEvents } from './store/apply/command-handler.js';
-export { Footprint } from './store/apply/footprint.js';
-export type { IsExternal } from './store/apply/footprint.js';
-export type { StoredDeletion, StoredResponse, StoredTxn } from './store/apply/stored-response.js';
-export { runTxn } from './store/apply/txn.js';
-export type { ExternalRanges } from './store/apply/txn.js';
-export { anonymous, AuthTable } from './store/auth/auth-table.js';
+export { footprintOf } from './store/apply/apply-command.js';
+export type { ApplyEvents } from './store/apply/command-handler.js';
+export type { StoredTxn } from './store/apply/stored-response.js';
+export { anonymous } from './store/auth/auth-table.js';
 export type { Caller } from './store/auth/auth-table.js';
-export { PermissionCheck } from './store/auth/check-permission.js';
 export { commandKind, decodeCommand, encodeCommand } from './store/command.js';
-export type { Command, CommandKind } from './store/command.js';
+export type { Command } from './store/command.js';
 export { databaseBytes } from './store/database-bytes.js';
-export { DowngradeTarget } from './store/downgrade-target.js';
 export { Refusal } from './store/etcd-errors.js';
-export type { EtcdErrorReason } from './store/etcd-errors.js';
-export { encodeLease, leaseKey, LeaseTable } from './store/lease/lease-table.js';
 export type { Lease, LeaseTtl } from './store/lease/lease-table.js';
-export { KeyIndex } from './store/mvcc/key-index.js';
-export { KeyValueStore, readRevision } from './store/mvcc/key-value-store.js';
+export { readRevision } from './store/mvcc/key-value-store.js';
 export type { Change } from './store/mvcc/key-value-store.js';
-export { RecordStore } from './store/mvcc/record-store.js';
 export type { StoreHash } from './store/mvcc/store-hash.js';
-export type { WriteSink } from './store/store-writes.js';
 export type { ChangeHistory } from './store/watch/change-history.js';
 export { TurnBudget, turnsOf } from './store/work-in-turns.js';
 export type { NextTurn } from './store/work-in-turns.js';
+export { decodeResult, encodeResult } from './server/command-results.js';
+export type { Footprint } from './store/apply/footprint.js';
+export type { AuthTable } from './store/auth/auth-table.js';
+export { readScannedRange } from './store/mvcc/scanned-range.js';
+export type { Page, RangeSource } from './store/mvcc/scanned-range.js';
+export { partialState } from './store/partial-state.js';
+export type { LiveKey } from './store/partial-state.js';
+export { planBatch } from './store/plan-batch.js';
+export type { LeaseCheck } from './store/plan-batch.js';
+export { decodeEntry, encodeEntry } from './store/store-entry.js';
+export type { StoreEntry } from './store/store-entry.js';
+export { StoreTables } from './store/store-tables.js';

@@ -1,14 +1,6 @@
 import { createHash } from 'node:crypto';
 import { authMethods, kvMethods, leaseMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
-import {
-  encodeLease,
-  encodeRecord,
-  encodeStatus,
-  EtcdDatabase,
-  leaseKey,
-  revisionKey,
-  statusKey,
-} from '@tikv-client/etcd-server/internal';
+import { encodeEntry, encodeRecord, EtcdDatabase } from '@tikv-client/etcd-server/internal';
 import type { StoredPair } from '@tikv-client/etcd-server/internal';
 import { StatusCode } from '@tikv-client/transport';
 import type { TikvClient } from 'tikv-client';
@@ -60,13 +52,13 @@ function restore(
 function snapshotOf(...puts: (readonly [key: string, value: string, lease?: bigint])[]): SnapshotPairs {
   const records = puts.map(([key, value, lease = 0n], at): StoredPair => {
     const fields = { key: bytes(key), value: bytes(value), created: at + 2, modified: at + 2, version: 1, lease };
-    return { family: 'key', key: revisionKey(at + 2, 0, false), value: encodeRecord(fields) };
+    return encodeEntry({ family: 'key', main: at + 2, sub: 0, tombstone: false, record: encodeRecord(fields) });
   });
-  const status = encodeStatus({ appliedIndex: 0n, revision: puts.length + 1, compactRevision: -1 });
+  const status = { appliedIndex: 0n, revision: puts.length + 1, compactRevision: -1 };
   return async function* () {
     yield records;
-    yield [{ family: 'lease', key: leaseKey(1n), value: encodeLease({ ttl: 1000n, remainingTtl: 0n }) }];
-    yield [{ family: 'meta', key: statusKey, value: status }];
+    yield [encodeEntry({ family: 'lease', lease: { id: 1n, ttl: 1000n, remainingTtl: 0n } })];
+    yield [encodeEntry({ family: 'meta', status })];
   };
 }
 

@@ -1,4 +1,4 @@
-import { commandKind } from '@tikv-client/etcd-server/internal';
+import { commandKind, encodeResult } from '@tikv-client/etcd-server/internal';
 import type { NextTurn } from '@tikv-client/etcd-server/internal';
 import type { Member, PeerHandler } from '@tikv-client/replication';
 import type { Clock } from '@tikv-client/runtime';
@@ -7,7 +7,7 @@ import type { ServerStream } from '@tikv-client/transport';
 import type { Route } from '../sequencer/route.js';
 import { encodeFrame, frameKinds } from './messages.js';
 import type { Frame } from './messages.js';
-import { encodeError, encodeResult } from './results.js';
+import { encodeError } from './wire-errors.js';
 
 export interface FollowerSessionDeps {
   readonly sequencer: Route;

@@ -1,4 +1,4 @@
-import { commandKind, Refusal } from '@tikv-client/etcd-server/internal';
+import { commandKind, decodeResult, Refusal } from '@tikv-client/etcd-server/internal';
 import { ReplicationError } from '@tikv-client/replication';
 import type { Member } from '@tikv-client/replication';
 import { addressOfUrl } from '@tikv-client/replication/internal';
@@ -23,7 +23,7 @@ import {
   maxMessageBytes,
 } from './messages.js';
 import type { Frame } from './messages.js';
-import { decodeError, decodeResult } from './results.js';
+import { decodeError } from './wire-errors.js';
 
 export interface SequencerLinkDeps {
   readonly transport: Transport;

@@ -1,6 +1,6 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import { readRevision } from '@tikv-client/etcd-server/internal';
-import type { Change, KeyString, NextTurn, StoredRange } from '@tikv-client/etcd-server/internal';
+import type { Change, KeyString, NextTurn, Page, StoredRange } from '@tikv-client/etcd-server/internal';
 import type { Position } from '../format/head.js';
 import type { Layout } from '../format/layout.js';
 import type { Budget } from './budget.js';
@@ -8,7 +8,7 @@ import { findBatch, readLog } from './event-log.js';
 import { KeyView } from './key-view.js';
 import type { Span } from './key-view.js';
 import type { LogPages, PageBase } from './log-pages.js';
-import type { Page, RangeCounts } from './range-counts.js';
+import type { RangeCounts } from './range-counts.js';
 import type { ReadHealth } from './read-health.js';
 import { readRange } from './read-range.js';
 import type { RecentBatches } from './recent-batches.js';

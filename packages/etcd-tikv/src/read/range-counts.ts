@@ -1,12 +1,6 @@
-import type { NextTurn } from '@tikv-client/etcd-server/internal';
+import type { NextTurn, Page } from '@tikv-client/etcd-server/internal';
 import { costPerTurn, rowCost } from './budget.js';
 import type { KeyView, Span } from './key-view.js';
-
-/** One page of a paginated range read: the number of its keys, and the range that remains after it. */
-export interface Page {
-  readonly keys: number;
-  readonly rest: Span;
-}
 
 interface CountedSpan extends Span {
   readonly count: number;

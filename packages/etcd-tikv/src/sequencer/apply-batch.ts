@@ -1,5 +1,5 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
-import { applyCommand, Refusal, TurnBudget } from '@tikv-client/etcd-server/internal';
+import { partialState, planBatch, Refusal, TurnBudget } from '@tikv-client/etcd-server/internal';
 import type { Command, Footprint, NextTurn } from '@tikv-client/etcd-server/internal';
 import type { Random } from '@tikv-client/runtime';
 import type { Head } from '../format/head.js';
@@ -8,8 +8,6 @@ import type { LeaseRow } from '../format/lease-row.js';
 import { Budget, costPerTurn, OverLimitError } from '../read/budget.js';
 import type { RowReader } from '../read/tikv-access.js';
 import { loadKeys, loadUnwritableKeys } from '../state/load-keys.js';
-import { partialState } from '../state/partial-state.js';
-import { planBatch } from '../state/plan-batch.js';
 import { SmallTables } from '../state/small-tables.js';
 import type { TikvStore } from '../store/tikv-store.js';
 import { Ledger } from './ledger.js';
@@ -52,7 +50,7 @@ export async function applyBatch(
   const before = history.position;
   const isExternal = ({ revision }: etcdserverpb.RangeRequest): boolean =>
     revision > 0n && revision < BigInt(before.revision);
-  const { footprints, leaseChecks, mayChangeTables } = planBatch(commands, store.tables.auth, isExternal);
+  const { footprints, leaseChecks, mayChangeTables } = planBatch(commands, store.tables, isExternal);
   const tables = mayChangeTables ? new SmallTables(store.tables.rows) : store.tables;
 
   const budget = new Budget('command', maxCommandBytes);
@@ -73,7 +71,7 @@ export async function applyBatch(
   const turns = new TurnBudget(nextTurn);
   const state = await partialState(
     {
-      head: before,
+      revisions: before,
       keys,
       leases: [...leaseIds].flatMap((id) => leases.get(id) ?? []),
       tables,
@@ -84,12 +82,11 @@ export async function applyBatch(
 
   const ledger = new Ledger(keys, leases);
   const position = { index: BigInt(before.batch + 1), term: before.epoch };
-  const context = { state, events: ledger, position, budget: turns };
   const results: object[] = [];
   for (const [at, command] of commands.entries()) {
     const overLimit = checkLimits(footprints[at]!, ledger, layout, maxCommandBytes);
     try {
-      const result = overLimit ?? applyCommand(command, context);
+      const result = overLimit ?? state.apply(command, position, ledger);
       results.push(result instanceof Promise ? await result : result);
     } catch (error) {
       // Only a `Refusal` (an etcd error for the client) is known to have left the state unchanged.

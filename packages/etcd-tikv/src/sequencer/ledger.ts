@@ -4,13 +4,13 @@ import type {
   Footprint,
   KeyString,
   Lease,
-  LeaseTable,
+  LiveKey,
+  ServedState,
   TurnBudget,
 } from '@tikv-client/etcd-server/internal';
 import type { LeaseRow } from '../format/lease-row.js';
 import { rowCost } from '../read/budget.js';
 import { liveKey } from '../state/load-keys.js';
-import type { LiveKey } from '../state/load-keys.js';
 import type { LeaseEvent } from '../store/tikv-store.js';
 
 type LeaseSize = Pick<LeaseRow, 'keyBytes' | 'keyCount'>;
@@ -93,7 +93,7 @@ export class Ledger implements ApplyEvents {
   }
 
   /** Returns the lease rows that differ after the batch. `table` holds the final state of the `loaded` leases. */
-  leaseRows(loaded: Iterable<bigint>, table: Pick<LeaseTable, 'get'>): Map<bigint, LeaseRow | undefined> {
+  leaseRows(loaded: Iterable<bigint>, table: ServedState['leases']): Map<bigint, LeaseRow | undefined> {
     const rows = new Map<bigint, LeaseRow | undefined>();
     for (const id of loaded) {
       const [old, lease] = [this.#leases.get(id), table.get(id)];

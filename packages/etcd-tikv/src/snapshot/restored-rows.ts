@@ -1,6 +1,5 @@
 import {
-  decodeRevisionKey,
-  decodeStatus,
+  decodeEntry,
   encodeRecord,
   encodeTombstone,
   keyToString,
@@ -8,7 +7,7 @@ import {
   readRecordHead,
   readRecordValue,
 } from '@tikv-client/etcd-server/internal';
-import type { Change, KeyString, StoredPair } from '@tikv-client/etcd-server/internal';
+import type { Change, KeyString, StoredPair, StoreEntry } from '@tikv-client/etcd-server/internal';
 import { largestRequestBytes, leaseName } from '../format/layout.js';
 import type { Layout } from '../format/layout.js';
 import { encodeAttachment, encodeLeaseRow } from '../format/lease-row.js';
@@ -62,14 +61,13 @@ export class RestoredRows {
     let count = 0;
     for await (const pairs of this.#pairs()) {
       const records: Row[] = [];
-      for (const pair of pairs) {
-        const { family, key, value } = pair;
-        if (family !== 'key') {
-          this.#loadOther(pair);
+      for (const entry of pairs.map(decodeEntry)) {
+        if (entry.family !== 'key') {
+          this.#loadOther(entry);
           continue;
         }
-        const name = keyToString(readRecordHead(value).key);
-        records.push({ name, value: decodeRevisionKey(key).tombstone ? noValue : value });
+        const { record, tombstone } = entry;
+        records.push({ name: keyToString(readRecordHead(record).key), value: tombstone ? noValue : record });
       }
       await this.#records.add(records);
       onProgress((count += records.length));
@@ -151,21 +149,20 @@ export class RestoredRows {
     };
     if (revision === this.revision) {
       for await (const pairs of this.#pairs()) {
-        const last = pairs.filter(({ family, key }) => family === 'key' && decodeRevisionKey(key).main === revision);
-        yield rowsOf(last.map(({ value }) => value));
+        const entries = pairs.map(decodeEntry).filter((entry) => entry.family === 'key');
+        yield rowsOf(entries.filter(({ main }) => main === revision).map(({ record }) => record));
       }
     }
     if (sub === 0) yield rowsOf([encodeTombstone(noValue)]);
   }
 
-  #loadOther({ family, key, value }: StoredPair): void {
-    if (family === 'meta') {
-      this.revision = decodeStatus(value)!.revision;
-    } else if (family === 'lease') {
-      const [id, times] = [Buffer.from(key).readBigInt64BE(), Buffer.from(value)];
-      const [ttl, remainingTtl] = [times.readBigInt64BE(0), times.readBigInt64BE(8)];
-      this.#leases.set(id, { id, ttl, remainingTtl, keyCount: 0, keyBytes: 0 });
+  #loadOther(entry: Exclude<StoreEntry, { family: 'key' }>): void {
+    if (entry.family === 'meta') {
+      this.revision = entry.status.revision;
+    } else if (entry.family === 'lease') {
+      this.#leases.set(entry.lease.id, { ...entry.lease, keyCount: 0, keyBytes: 0 });
     } else {
+      const { family, key, value } = entry;
       if (family === 'alarm') this.alarmCount += 1;
       this.#small.push([this.#layout.small.keyOf(tags[family]! + keyToString(key)), Buffer.from(value)]);
     }

@@ -1,5 +1,5 @@
 import { readRecordFields } from '@tikv-client/etcd-server/internal';
-import type { AuthTable, Footprint, KeyString } from '@tikv-client/etcd-server/internal';
+import type { AuthTable, Footprint, KeyString, LeaseCheck, LiveKey } from '@tikv-client/etcd-server/internal';
 import type { Layout } from '../format/layout.js';
 import { decodeAttachment } from '../format/lease-row.js';
 import { rowCost } from '../read/budget.js';
@@ -8,16 +8,6 @@ import type { Span } from '../read/key-view.js';
 import { scanRows } from '../read/scan-rows.js';
 import type { RowReader } from '../read/tikv-access.js';
 import { unwritableKeys } from '../read/unwritable-keys.js';
-import type { LeaseCheck } from './plan-batch.js';
-
-/** A live key. */
-export interface LiveKey {
-  /** Undefined if the key was found only through its lease. It can then be deleted, but not read. */
-  readonly record: Uint8Array | undefined;
-  /** The size of the record. */
-  readonly bytes: number;
-  readonly lease: bigint;
-}
 
 export function liveKey(record: Uint8Array): LiveKey {
   return { record, bytes: record.length, lease: readRecordFields(record).lease };

@@ -6,9 +6,8 @@ import {
   decodeRange,
   footprintOf,
   mayHavePrevious,
-  PermissionCheck,
+  partialState,
   Refusal,
-  runTxn,
   TurnBudget,
   turnsOf,
 } from '@tikv-client/etcd-server/internal';
@@ -41,7 +40,6 @@ import { RecentBatches } from '../read/recent-batches.js';
 import { scanRows } from '../read/scan-rows.js';
 import { unwritableKeys } from '../read/unwritable-keys.js';
 import { loadKeys } from '../state/load-keys.js';
-import { partialState } from '../state/partial-state.js';
 import { SmallTables } from '../state/small-tables.js';
 import type { Update } from './update.js';
 
@@ -84,7 +82,7 @@ export class TikvStore implements ServedStore {
   #reader: PositionReader;
 
   constructor(deps: TikvStoreDeps) {
-    const { auth, alarms, downgrade } = this.tables;
+    const { auth, alarms, downgrade, permission } = this.tables;
     this.#deps = deps;
     this.health = new ReadHealth(deps);
     this.#parts = {
@@ -101,9 +99,7 @@ export class TikvStore implements ServedStore {
       auth,
       alarms,
       downgrade,
-      // The keys of a lease are not needed here: only writes check them through this object, and the sequencer checks
-      // writes separately.
-      permission: new PermissionCheck(auth, { keysOf: () => [] }),
+      permission,
     };
   }
 
@@ -241,18 +237,17 @@ export class TikvStore implements ServedStore {
     const keys = await loadKeys(await reader.rows(), this.#deps.layout, [footprint], (cost) =>
       limits.budget.charge(cost),
     );
-    const budget = new TurnBudget(limits.nextTurn);
-    const { keys: store, readElsewhere } = await partialState(
+    const state = await partialState(
       {
-        head: reader.position,
+        revisions: reader.position,
         keys,
         leases: [],
         tables: this.tables,
         readElsewhere: (range) => (isExternal(range) ? reader.range(range, limits) : undefined),
       },
-      budget,
+      new TurnBudget(limits.nextTurn),
     );
-    return runTxn({ store, write: store.begin(), budget, isAwaited: true, readElsewhere }, request);
+    return state.readTxn(request);
   }
 
   async #firstUnwritable(id: bigint, caller: Caller): Promise<KeyString[]> {

@@ -1,18 +1,12 @@
 import { etcdserverpb as rpc, mvccpb } from '@tikv-client/etcd-proto';
-import { encodeResponse, headerAt, Refusal } from '@tikv-client/etcd-server/internal';
-import type {
-  CommandKind,
-  EtcdErrorReason,
-  NextTurn,
-  StoredDeletion,
-  StoredResponse,
-  StoredTxn,
-} from '@tikv-client/etcd-server/internal';
-import { ReplicationError } from '@tikv-client/replication';
-import type { ReplicationErrorCode, ReplicationOutcome } from '@tikv-client/replication';
-import { StatusCode, StatusError } from '@tikv-client/transport';
+import type { StoredDeletion, StoredResponse, StoredTxn } from '../store/apply/stored-response.js';
+import type { CommandKind } from '../store/command.js';
+import { headerAt } from '../store/mvcc/range-read.js';
+import type { NextTurn } from '../store/work-in-turns.js';
+import { encodeResponse } from './encode-response.js';
 
-// Results cross the network as etcd's response messages, whose encoding does not change between releases.
+// For a backend that applies a command on one member and responds on another. Results cross the network as etcd's
+// response messages, whose encoding does not change between releases.
 
 interface ResponseCodec {
   fromPartial(partial: never): unknown;
@@ -93,26 +87,4 @@ function storedResponse(operation: NonNullable<rpc.ResponseOp['response']>): Sto
 
 function toRecord(kv: mvccpb.KeyValue): Uint8Array {
   return mvccpb.KeyValue.encode(kv).finish();
-}
-
-type WireError =
-  | { readonly refusal: EtcdErrorReason }
-  | { readonly replication: ReplicationErrorCode; readonly outcome: ReplicationOutcome; readonly message: string }
-  | { readonly status: StatusCode; readonly message: string };
-
-export function encodeError(error: Error): Uint8Array {
-  let wire: WireError = { status: StatusCode.UNKNOWN, message: error.message };
-  if (error instanceof Refusal) wire = { refusal: error.reason };
-  else if (error instanceof StatusError) wire = { status: error.status.code, message: error.status.message };
-  else if (error instanceof ReplicationError) {
-    wire = { replication: error.code, outcome: error.outcome, message: error.message };
-  }
-  return Buffer.from(JSON.stringify(wire));
-}
-
-export function decodeError(bytes: Uint8Array): Error {
-  const wire = JSON.parse(Buffer.from(bytes).toString()) as WireError;
-  if ('refusal' in wire) return new Refusal(wire.refusal);
-  if ('status' in wire) return new StatusError(wire.status, wire.message);
-  return new ReplicationError(wire.replication, wire.message, { outcome: wire.outcome });
 }

@@ -1,5 +1,10 @@
-import { Footprint, footprintOf, PermissionCheck, Refusal } from '@tikv-client/etcd-server/internal';
-import type { AuthTable, Caller, Command, IsExternal } from '@tikv-client/etcd-server/internal';
+import { footprintOf } from './apply/apply-command.js';
+import { Footprint } from './apply/footprint.js';
+import type { IsExternal } from './apply/footprint.js';
+import type { Caller } from './auth/auth-table.js';
+import type { Command } from './command.js';
+import { Refusal } from './etcd-errors.js';
+import type { StoreTables } from './store-tables.js';
 
 /** A lease to which a user without the root role attaches a key. That needs write access to all its keys. */
 export interface LeaseCheck {
@@ -14,13 +19,14 @@ export interface BatchPlan {
   /** Without duplicates, and without the leases whose keys are all loaded anyway. */
   readonly leaseChecks: readonly LeaseCheck[];
   /**
-   * Whether a command may change users, roles, alarms or the like. The batch must then work on a copy of `SmallTables`.
+   * Whether a command may change users, roles, alarms or the like. The batch must then work on a copy of `StoreTables`.
    */
   readonly mayChangeTables: boolean;
 }
 
 /** Decides what to load for a batch, given the users and roles before it. */
-export function planBatch(commands: readonly Command[], auth: AuthTable, isExternal: IsExternal): BatchPlan {
+export function planBatch(commands: readonly Command[], tables: StoreTables, isExternal: IsExternal): BatchPlan {
+  const { auth } = tables;
   const declared = commands.map((command) => footprintOf(command, isExternal));
   const changing = commands.filter((_, at) => declared[at]!.changesTables);
   const mayChangeRoles = changing.some(({ caller }) => auth.isAdmin(caller));
@@ -28,7 +34,7 @@ export function planBatch(commands: readonly Command[], auth: AuthTable, isExter
   const footprints = commands.map((command, at) => {
     // A denied command is rejected before it reads any key, so load nothing for it. Loading would let any client stall
     // writes, and learn a range's size.
-    if (!mayChangeRoles && auth.enabled && isDenied(command, auth)) return new Footprint();
+    if (!mayChangeRoles && auth.enabled && isDenied(command, tables)) return new Footprint();
     const footprint = declared[at]!;
     const { caller } = command;
     for (const { lease } of footprint.puts) {
@@ -46,8 +52,7 @@ export function planBatch(commands: readonly Command[], auth: AuthTable, isExter
 }
 
 /** Makes the permission checks that need no data. */
-function isDenied({ kind, request, caller }: Command, auth: AuthTable): boolean {
-  const permission = new PermissionCheck(auth, { keysOf: () => [] });
+function isDenied({ kind, request, caller }: Command, { permission }: StoreTables): boolean {
   try {
     if (kind === 'put') permission.put(caller, request);
     else if (kind === 'deleteRange') permission.deleteRange(caller, request);
