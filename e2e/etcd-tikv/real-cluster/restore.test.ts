@@ -1,6 +1,6 @@
 import { systemClock, systemRandom, silentLogger } from '@tikv-client/runtime';
 import { expect, it } from 'vitest';
-import { readOwnership } from '../../../packages/etcd-tikv/src/sequencer/takeover.js';
+import { readOwnership } from '../../../packages/etcd-tikv/src/read/ownership.js';
 import { restoreStore } from '../../../packages/etcd-tikv/src/snapshot/restore-store.js';
 import { saveStore } from '../../../packages/etcd-tikv/src/snapshot/save-store.js';
 import { openScratchFile } from '../../../packages/etcd-tikv/src/snapshot/scratch-file.js';

@@ -7,7 +7,7 @@ import type { TikvClient } from 'tikv-client';
 import { decodeHead } from '../../../packages/etcd-tikv/src/format/head.js';
 import { Layout } from '../../../packages/etcd-tikv/src/format/layout.js';
 import { EtcdStoreError } from '../../../packages/etcd-tikv/src/format/store-error.js';
-import { readOwnership } from '../../../packages/etcd-tikv/src/sequencer/takeover.js';
+import { readOwnership } from '../../../packages/etcd-tikv/src/read/ownership.js';
 import { restoreStore } from '../../../packages/etcd-tikv/src/snapshot/restore-store.js';
 import type { SnapshotPairs } from '../../../packages/etcd-tikv/src/snapshot/restored-rows.js';
 import { BrokenHistory } from '../broken-history.js';

@@ -3,7 +3,8 @@ import { silentLogger } from '@tikv-client/runtime';
 import type { TikvClient } from 'tikv-client';
 import { expect, test } from 'vitest';
 import { Layout } from '../src/format/layout.js';
-import { readOwnership, takeOver } from '../src/sequencer/takeover.js';
+import { readOwnership } from '../src/read/ownership.js';
+import { takeOver } from '../src/sequencer/takeover.js';
 import { text, World } from './world.js';
 
 /** Replaces the rows of one store with those of another, as a dump and its restore do. */

@@ -1,3 +1,4 @@
+import type { Random } from '@tikv-client/runtime';
 import { BinaryReader, BinaryWriter } from '@tikv-client/wire';
 import { EtcdStoreError } from './store-error.js';
 
@@ -76,4 +77,14 @@ export function encodeOwner({ memberId, peerUrl, secret }: Owner): Uint8Array {
 export function decodeOwner(bytes: Uint8Array): Owner {
   const reader = new BinaryReader(bytes);
   return { memberId: reader.fixed64(), peerUrl: reader.string(), secret: reader.bytes() };
+}
+
+/** Returns a random, nonzero cluster or member ID. */
+export function randomId(random: Random): bigint {
+  return Buffer.from(random.bytes(8)).readBigUInt64BE() || 1n;
+}
+
+/** Returns the head of a store without keys, with a new cluster ID. */
+export function emptyHead(random: Random): Head {
+  return { clusterId: randomId(random), epoch: 0n, batch: 0, revision: 1, compactRevision: -1, keyCount: 0, bytes: 0 };
 }

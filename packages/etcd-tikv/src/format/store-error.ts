@@ -22,3 +22,18 @@ export class EtcdStoreError extends Error {
     this.code = code;
   }
 }
+
+/** Returns the error for a store that does not exist and must not be created. */
+export function missing({ name }: { readonly name: string }): EtcdStoreError {
+  const problem = `the store ${JSON.stringify(name)} does not exist, and this front end may not create it`;
+  return new EtcdStoreError('missing', `${problem}; check its name, the cluster and the keyspace, or restore it`);
+}
+
+/** Returns the error for a store whose restore has not finished. */
+export function incomplete(
+  { name }: { readonly name: string },
+  remedy = 'finish `tikv restore` with --resume',
+): EtcdStoreError {
+  const problem = `the store ${JSON.stringify(name)} is incomplete, because its restore is running or was interrupted`;
+  return new EtcdStoreError('incomplete', `${problem}; wait for it, or ${remedy}`);
+}

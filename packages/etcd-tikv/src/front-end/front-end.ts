@@ -15,13 +15,15 @@ import type { Listener, Server } from '@tikv-client/transport';
 import { Registry } from 'prom-client';
 import { createTikvClient } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
+import { randomId } from '../format/head.js';
 import { Layout } from '../format/layout.js';
+import { missing } from '../format/store-error.js';
 import type { EtcdStoreError } from '../format/store-error.js';
 import { challengePath, followPath, maxMessageBytes } from '../peers/messages.js';
+import { readOwnership } from '../read/ownership.js';
 import { isUnreachable } from '../read/tikv-access.js';
 import type { TikvAccess } from '../read/tikv-access.js';
 import { LeaseTime } from '../sequencer/lease-time.js';
-import { missing, randomId, readOwnership } from '../sequencer/takeover.js';
 import { openScratchFile } from '../snapshot/scratch-file.js';
 import { snapshotSource } from '../snapshot/snapshot-source.js';
 import { StoreTokens } from '../store/store-tokens.js';
@@ -149,7 +151,7 @@ export class EtcdFrontEnd {
       const tikv = given.seams?.tikv?.(client.txn) ?? client.txn;
       // A store that cannot be served is reported before anything is changed.
       try {
-        const found = await readOwnership({ tikv, layout, random, logger });
+        const found = await readOwnership({ tikv, layout });
         if (found === undefined && settings.mustExist) throw missing(layout);
       } catch (error) {
         // A region can be without a leader for a while. The election keeps trying, and makes the same checks.

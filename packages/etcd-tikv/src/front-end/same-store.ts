@@ -4,9 +4,9 @@ import { logName } from '../format/layout.js';
 import type { Layout } from '../format/layout.js';
 import { decodeLogRow } from '../format/log-row.js';
 import { EtcdStoreError } from '../format/store-error.js';
+import type { Ownership } from '../read/ownership.js';
 import { isUnreachable, readAt } from '../read/tikv-access.js';
 import type { TikvAccess } from '../read/tikv-access.js';
-import type { Ownership } from '../sequencer/takeover.js';
 import type { Timing } from '../sequencer/timing.js';
 
 /** The resources of a `SameStoreCheck`. */

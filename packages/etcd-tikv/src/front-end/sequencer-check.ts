@@ -6,7 +6,7 @@ import { challenge } from '../peers/challenge.js';
 import type { ChallengeDeps } from '../peers/challenge.js';
 import { legacyChallenge } from '../peers/legacy-challenge.js';
 import { openPeerChannel } from '../peers/sequencer-link.js';
-import type { Ownership } from '../sequencer/takeover.js';
+import type { Ownership } from '../read/ownership.js';
 import type { TikvStore } from '../store/tikv-store.js';
 
 /** The resources of a `SequencerCheck`. */

@@ -1,9 +1,9 @@
 import { anonymous, encodeCommand, Refusal } from '@tikv-client/etcd-server/internal';
 import { waitWithin } from '@tikv-client/runtime';
 import { StatusCode, StatusError } from '@tikv-client/transport';
+import { randomId } from '../format/head.js';
 import type { Owner } from '../format/head.js';
 import { withTransaction } from '../read/tikv-access.js';
-import { randomId } from '../sequencer/takeover.js';
 import type { ChallengeDeps } from './challenge.js';
 import { SequencerLink } from './sequencer-link.js';
 import type { SequencerLinkDeps } from './sequencer-link.js';
