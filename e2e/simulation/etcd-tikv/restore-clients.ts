@@ -1,5 +1,5 @@
 import { kvMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
-import { decodeEntry, EtcdDatabase } from '@tikv-client/etcd-server/internal';
+import { decodeEntry, EtcdDatabase } from '@tikv-client/etcd-server/internal/snapshot';
 import type { Random } from '@tikv-client/runtime';
 import type { World } from '@tikv-client/simulator';
 import { StatusCode } from '@tikv-client/transport';

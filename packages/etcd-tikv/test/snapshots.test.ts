@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { authMethods, kvMethods, leaseMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
-import { encodeEntry, encodeRecord, EtcdDatabase } from '@tikv-client/etcd-server/internal';
-import type { StoredPair } from '@tikv-client/etcd-server/internal';
+import { encodeEntry, EtcdDatabase } from '@tikv-client/etcd-server/internal/snapshot';
+import type { StoredPair } from '@tikv-client/etcd-server/internal/snapshot';
+import { encodeRecord } from '@tikv-client/etcd-server/internal/state';
 import { StatusCode } from '@tikv-client/transport';
 import type { TikvClient } from 'tikv-client';
 import { describe, expect, test } from 'vitest';

@@ -38,7 +38,7 @@ export function findEntryPoints(root: string): EntryPoint[] {
     const { name, exports = {} } = readManifest(packageFolder);
     return Object.entries(exports).flatMap(([subpath, target]) => {
       // Only sibling packages import `./internal`, so it carries no compatibility promise.
-      if (subpath === './internal' || typeof target === 'string' || target.import === undefined) return [];
+      if (subpath.startsWith('./internal') || typeof target === 'string' || target.import === undefined) return [];
       const declarations = join(packageFolder, target.import.types);
       if (!existsSync(declarations)) throw new Error(`${declarations} is missing: run npm run build`);
       return {

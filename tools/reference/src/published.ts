@@ -28,7 +28,7 @@ export function documentedEntries(root: string): SourceEntry[] {
 export function publicEntries(root: string): SourceEntry[] {
   return manifests(root).flatMap(([folder, { name, exports = {} }]) =>
     Object.entries(exports).flatMap(([subpath, target]) =>
-      typeof target === 'string' || target.source === undefined || subpath === './internal'
+      typeof target === 'string' || target.source === undefined || subpath.startsWith('./internal')
         ? []
         : [{ specifier: name + subpath.slice(1), source: join(folder, target.source) }],
     ),

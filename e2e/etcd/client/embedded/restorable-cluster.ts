@@ -1,5 +1,5 @@
 import { EtcdMember } from '@tikv-client/etcd-raft';
-import { bumpRevision } from '@tikv-client/etcd-server/internal';
+import { bumpRevision } from '@tikv-client/etcd-server/internal/snapshot';
 import type { InitialCluster } from '@tikv-client/raft-node';
 import { restoreMember } from '@tikv-client/raft-node/internal';
 import { MemoryDisk, silentLogger } from '@tikv-client/runtime';

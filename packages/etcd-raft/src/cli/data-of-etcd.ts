@@ -1,4 +1,4 @@
-import { messageOf } from '@tikv-client/etcd-server/internal';
+import { messageOf } from '@tikv-client/etcd-server/internal/cli';
 import { StorageError } from '@tikv-client/raft-node';
 
 /** The remedy for a data directory that etcd itself wrote. */

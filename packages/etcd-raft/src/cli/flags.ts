@@ -6,8 +6,8 @@ import {
   sharedFlags,
   sharedGroups,
   text,
-} from '@tikv-client/etcd-server/internal';
-import type { Flag, FlagTable, GivenFlags } from '@tikv-client/etcd-server/internal';
+} from '@tikv-client/etcd-server/internal/cli';
+import type { Flag, FlagTable, GivenFlags } from '@tikv-client/etcd-server/internal/cli';
 
 const { allTls, authentication, clientTls, clientTraffic, peerTls } = sharedGroups;
 

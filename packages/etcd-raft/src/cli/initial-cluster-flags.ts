@@ -1,4 +1,4 @@
-import { FlagError, listOf, urlProblem } from '@tikv-client/etcd-server/internal';
+import { FlagError, listOf, urlProblem } from '@tikv-client/etcd-server/internal/cli';
 import type { InitialCluster } from '@tikv-client/raft-node';
 import { sameUrls } from '@tikv-client/raft-node/internal';
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-import { runProcess } from '@tikv-client/etcd-server/internal';
-import type { CommandProcess } from '@tikv-client/etcd-server/internal';
+import { runProcess } from '@tikv-client/etcd-server/internal/cli';
+import type { CommandProcess } from '@tikv-client/etcd-server/internal/cli';
 import { runServer } from './run-server.js';
 
 /** Subcommands are loaded on demand, to keep the server's startup fast. */

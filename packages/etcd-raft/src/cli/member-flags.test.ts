@@ -1,4 +1,4 @@
-import { featureGates } from '@tikv-client/etcd-server/internal';
+import { featureGates } from '@tikv-client/etcd-server/internal/cli';
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,5 @@
-import { FlagError, preferExact, readFlagsOf, withWarning } from '@tikv-client/etcd-server/internal';
-import type { CommandProcess, ParseReading } from '@tikv-client/etcd-server/internal';
+import { FlagError, preferExact, readFlagsOf, withWarning } from '@tikv-client/etcd-server/internal/cli';
+import type { CommandProcess, ParseReading } from '@tikv-client/etcd-server/internal/cli';
 import { readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { flagTable } from './flags.js';

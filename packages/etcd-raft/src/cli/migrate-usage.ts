@@ -1,4 +1,4 @@
-import { helpSection, helpText, wrap } from '@tikv-client/etcd-server/internal';
+import { helpSection, helpText, wrap } from '@tikv-client/etcd-server/internal/cli';
 
 const commands = `Usage:
   etcd-raft migrate --from URL,... [--to URL,...] [flags]

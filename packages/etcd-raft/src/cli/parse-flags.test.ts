@@ -1,4 +1,4 @@
-import { durationMs, featureGates, FlagError, idleFlags, parseFlagsOf } from '@tikv-client/etcd-server/internal';
+import { durationMs, featureGates, FlagError, idleFlags, parseFlagsOf } from '@tikv-client/etcd-server/internal/cli';
 import { readFile } from 'node:fs/promises';
 import { describe, expect, test } from 'vitest';
 import { flags, flagTable } from './flags.js';

@@ -1,5 +1,5 @@
-import { clientTlsFlags, withFlagNames } from '@tikv-client/etcd-server/internal';
-import type { CommandProcess } from '@tikv-client/etcd-server/internal';
+import { clientTlsFlags, withFlagNames } from '@tikv-client/etcd-server/internal/cli';
+import type { CommandProcess } from '@tikv-client/etcd-server/internal/cli';
 import { systemClock } from '@tikv-client/runtime';
 import type { Channel } from '@tikv-client/transport';
 import { randomBytes } from 'node:crypto';

@@ -1,15 +1,15 @@
+import { etcdVersion } from '@tikv-client/etcd-server/internal';
 import {
   announceReady,
   discoveryTlsFlags,
-  etcdVersion,
   loggerWithFlagNames,
   messageOf,
   peerTlsFlags,
   runServerCommand,
   serverResources,
   withFlagNames,
-} from '@tikv-client/etcd-server/internal';
-import type { CommandProcess, ServerLogger } from '@tikv-client/etcd-server/internal';
+} from '@tikv-client/etcd-server/internal/cli';
+import type { CommandProcess, ServerLogger } from '@tikv-client/etcd-server/internal/cli';
 import { ReplicationError } from '@tikv-client/replication';
 import { createSystemDisk, systemClock, systemRandom, waitWithin } from '@tikv-client/runtime';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-import { parseFlagsOf } from '@tikv-client/etcd-server/internal';
+import { parseFlagsOf } from '@tikv-client/etcd-server/internal/cli';
 import { expect, test } from 'vitest';
 import { flagTable } from './flags.js';
 import { serverConfig } from './server-config.js';

@@ -12,8 +12,8 @@ import {
   retentionOf,
   servicesOf,
   settingsOf,
-} from '@tikv-client/etcd-server/internal';
-import type { NetworkConfig } from '@tikv-client/etcd-server/internal';
+} from '@tikv-client/etcd-server/internal/cli';
+import type { NetworkConfig } from '@tikv-client/etcd-server/internal/cli';
 import type { LogFields } from '@tikv-client/runtime';
 import type { CorruptionChecks } from '../member/corruption-check.js';
 import type { EtcdMemberOptions } from '../member/etcd-member.js';

@@ -1,4 +1,4 @@
-import type { DatabaseStatus } from '@tikv-client/etcd-server/internal';
+import type { DatabaseStatus } from '@tikv-client/etcd-server/internal/snapshot';
 import type { StatusFormat } from './snapshot-flags.js';
 
 /** The status of a snapshot as `etcdutl snapshot status` prints it. */

@@ -1,4 +1,4 @@
-import { flagSections, helpSection, helpText, idleFlags, wrap } from '@tikv-client/etcd-server/internal';
+import { flagSections, helpSection, helpText, idleFlags, wrap } from '@tikv-client/etcd-server/internal/cli';
 import { flagGroups } from './flags.js';
 
 const commands = helpSection('Usage', [

@@ -1,4 +1,4 @@
-import type { CommandProcess } from '@tikv-client/etcd-server/internal';
+import type { CommandProcess } from '@tikv-client/etcd-server/internal/cli';
 
 /** A command that runs in this process. */
 export class Command {

@@ -1,5 +1,5 @@
-import { FlagError, listOf } from '@tikv-client/etcd-server/internal';
-import type { CommandProcess } from '@tikv-client/etcd-server/internal';
+import { FlagError, listOf } from '@tikv-client/etcd-server/internal/cli';
+import type { CommandProcess } from '@tikv-client/etcd-server/internal/cli';
 import { parseConnectionUrl } from 'tikv-client';
 import type { ConnectionUrlOptions } from 'tikv-client';
 import type { FrontEndFlags } from './flags.js';

@@ -1,5 +1,5 @@
 import { ConfigError } from '@tikv-client/errors';
-import { FlagError, messageOf, withFlagNames } from '@tikv-client/etcd-server/internal';
+import { FlagError, messageOf, withFlagNames } from '@tikv-client/etcd-server/internal/cli';
 import type { Listener } from '@tikv-client/transport';
 
 /** The sources of the TLS options for connections to TiKV. */

@@ -7,8 +7,8 @@ import {
   sharedGroups,
   text,
   urls,
-} from '@tikv-client/etcd-server/internal';
-import type { Flag, FlagTable, GivenFlags } from '@tikv-client/etcd-server/internal';
+} from '@tikv-client/etcd-server/internal/cli';
+import type { Flag, FlagTable, GivenFlags } from '@tikv-client/etcd-server/internal/cli';
 
 const mib = 1024 * 1024;
 

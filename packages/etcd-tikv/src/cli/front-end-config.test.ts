@@ -1,4 +1,4 @@
-import { readFlagsOf } from '@tikv-client/etcd-server/internal';
+import { readFlagsOf } from '@tikv-client/etcd-server/internal/cli';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

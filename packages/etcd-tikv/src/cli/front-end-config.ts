@@ -13,8 +13,8 @@ import {
   retentionOf,
   servicesOf,
   settingsOf,
-} from '@tikv-client/etcd-server/internal';
-import type { CommandProcess, NetworkConfig } from '@tikv-client/etcd-server/internal';
+} from '@tikv-client/etcd-server/internal/cli';
+import type { CommandProcess, NetworkConfig } from '@tikv-client/etcd-server/internal/cli';
 import type { LogFields } from '@tikv-client/runtime';
 import type { ConnectionUrlOptions } from 'tikv-client';
 import { resolveFrontEndOptions } from '../front-end/front-end-options.js';

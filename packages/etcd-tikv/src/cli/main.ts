@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { runProcess } from '@tikv-client/etcd-server/internal';
+import { runProcess } from '@tikv-client/etcd-server/internal/cli';
 import { runFrontEnd } from './run-front-end.js';
 
 runProcess(async (io) =>

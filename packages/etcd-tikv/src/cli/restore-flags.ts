@@ -8,8 +8,8 @@ import {
   text,
   UsageError,
   wrap,
-} from '@tikv-client/etcd-server/internal';
-import type { CommandProcess, Flag } from '@tikv-client/etcd-server/internal';
+} from '@tikv-client/etcd-server/internal/cli';
+import type { CommandProcess, Flag } from '@tikv-client/etcd-server/internal/cli';
 import { resolveFrontEndOptions } from '../front-end/front-end-options.js';
 import type { FrontEndSettings } from '../front-end/front-end-options.js';
 import { parsePdFlag } from './cluster-flag.js';

@@ -1,14 +1,14 @@
 import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
+import { etcdVersion } from '@tikv-client/etcd-server/internal';
 import {
   announceReady,
-  etcdVersion,
   loggerWithFlagNames,
   peerTlsFlags,
   readFlagsOf,
   runServerCommand,
   serverResources,
-} from '@tikv-client/etcd-server/internal';
-import type { CommandProcess, ServerLogger } from '@tikv-client/etcd-server/internal';
+} from '@tikv-client/etcd-server/internal/cli';
+import type { CommandProcess, ServerLogger } from '@tikv-client/etcd-server/internal/cli';
 import { version } from '../../package.json';
 import { createEtcdFrontEnd } from '../front-end/front-end.js';
 import type { EtcdFrontEnd } from '../front-end/front-end.js';

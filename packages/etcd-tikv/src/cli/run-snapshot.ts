@@ -1,5 +1,6 @@
-import { openSnapshotFile, UsageError } from '@tikv-client/etcd-server/internal';
-import type { CommandProcess } from '@tikv-client/etcd-server/internal';
+import { UsageError } from '@tikv-client/etcd-server/internal/cli';
+import type { CommandProcess } from '@tikv-client/etcd-server/internal/cli';
+import { openSnapshotFile } from '@tikv-client/etcd-server/internal/snapshot';
 import { systemClock, systemRandom } from '@tikv-client/runtime';
 import { createTikvClient } from 'tikv-client';
 import { Layout } from '../format/layout.js';

@@ -1,4 +1,4 @@
-import { flagSections, helpSection, helpText, wrap } from '@tikv-client/etcd-server/internal';
+import { flagSections, helpSection, helpText, wrap } from '@tikv-client/etcd-server/internal/cli';
 import { flagGroups, ignoredFlags } from './flags.js';
 
 const commands = helpSection('Usage', [

@@ -1,5 +1,5 @@
-import { keyFromString, keyToString } from '@tikv-client/etcd-server/internal';
-import type { KeyString } from '@tikv-client/etcd-server/internal';
+import { keyFromString, keyToString } from '@tikv-client/etcd-server/internal/state';
+import type { KeyString } from '@tikv-client/etcd-server/internal/state';
 
 /** The TiKV keys that share a prefix. Rows are named by the rest of their key, as a latin1 string. */
 export class Table {

@@ -1,4 +1,4 @@
-import type { LeaseTtl } from '@tikv-client/etcd-server/internal';
+import type { LeaseTtl } from '@tikv-client/etcd-server/internal/state';
 import { BinaryReader, BinaryWriter } from '@tikv-client/wire';
 
 /** A stored lease. */

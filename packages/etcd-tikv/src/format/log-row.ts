@@ -1,5 +1,5 @@
-import { keyToString, readRecordHead } from '@tikv-client/etcd-server/internal';
-import type { Change, KeyString } from '@tikv-client/etcd-server/internal';
+import { keyToString, readRecordHead } from '@tikv-client/etcd-server/internal/state';
+import type { Change, KeyString } from '@tikv-client/etcd-server/internal/state';
 import { BinaryReader, BinaryWriter } from '@tikv-client/wire';
 import { logName } from './layout.js';
 

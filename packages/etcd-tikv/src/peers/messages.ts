@@ -1,5 +1,5 @@
-import { keyFromString, keyToString } from '@tikv-client/etcd-server/internal';
-import type { KeyString } from '@tikv-client/etcd-server/internal';
+import { keyFromString, keyToString } from '@tikv-client/etcd-server/internal/state';
+import type { KeyString } from '@tikv-client/etcd-server/internal/state';
 import type { Member } from '@tikv-client/replication';
 import { BinaryReader, BinaryWriter, noBytes } from '@tikv-client/wire';
 import { decodeHead, encodeHead } from '../format/head.js';

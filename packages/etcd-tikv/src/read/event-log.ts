@@ -1,4 +1,4 @@
-import type { Change } from '@tikv-client/etcd-server/internal';
+import type { Change } from '@tikv-client/etcd-server/internal/state';
 import { logName } from '../format/layout.js';
 import type { Layout, Table } from '../format/layout.js';
 import { decodeLogRow } from '../format/log-row.js';

@@ -1,4 +1,4 @@
-import type { KeyString } from '@tikv-client/etcd-server/internal';
+import type { KeyString } from '@tikv-client/etcd-server/internal/state';
 import type { Layout } from '../format/layout.js';
 import { scanRows } from './scan-rows.js';
 import type { Row, ScanOptions } from './scan-rows.js';

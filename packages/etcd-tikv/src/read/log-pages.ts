@@ -1,4 +1,4 @@
-import type { Change, KeyString } from '@tikv-client/etcd-server/internal';
+import type { Change, KeyString } from '@tikv-client/etcd-server/internal/state';
 import { rowCost } from './budget.js';
 import type { KeyView } from './key-view.js';
 

@@ -1,6 +1,7 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
-import { readRevision } from '@tikv-client/etcd-server/internal';
-import type { Change, KeyString, NextTurn, Page, StoredRange } from '@tikv-client/etcd-server/internal';
+import type { NextTurn } from '@tikv-client/etcd-server/internal';
+import { readRevision } from '@tikv-client/etcd-server/internal/state';
+import type { Change, KeyString, Page, StoredRange } from '@tikv-client/etcd-server/internal/state';
 import type { Position } from '../format/head.js';
 import type { Layout } from '../format/layout.js';
 import type { Budget } from './budget.js';

@@ -1,4 +1,5 @@
-import type { NextTurn, Page } from '@tikv-client/etcd-server/internal';
+import type { NextTurn } from '@tikv-client/etcd-server/internal';
+import type { Page } from '@tikv-client/etcd-server/internal/state';
 import { costPerTurn, rowCost } from './budget.js';
 import type { KeyView, Span } from './key-view.js';
 

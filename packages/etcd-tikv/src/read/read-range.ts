@@ -1,6 +1,6 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
-import { readScannedRange } from '@tikv-client/etcd-server/internal';
-import type { RangeSource, StoredRange } from '@tikv-client/etcd-server/internal';
+import { readScannedRange } from '@tikv-client/etcd-server/internal/state';
+import type { RangeSource, StoredRange } from '@tikv-client/etcd-server/internal/state';
 import { costPerTurn, rowCost } from './budget.js';
 import type { Budget } from './budget.js';
 

@@ -1,4 +1,4 @@
-import type { Change } from '@tikv-client/etcd-server/internal';
+import type { Change } from '@tikv-client/etcd-server/internal/state';
 import type { LogRow } from '../format/log-row.js';
 import { rowCost } from './budget.js';
 

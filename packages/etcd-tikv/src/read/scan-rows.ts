@@ -1,4 +1,4 @@
-import type { KeyString } from '@tikv-client/etcd-server/internal';
+import type { KeyString } from '@tikv-client/etcd-server/internal/state';
 import type { Table } from '../format/layout.js';
 import type { RowReader } from './tikv-access.js';
 

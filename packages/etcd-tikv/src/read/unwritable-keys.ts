@@ -1,4 +1,5 @@
-import type { AuthTable, Caller, KeyString } from '@tikv-client/etcd-server/internal';
+import type { Caller } from '@tikv-client/etcd-server/internal';
+import type { AuthTable, KeyString } from '@tikv-client/etcd-server/internal/state';
 import type { Table } from '../format/layout.js';
 import { scanRows } from './scan-rows.js';
 import type { Row } from './scan-rows.js';

@@ -1,6 +1,8 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
-import { partialState, planBatch, Refusal, TurnBudget } from '@tikv-client/etcd-server/internal';
-import type { Command, Footprint, NextTurn } from '@tikv-client/etcd-server/internal';
+import { Refusal, TurnBudget } from '@tikv-client/etcd-server/internal';
+import type { Command, NextTurn } from '@tikv-client/etcd-server/internal';
+import { partialState, planBatch } from '@tikv-client/etcd-server/internal/state';
+import type { Footprint } from '@tikv-client/etcd-server/internal/state';
 import type { Random } from '@tikv-client/runtime';
 import type { Head } from '../format/head.js';
 import type { Layout } from '../format/layout.js';

@@ -1,3 +1,4 @@
+import type { ServedState, TurnBudget } from '@tikv-client/etcd-server/internal';
 import type {
   ApplyEvents,
   Change,
@@ -5,9 +6,7 @@ import type {
   KeyString,
   Lease,
   LiveKey,
-  ServedState,
-  TurnBudget,
-} from '@tikv-client/etcd-server/internal';
+} from '@tikv-client/etcd-server/internal/state';
 import type { LeaseRow } from '../format/lease-row.js';
 import { rowCost } from '../read/budget.js';
 import { liveKey } from '../state/load-keys.js';

@@ -1,4 +1,4 @@
-import type { KeyString } from '@tikv-client/etcd-server/internal';
+import type { KeyString } from '@tikv-client/etcd-server/internal/state';
 import type { Logger, Random } from '@tikv-client/runtime';
 import { isDeepStrictEqual } from 'node:util';
 import { WriteConflictError } from 'tikv-client';

@@ -1,4 +1,4 @@
-import type { KeyString } from '@tikv-client/etcd-server/internal';
+import type { KeyString } from '@tikv-client/etcd-server/internal/state';
 import type { Row } from '../read/scan-rows.js';
 import type { ScratchFile } from './scratch-file.js';
 

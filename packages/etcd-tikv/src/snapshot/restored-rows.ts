@@ -1,13 +1,14 @@
+import { decodeEntry } from '@tikv-client/etcd-server/internal/snapshot';
+import type { StoredPair, StoreEntry } from '@tikv-client/etcd-server/internal/snapshot';
 import {
-  decodeEntry,
   encodeRecord,
   encodeTombstone,
   keyToString,
   readRecordFields,
   readRecordHead,
   readRecordValue,
-} from '@tikv-client/etcd-server/internal';
-import type { Change, KeyString, StoredPair, StoreEntry } from '@tikv-client/etcd-server/internal';
+} from '@tikv-client/etcd-server/internal/state';
+import type { Change, KeyString } from '@tikv-client/etcd-server/internal/state';
 import { largestRequestBytes, leaseName } from '../format/layout.js';
 import type { Layout } from '../format/layout.js';
 import { encodeAttachment, encodeLeaseRow } from '../format/lease-row.js';

@@ -1,5 +1,6 @@
-import { messageOf, Refusal } from '@tikv-client/etcd-server/internal';
+import { Refusal } from '@tikv-client/etcd-server/internal';
 import type { Capabilities } from '@tikv-client/etcd-server/internal';
+import { messageOf } from '@tikv-client/etcd-server/internal/cli';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import { TikvError, TxnAbortedByGcError } from 'tikv-client';
 import { readOwnership } from '../read/ownership.js';

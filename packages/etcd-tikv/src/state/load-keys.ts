@@ -1,5 +1,5 @@
-import { readRecordFields } from '@tikv-client/etcd-server/internal';
-import type { AuthTable, Footprint, KeyString, LeaseCheck, LiveKey } from '@tikv-client/etcd-server/internal';
+import { readRecordFields } from '@tikv-client/etcd-server/internal/state';
+import type { AuthTable, Footprint, KeyString, LeaseCheck, LiveKey } from '@tikv-client/etcd-server/internal/state';
 import type { Layout } from '../format/layout.js';
 import { decodeAttachment } from '../format/lease-row.js';
 import { rowCost } from '../read/budget.js';

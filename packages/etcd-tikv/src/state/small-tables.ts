@@ -1,5 +1,6 @@
-import { keyFromString, keyToString, StoreTables } from '@tikv-client/etcd-server/internal';
-import type { KeyString, StoredPair } from '@tikv-client/etcd-server/internal';
+import type { StoredPair } from '@tikv-client/etcd-server/internal/snapshot';
+import { keyFromString, keyToString, StoreTables } from '@tikv-client/etcd-server/internal/state';
+import type { KeyString } from '@tikv-client/etcd-server/internal/state';
 import { tokenSecretName } from '../format/layout.js';
 
 /** The stored form of `SmallTables`: the value of each row, by name. */

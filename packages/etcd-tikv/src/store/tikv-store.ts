@@ -1,28 +1,22 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import type { StoreObserver } from '@tikv-client/etcd-server';
+import { anonymous, Refusal, TurnBudget, turnsOf } from '@tikv-client/etcd-server/internal';
+import type { Caller, NextTurn, ServedState, ServedStore } from '@tikv-client/etcd-server/internal';
 import {
-  anonymous,
   databaseBytes,
   decodeRange,
   footprintOf,
   mayHavePrevious,
   partialState,
-  Refusal,
-  TurnBudget,
-  turnsOf,
-} from '@tikv-client/etcd-server/internal';
+} from '@tikv-client/etcd-server/internal/state';
 import type {
-  Caller,
   Change,
   ChangeHistory,
   KeyString,
   Lease,
-  NextTurn,
-  ServedState,
-  ServedStore,
   StoredRange,
   StoredTxn,
-} from '@tikv-client/etcd-server/internal';
+} from '@tikv-client/etcd-server/internal/state';
 import { waitWithin } from '@tikv-client/runtime';
 import type { Logger } from '@tikv-client/runtime';
 import { TikvError, TxnAbortedByGcError } from 'tikv-client';

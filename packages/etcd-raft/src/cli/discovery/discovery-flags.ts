@@ -1,4 +1,4 @@
-import { durationMs, FlagError, isTrue, listOf } from '@tikv-client/etcd-server/internal';
+import { durationMs, FlagError, isTrue, listOf } from '@tikv-client/etcd-server/internal/cli';
 import type { MemberFlags } from '../flags.js';
 
 /** How a new member discovers its peers. */

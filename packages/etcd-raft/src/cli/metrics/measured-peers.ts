@@ -1,5 +1,6 @@
 import { BufferedCounter } from '@tikv-client/etcd-server/internal';
-import type { CounterCell, Networking } from '@tikv-client/etcd-server/internal';
+import type { CounterCell } from '@tikv-client/etcd-server/internal';
+import type { Networking } from '@tikv-client/etcd-server/internal/cli';
 import { decodeAddressing, isDataStream, peerPaths } from '@tikv-client/raft-node/internal';
 import type { Clock, Timer } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
