@@ -1,4 +1,5 @@
 import type { EtcdStore, StoreResult } from '@tikv-client/etcd-server';
+import { decodeCommand } from '@tikv-client/etcd-server/internal';
 import type { Backend, Capabilities, MembershipChanges } from '@tikv-client/etcd-server/internal';
 import type {
   Member,
@@ -35,7 +36,9 @@ export class RaftBackend implements Backend {
   }
 
   propose(command: Uint8Array, call?: ReplicatorCall): Promise<StoreResult> {
-    return this.#node.propose(command, call);
+    const { auth, permission } = this.store.state;
+    const rejection = auth.enabled ? permission.rejectionBeforeLog(decodeCommand(command)) : undefined;
+    return rejection === undefined ? this.#node.propose(command, call) : Promise.resolve(rejection);
   }
 
   linearize(call?: ReadCall): Promise<void> {

@@ -35,6 +35,6 @@ export function createState(space: StoreSpace): StoreState {
     auth,
     alarms: new AlarmTable(writes),
     downgrade: new DowngradeTarget(writes),
-    permission: new PermissionCheck(auth, leases),
+    permission: new PermissionCheck(auth, leases, { whenApplied: new PermissionCheck(auth, leases, { rules: 'log' }) }),
   };
 }

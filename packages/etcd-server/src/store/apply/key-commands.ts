@@ -21,14 +21,14 @@ export const keyCommands: CommandHandlers<'put' | 'deleteRange' | 'txn' | 'compa
   deleteRange: {
     footprint: ({ request }, footprint) => footprint.addRange(request),
     apply({ request, caller }, context) {
-      context.state.permission.deleteRange(caller, request);
+      context.state.permission.whenApplied.deleteRange(caller, request);
       return write(context, (work) => deleteKeys(work, request));
     },
   },
   txn: {
     footprint: ({ request }, footprint, isExternal) => addTxn(footprint, request, isExternal),
     apply({ request, caller }, context) {
-      context.state.permission.txn(caller, request);
+      context.state.permission.whenApplied.txn(caller, request);
       return write(context, (work) => runTxn(work, request));
     },
   },
@@ -49,7 +49,7 @@ export const keyCommands: CommandHandlers<'put' | 'deleteRange' | 'txn' | 'compa
 /** Avoids `write` and its closures, because most commands are puts that need no read. */
 function applyPut({ caller, request }: Command<'put'>, context: ApplyContext): Awaitable<object> {
   const { keys, permission } = context.state;
-  permission.put(caller, request);
+  permission.whenApplied.put(caller, request);
   operations.checkPut(keys, request);
   const read = keys.records.prefetch(operations.recordsOfPut(keys, request));
   return read instanceof Promise

@@ -19,7 +19,7 @@ export const leaseCommands: CommandHandlers<'leaseGrant' | 'leaseRevoke' | 'expi
   leaseRevoke: {
     footprint: ({ request }, footprint) => footprint.addLeaseWithKeys(request.ID),
     apply({ request, caller }, context) {
-      context.state.permission.leaseWrite(caller, request.ID);
+      context.state.permission.whenApplied.leaseWrite(caller, request.ID);
       return revokeLease(request.ID, context);
     },
   },

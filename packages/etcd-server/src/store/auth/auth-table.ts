@@ -6,6 +6,7 @@ import { Refusal } from '../etcd-errors.js';
 import { Intervals } from './intervals.js';
 
 const { Permission_Type: PermissionType } = authpb;
+const knownTypes = new Set([PermissionType.READ, PermissionType.WRITE, PermissionType.READWRITE]);
 
 /** The name of the user, and of the role, that has all permissions. */
 export const root = 'root';
@@ -21,6 +22,13 @@ export interface Caller {
 /** The caller of every request while authentication is off. */
 export const anonymous: Caller = Object.freeze({ user: '', authRevision: 0 });
 
+/**
+ * The rules by which permissions are checked. `log` accepts all that `etcd` does. It also treats a permission of an
+ * unknown type as one to read and write, and accepts some empty ranges outside the permissions. Entries of a Raft log
+ * must always be applied by those rules, or a replayed log or a member of release 0.4 would reach another state.
+ */
+export type AccessRules = 'etcd' | 'log';
+
 /** The key ranges that a user may read and write. */
 interface Permissions {
   readonly read: Intervals;
@@ -32,7 +40,7 @@ export class AuthTable {
   readonly #writes: WriteSink;
   readonly #users = new Map<string, authpb.User>();
   readonly #roles = new Map<string, authpb.Role>();
-  readonly #permissions = new Map<string, Permissions>();
+  readonly #permissions = new Map<string, Readonly<Record<AccessRules, Permissions>>>();
   #enabled = false;
   #revision = 1;
 
@@ -122,13 +130,13 @@ export class AuthTable {
   }
 
   /** @throws Refusal unless the caller may read the whole range */
-  requireRead(caller: Caller, key: Uint8Array, rangeEnd: Uint8Array): void {
-    this.#require(caller, 'read', key, rangeEnd);
+  requireRead(caller: Caller, key: Uint8Array, rangeEnd: Uint8Array, rules: AccessRules = 'etcd'): void {
+    this.#require(caller, 'read', key, rangeEnd, rules);
   }
 
   /** @throws Refusal unless the caller may write the whole range */
-  requireWrite(caller: Caller, key: Uint8Array, rangeEnd: Uint8Array): void {
-    this.#require(caller, 'write', key, rangeEnd);
+  requireWrite(caller: Caller, key: Uint8Array, rangeEnd: Uint8Array, rules: AccessRules = 'etcd'): void {
+    this.#require(caller, 'write', key, rangeEnd, rules);
   }
 
   /** Returns the first key from `key` on for which `requireWrite` throws, or `undefined` if there is none. */
@@ -136,7 +144,7 @@ export class AuthTable {
     if (!this.#enabled) return undefined;
     const user = this.#users.get(caller.user);
     if (user === undefined || caller.authRevision < this.#revision) return key;
-    return user.roles.includes(root) ? undefined : this.#permissionsOf(user).write.firstGap(key);
+    return user.roles.includes(root) ? undefined : this.#permissionsOf(user).etcd.write.firstGap(key);
   }
 
   clear(): void {
@@ -159,26 +167,26 @@ export class AuthTable {
     }
   }
 
-  #require(caller: Caller, kind: keyof Permissions, key: Uint8Array, rangeEnd: Uint8Array): void {
+  #require(caller: Caller, kind: keyof Permissions, key: Uint8Array, rangeEnd: Uint8Array, rules: AccessRules): void {
     if (!this.#enabled) return;
     if (caller.authRevision === 0) throw new Refusal('user-empty');
     if (caller.authRevision < this.#revision) throw new Refusal('old-auth-revision');
     const user = this.#users.get(caller.user);
     if (user === undefined) throw new Refusal('permission-denied');
     if (user.roles.includes(root)) return;
-    if (!this.#permissionsOf(user)[kind].covers(interval(key, rangeEnd))) throw new Refusal('permission-denied');
+    const granted = this.#permissionsOf(user)[rules][kind];
+    const range = interval(key, rangeEnd);
+    if (!(rules === 'log' ? granted.reaches(range) : granted.covers(range))) throw new Refusal('permission-denied');
   }
 
-  #permissionsOf(user: authpb.User): Permissions {
+  #permissionsOf(user: authpb.User): Readonly<Record<AccessRules, Permissions>> {
     const name = Buffer.from(user.name).toString();
     let permissions = this.#permissions.get(name);
     if (permissions === undefined) {
       const granted = user.roles.flatMap((role) => this.#roles.get(role)?.keyPermission ?? []);
-      const intervals = (except: authpb.Permission_Type): Intervals =>
-        new Intervals(
-          granted.filter(({ permType }) => permType !== except).map(({ key, rangeEnd }) => interval(key, rangeEnd)),
-        );
-      permissions = { read: intervals(PermissionType.WRITE), write: intervals(PermissionType.READ) };
+      const known = granted.filter(({ permType }) => knownTypes.has(permType));
+      const log = rangesOf(granted);
+      permissions = { log, etcd: known.length === granted.length ? log : rangesOf(known) };
       this.#permissions.set(name, permissions);
     }
     return permissions;
@@ -206,6 +214,14 @@ export function encodeAuthState(revision: number, enabled: boolean): Uint8Array 
   value.writeBigUInt64BE(BigInt(revision), 0);
   value[8] = enabled ? 1 : 0;
   return value;
+}
+
+function rangesOf(granted: readonly authpb.Permission[]): Permissions {
+  const intervals = (except: authpb.Permission_Type): Intervals =>
+    new Intervals(
+      granted.filter(({ permType }) => permType !== except).map(({ key, rangeEnd }) => interval(key, rangeEnd)),
+    );
+  return { read: intervals(PermissionType.WRITE), write: intervals(PermissionType.READ) };
 }
 
 /** Converts an etcd range to an interval. An empty end means one key, and a single zero byte means no upper bound. */

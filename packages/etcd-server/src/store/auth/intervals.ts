@@ -23,8 +23,13 @@ export class Intervals {
     }
   }
 
-  /** Returns whether the union contains the whole interval. */
-  covers({ start, end }: Interval): boolean {
+  /** Returns whether the union contains the whole interval. As in etcd, it must contain the start of an empty one. */
+  covers(interval: Interval): boolean {
+    return this.reaches(interval) && this.firstGap(interval.start) !== interval.start;
+  }
+
+  /** Like `covers`, but also accepts an empty or reversed interval that starts in a gap and ends before that gap. */
+  reaches({ start, end }: Interval): boolean {
     const found = this.#lastFrom(start);
     if (found === undefined) return false;
     return found.end === undefined || (end !== undefined && end <= found.end);
