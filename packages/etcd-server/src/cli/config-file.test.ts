@@ -8,11 +8,32 @@ const idle = {
   ...idleFlags,
   ...ofKind('text', 'data-dir wal-dir initial-cluster-token'),
   ...ofKind('text', 'discovery-token discovery-endpoints discovery-cacert discovery-user discovery-password'),
-  ...ofKind('boolean', 'pre-vote force-new-cluster discovery-insecure-transport'),
-  ...ofKind('integer', 'snapshot-count'),
+  ...ofKind('boolean', 'initial-corrupt-check pre-vote force-new-cluster discovery-insecure-transport'),
+  ...ofKind('integer', 'snapshot-count snapshot-catchup-entries'),
   ...ofKind('duration', 'discovery-dial-timeout corrupt-check-time compact-hash-check-time'),
 };
 const read = (file: string) => flagsOfFile(file, { flags: sharedFlags, idle });
+
+test('experimental keys set the flags that replaced them, unless the file has those too', () => {
+  const file = `
+experimental-initial-corrupt-check: true
+experimental-watch-progress-notify-interval: 5000000000
+experimental-snapshot-catch-up-entries: 7
+corrupt-check-time: 2h
+experimental-corrupt-check-time: 1h
+experimental-nonsense: 1
+`;
+  expect(read(file)).toEqual({
+    args: [
+      '--initial-corrupt-check=true',
+      '--watch-progress-notify-interval=5000000000ns',
+      '--snapshot-catchup-entries=7',
+      '--corrupt-check-time=1h',
+      '--corrupt-check-time=2h',
+    ],
+    warnings: ['the configuration file has an unknown key: experimental-nonsense'],
+  });
+});
 
 test('keys in sections map to prefixed flags', () => {
   const file = `

@@ -1,7 +1,7 @@
 import { checkNesting, decodeText, normalizeSpaces, readBytes, TextFileError } from '@tikv-client/text-file';
 import { isSection, parseConfigYaml, Unquoted } from './config-yaml.js';
 import type { FlagKind, FlagTable } from './flag.js';
-import { FlagError, kindOf } from './parse-flags.js';
+import { FlagError, kindOf, nameOf } from './parse-flags.js';
 
 /** A configuration file as command-line arguments. */
 export interface FileFlags {
@@ -15,7 +15,10 @@ export interface FileReadings {
   readonly exact: () => FileFlags;
   /** The file with its Unicode spaces replaced by ASCII spaces. Text copied from a web page often contains them. */
   readonly repaired: () => FileFlags;
-  /** As release 0.2 read it: UTF-8 with invalid bytes replaced, only lower-case keys, and no `socket-options`. */
+  /**
+   * As release 0.2 read it: UTF-8 with invalid bytes replaced, only lower-case keys, no `socket-options` and no
+   * `experimental-` prefix.
+   */
   readonly earlier: () => FileFlags;
 }
 
@@ -34,6 +37,9 @@ const sections = new Map<string, (key: string) => string>([
  * lose its peers or its data.
  */
 const lowerCaseOnly: ReadonlySet<string> = new Set(['force-new-cluster', 'engine']);
+
+/** The one experimental key that etcd spells differently from its flag. */
+const renamedKeys = new Map([['experimental-snapshot-catch-up-entries', 'experimental-snapshot-catchup-entries']]);
 
 /** etcd applies or rejects an empty string for these keys. It treats other empty strings as unset. */
 const emptyMatters: ReadonlySet<string> = new Set([
@@ -93,9 +99,10 @@ export function flagsOfFile(text: string, table: FlagTable<string>, keys: KeySet
   const warn = (warning: string): void => void warnings.push(`the configuration file ${warning}`);
 
   const takeAll = (section: Readonly<Record<string, unknown>>, sectionName?: string): void => {
-    // If a key is given in several spellings, the lower-case spelling wins, as in etcd.
-    const isLower = (key: string): number => Number(key === key.toLowerCase());
-    for (const [written, value] of Object.entries(section).toSorted(([a], [b]) => isLower(a) - isLower(b))) {
+    // If a key is given in several spellings, the lower-case spelling wins, as in etcd. An experimental key loses to
+    // its successor.
+    const rank = (key: string): number => (/^experimental-/i.test(key) ? 0 : 2) + Number(key === key.toLowerCase());
+    for (const [written, value] of Object.entries(section).toSorted(([a], [b]) => rank(a) - rank(b))) {
       const key = keys === 'all keys' ? written.toLowerCase() : written;
       const name = sections.get(sectionName ?? '')?.(key) ?? key;
       if (value === null || value === undefined || (Array.isArray(value) && value.length === 0)) continue;
@@ -106,7 +113,7 @@ export function flagsOfFile(text: string, table: FlagTable<string>, keys: KeySet
       } else if (sectionName === 'discovery-config' && isSection(value)) takeAll(value, sectionName);
       else if (key !== written && lowerCaseOnly.has(name))
         warn(`has ${written}, which is ignored unless it is in lower case`);
-      else take(name, value);
+      else take(keys === 'all keys' ? nameOf(renamedKeys.get(name) ?? name, table) : name, value);
     }
   };
   const take = (name: string, value: unknown): void => {

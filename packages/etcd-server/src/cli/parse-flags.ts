@@ -106,7 +106,7 @@ export function parseFlagsOf<Name extends string>(
 }
 
 /** A flag that is no longer experimental is also accepted with the `experimental-` prefix. */
-function nameOf(written: string, table: FlagTable<string>): string {
+export function nameOf(written: string, table: FlagTable<string>): string {
   const plain = written.startsWith(oldPrefix) ? written.slice(oldPrefix.length) : written;
   return kindOf(plain, table) === undefined ? written : plain;
 }
