@@ -4,10 +4,8 @@
 set -eu
 token=${1:?pass a new cluster token, the same on every member}
 cd /var/lib/etcd-raft
-rm -rf restored
-/opt/tikv-toolkit/node_modules/.bin/etcd-raft snapshot restore backup.db --data-dir restored \
+exec /opt/tikv-toolkit/node_modules/.bin/etcd-raft snapshot restore backup.db --replace \
+  --data-dir "${ETCD_DATA_DIR:-data}" --wal-dir "${ETCD_WAL_DIR:-}" \
   --name "$ETCD_NAME" --initial-advertise-peer-urls "$ETCD_INITIAL_ADVERTISE_PEER_URLS" \
   --initial-cluster "$ETCD_INITIAL_CLUSTER" --initial-cluster-token "$token" \
   --bump-revision 1000000000 --mark-compacted
-[ ! -e data ] || mv data "data.$(date +%s)"
-mv restored data

@@ -1,6 +1,10 @@
 // What `@tikv-client/etcd-raft` needs beyond the main entry. It may change in any release.
+export { identityFile } from './directory/identity-file.js';
+export { lockDisk } from './directory/lock-disk.js';
+export { withRestoreMarker } from './directory/restore-marker.js';
 export { frameHeaderBytes } from './log/frame.js';
 export { decodeSegmentHead } from './log/log-record.js';
+export { logFolder } from './log/raft-log.js';
 export { sameUrls } from './membership/compare-urls.js';
 export type { AddressOf } from './membership/compare-urls.js';
 export { resolveNodeOptions } from './model/node-options.js';

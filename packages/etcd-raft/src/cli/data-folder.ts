@@ -29,7 +29,7 @@ async function make(path: string): Promise<boolean> {
 }
 
 /** Without this sync, a power failure can lose a new directory, including the files that were synced in it. */
-async function syncFolder(path: string): Promise<void> {
+export async function syncFolder(path: string): Promise<void> {
   const folder = await open(path, 'r').catch((error: NodeJS.ErrnoException) => {
     // A directory can be writable without being readable. It then cannot be opened, so skip the sync.
     if (error.code === 'EACCES') return undefined;

@@ -19,6 +19,8 @@ import { makeDataFolder } from './data-folder.js';
 import { directoryProblem } from './data-of-etcd.js';
 import { systemResolver } from './discovery/system-resolver.js';
 import { initialClusterOf } from './initial-cluster-flags.js';
+import { replaceMember } from './replace-member.js';
+import type { MemberFolders } from './replace-member.js';
 import { snapshotFlags } from './snapshot-flags.js';
 import type { SnapshotFlags } from './snapshot-flags.js';
 import { formatStatus } from './snapshot-status.js';
@@ -112,11 +114,21 @@ async function restore({ file, options, given, bump, isTrusted }: SnapshotFlags,
   const walDir = walDirOf(options['wal-dir'], dataDir);
   await makeDataFolder(dataDir);
   if (walDir !== undefined) await makeDataFolder(walDir);
-  const logDisk = walDir === undefined ? undefined : createSystemDisk(walDir);
-  const addressOf = (host: string): Promise<string> => systemResolver.address(host);
-  const deps = { disk: createSystemDisk(dataDir), logDisk, random: systemRandom, logger: silentLogger, addressOf };
-  const chunks = bump === 0 ? state.chunks() : bumpRevision(state.chunks(), bump);
-  await restoreMember(initial, { chunks, term: restoredTerm(state.term, bump) }, deps);
+  const write = (folders: MemberFolders): Promise<void> => {
+    const disk = createSystemDisk(folders.dataDir);
+    const logDisk = folders.walDir === undefined ? undefined : createSystemDisk(folders.walDir);
+    const addressOf = (host: string): Promise<string> => systemResolver.address(host);
+    const deps = { disk, logDisk, random: systemRandom, logger: silentLogger, addressOf };
+    const chunks = bump === 0 ? state.chunks() : bumpRevision(state.chunks(), bump);
+    return restoreMember(initial, { chunks, term: restoredTerm(state.term, bump) }, deps);
+  };
+  if (options.replace === 'true') {
+    const stamp = String(Math.floor(systemClock.now() / 1000));
+    const kept = await replaceMember({ dataDir, walDir }, write, { openDisk: createSystemDisk, stamp });
+    for (const path of kept) io.writeOut(`Kept the old data in ${path}\n`);
+  } else {
+    await write({ dataDir, walDir });
+  }
   io.writeOut(`Restored ${file} into ${dataDir}\n`);
 }
 

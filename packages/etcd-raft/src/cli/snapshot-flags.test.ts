@@ -24,6 +24,7 @@ test.each([
   ['snap.db --mark-compacted', '--bump-revision NUMBER and --mark-compacted must be used together'],
   ['--mark-compacted snap.db --bump-revision=-1', '--bump-revision must be a non-negative integer, got "-1"'],
   ['snap.db --check=1', '--check must be true or false, got "1"'],
+  ['snap.db --replace=yes', '--replace must be true or false, got "yes"'],
   ['--name one', 'expected one FILE, got 0'],
   ['one two', 'expected one FILE, got 2'],
 ])('%s is rejected', (line, message) => {

@@ -19,9 +19,10 @@ const defaults = {
   'mark-compacted': 'false',
   'skip-hash-check': 'false',
   check: 'false',
+  replace: 'false',
 };
 /** The boolean flags. As in etcdutl, they take a value only after an equals sign. */
-const switches: readonly string[] = ['check', 'mark-compacted', 'skip-hash-check'];
+const switches: readonly string[] = ['check', 'mark-compacted', 'replace', 'skip-hash-check'];
 const formats = ['simple', 'json', 'table', 'fields'] as const;
 export type StatusFormat = (typeof formats)[number];
 
@@ -64,8 +65,8 @@ export function snapshotFlags(args: readonly string[]): SnapshotFlags {
     }
     const value = match[3] ?? (switches.includes(name) ? 'true' : args[++at]);
     if (value === undefined) throw new UsageError(`${flag} needs a value`);
-    if (name === 'check' && value !== 'true' && value !== 'false') {
-      throw new UsageError(`--check must be true or false, got ${JSON.stringify(value)}`);
+    if ((name === 'check' || name === 'replace') && value !== 'true' && value !== 'false') {
+      throw new UsageError(`--${name} must be true or false, got ${JSON.stringify(value)}`);
     }
     options[name] = value;
     given.add(name);

@@ -25,6 +25,10 @@ export const snapshotUsage = helpText(
   ]),
   helpSection('Flags of restore', [
     ['--check', 'Verify FILE, and write nothing.'],
+    [
+      '--replace',
+      'Replace the data of a stopped member in --data-dir and --wal-dir. The old data is kept, and its paths are printed.',
+    ],
     ['--name NAME  (default: default)', 'Name of the restored member.'],
     ['--data-dir DIR', 'Data directory to create. Default: NAME.etcd, where NAME is the value of --name'],
     ['--wal-dir DIR', 'Directory for the write-ahead log. Default: inside the data directory'],

@@ -1,0 +1,182 @@
+import { etcdserverpb, kvMethods } from '@tikv-client/etcd-proto';
+import { createSystemDisk } from '@tikv-client/runtime';
+import type { Disk } from '@tikv-client/runtime';
+import { callMethod, createGrpcTransport } from '@tikv-client/transport';
+import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { needEngine } from '../../../etcd-server/test/engines.js';
+import { replaceMember } from '../../src/cli/replace-member.js';
+import type { MemberFolders } from '../../src/cli/replace-member.js';
+import { runServer } from '../../src/cli/run-server.js';
+import { runSnapshot } from '../../src/cli/run-snapshot.js';
+import { Command, endpointOf } from './command.js';
+
+const key = Buffer.from('key');
+let root: string;
+let backup: string;
+let engine: string;
+beforeEach(async () => {
+  root = await mkdtemp(join(tmpdir(), 'etcd-raft-'));
+  backup = join(root, 'backup.db');
+  engine = 'memory';
+});
+afterEach(() => rm(root, { recursive: true }));
+
+const foldersOf = (name: string, hasWalDir: boolean): MemberFolders => ({
+  dataDir: join(root, name, 'data'),
+  walDir: hasWalDir ? join(root, name, 'wal') : undefined,
+});
+const flagsOf = ({ dataDir, walDir = '' }: MemberFolders): string[] => [`--data-dir=${dataDir}`, `--wal-dir=${walDir}`];
+const restore = (folders: MemberFolders, ...more: string[]): Command =>
+  new Command(runSnapshot, 'snapshot', 'restore', backup, ...flagsOf(folders), ...more);
+
+function start(folders: MemberFolders): Command {
+  const urls = ['listen-client', 'advertise-client', 'listen-peer'].map((name) => `--${name}-urls=http://127.0.0.1:0`);
+  return new Command(runServer, ...flagsOf(folders), ...urls, `--engine=${engine}`);
+}
+
+async function stop(server: Command): Promise<void> {
+  server.stop();
+  await server.exitCode;
+}
+
+/** Starts a member whose key has the value `current`, after it was saved to `backup` with the value `saved`. */
+async function startWithBackup(folders: MemberFolders): Promise<Command> {
+  const server = start(folders);
+  const endpoint = await endpointOf(server);
+  const channel = createGrpcTransport().open(endpoint);
+  const put = (value: string) => {
+    const request = etcdserverpb.PutRequest.fromPartial({ key, value: Buffer.from(value) });
+    return callMethod(channel, kvMethods.Put, request, { deadline: Infinity });
+  };
+  await put('saved');
+  expect(await new Command(runSnapshot, 'snapshot', 'save', backup, '--endpoints', endpoint).exitCode).toBe(0);
+  await put('current');
+  channel.close();
+  return server;
+}
+
+/** Starts a member, and returns the key's value or `no start`. */
+async function valueIn(folders: MemberFolders): Promise<string> {
+  const server = start(folders);
+  const endpoint = await Promise.race([endpointOf(server), server.exitCode]);
+  if (typeof endpoint === 'number') return 'no start';
+  const channel = createGrpcTransport().open(endpoint);
+  const request = etcdserverpb.RangeRequest.fromPartial({ key });
+  const { kvs } = await callMethod(channel, kvMethods.Range, request, { deadline: Infinity });
+  channel.close();
+  await stop(server);
+  return kvs.map(({ value }) => Buffer.from(value).toString()).join();
+}
+
+test.for([
+  ['memory', false],
+  ['rocksdb', true],
+] as const)('--replace restores over a member and keeps its data (%s, --wal-dir: %s)', async (row, context) => {
+  needEngine(row[0], context);
+  engine = row[0];
+  const folders = foldersOf('one', row[1]);
+  await stop(await startWithBackup(folders));
+  const command = restore(folders, '--replace');
+  expect([await command.exitCode, command.lines]).toEqual([0, []]);
+  expect(await valueIn(folders)).toBe('saved');
+
+  const [dataDir = '', log] = Array.from(command.out.matchAll(/^Kept the old data in (.*)/gm), ([, path]) => path!);
+  expect(dataDir).toMatch(/one\/data\.\d+$/);
+  if (log !== undefined) await cp(log, join(dataDir, 'log'), { recursive: true });
+  expect(await valueIn({ dataDir, walDir: undefined })).toBe('current');
+});
+
+test('--replace rejects both directories of a running member', async () => {
+  const folders = foldersOf('one', true);
+  const server = await startWithBackup(folders);
+  for (const [target, what] of [
+    [folders, 'data'],
+    [{ ...folders, dataDir: join(root, 'other') }, 'WAL'],
+  ] as const) {
+    const command = restore(target, '--replace');
+    expect(await command.exitCode).toBe(1);
+    expect(command.lines).toEqual([`Error: another process uses the ${what} directory: stop the member first`]);
+  }
+  await stop(server);
+  expect(await valueIn(folders)).toBe('current');
+});
+
+test('--replace leaves the member as it was if the new one cannot be written', async () => {
+  const folders = foldersOf('one', false);
+  await stop(await startWithBackup(folders));
+  const before = await readdir(folders.dataDir);
+  expect(await restore(folders, '--replace', '--initial-cluster=other=http://127.0.0.1:1').exitCode).toBe(1);
+  expect(await readdir(folders.dataDir)).toEqual(before);
+  expect(await valueIn(folders)).toBe('current');
+});
+
+test('--replace accepts missing directories, and rejects those of etcd', async () => {
+  await stop(await startWithBackup(foldersOf('one', false)));
+  const command = restore(foldersOf('empty', true), '--replace');
+  expect(await command.exitCode).toBe(0);
+  expect(command.out).toMatch(/^Restored/);
+  for (const [name, path] of Object.entries({ a: 'data/member', b: 'wal/0.wal' })) {
+    await mkdir(join(root, name, path), { recursive: true });
+    const rejected = restore(foldersOf(name, true), '--replace');
+    expect([await rejected.exitCode, rejected.lines]).toEqual([1, [expect.stringContaining('files of etcd')]]);
+  }
+});
+
+test('old data that cannot move beside the data directory stays inside it', async () => {
+  const folders = foldersOf('one', false);
+  await mkdir(folders.dataDir, { recursive: true });
+  const write = ({ dataDir }: MemberFolders) => writeFile(join(dataDir, 'member.json'), dataDir);
+  await write(folders);
+  await writeFile(`${folders.dataDir}.7`, '');
+  const kept = await replaceMember(folders, write, { openDisk: createSystemDisk, stamp: '7' });
+  expect(kept).toEqual([join(folders.dataDir, 'replaced.7')]);
+  expect(await readFile(join(kept[0]!, 'member.json'), 'utf8')).toBe(folders.dataDir);
+});
+
+/** Opens disks on which the first `count` renames succeed. After that nothing changes, as if the process had died. */
+function dyingAfter(count: number): (path: string) => Disk {
+  let left = count;
+  return (path) => {
+    const disk = createSystemDisk(path);
+    const die = () => Promise.reject(new Error('killed'));
+    return {
+      ...disk,
+      rename: (from, to) => (left-- > 0 ? disk.rename(from, to) : die()),
+      remove: (name) => (left < 0 ? die() : disk.remove(name)),
+    };
+  };
+}
+
+test.for([
+  ['memory', false],
+  ['rocksdb', true],
+] as const)(
+  'after an interruption no member starts on partial data, and a second run succeeds (%s, --wal-dir: %s)',
+  { timeout: 120_000 },
+  async (row, context) => {
+    needEngine(row[0], context);
+    engine = row[0];
+    await stop(await startWithBackup(foldersOf('original', row[1])));
+    const write = async (folders: MemberFolders) => expect(await restore(folders).exitCode).toBe(0);
+    const seen: string[] = [];
+    for (let count = 0; seen.at(-1) !== 'saved'; count += 1) {
+      const home = join(root, `${count}`);
+      await cp(join(root, 'original'), home, { recursive: true });
+      const folders = foldersOf(`${count}`, row[1]);
+      await replaceMember(folders, write, { openDisk: dyingAfter(count), stamp: '1' }).catch((error: Error) =>
+        expect(error.message).toBe('killed'),
+      );
+      seen.push(await valueIn(folders));
+      await replaceMember(folders, write, { openDisk: createSystemDisk, stamp: '1' });
+      expect(await valueIn(folders)).toBe('saved');
+
+      const old = { dataDir: join(home, 'data.1'), walDir: undefined };
+      if (row[1]) await cp(join(home, 'wal/log.1'), join(old.dataDir, 'log'), { recursive: true });
+      expect(await valueIn(old)).toBe('current');
+    }
+    expect(seen.join()).toMatch(/^current(,no start){5,},saved$/);
+  },
+);
