@@ -3,6 +3,8 @@
 #   npm run pack @tikv-client/etcd-raft
 #   docker build --file deploy/Dockerfile --target etcd-raft --tag etcd-raft packed
 
+FROM gcr.io/etcd-development/etcd:v3.7.1 AS etcd
+
 FROM node:24-bookworm-slim AS installed
 WORKDIR /opt/tikv-toolkit
 COPY . packed
@@ -10,6 +12,9 @@ RUN echo '{}' > package.json \
   && node packed/install.mjs npm --ignore-scripts --no-audit --cache=npm-cache \
   && rm -r npm-cache
 ENV PATH=/opt/tikv-toolkit/node_modules/.bin:$PATH
+# The remedies of the alerts use etcdctl.
+COPY --from=etcd /usr/local/bin/etcdctl /usr/local/bin/etcdctl
+RUN etcdctl version
 
 FROM installed AS etcd-tikv
 RUN etcd-tikv --version

@@ -100,6 +100,11 @@ spec:
             # Peers are recognized by their common name, because reverse DNS lags behind a pod's address.
             - { name: ETCD_PEER_CERT_ALLOWED_CN, value: etcd-raft }
             - { name: ETCD_PEER_SKIP_CLIENT_SAN_VERIFICATION, value: 'true' }
+            # For etcdctl under "kubectl exec". The server does not read these.
+            - { name: ETCDCTL_ENDPOINTS, value: $(ETCD_ADVERTISE_CLIENT_URLS) }
+            - { name: ETCDCTL_CACERT, value: $(ETCD_TRUSTED_CA_FILE) }
+            - { name: ETCDCTL_CERT, value: $(ETCD_CERT_FILE) }
+            - { name: ETCDCTL_KEY, value: $(ETCD_KEY_FILE) }
             # Change this with the memory limit. Buffers and RocksDB are outside the heap.
             - { name: NODE_OPTIONS, value: --max-old-space-size=1024 }
           ports:

@@ -27,7 +27,7 @@ metadata:
   name: etcd-tikv
 spec:
   maxUnavailable: 1
-  # No pod is ready while TiKV is down, which must not block a drain.
+  # No pod can become ready while TiKV is down, which must not block a drain.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: { app.kubernetes.io/name: etcd-tikv }
@@ -99,6 +99,11 @@ spec:
             # Peers are recognized by their common name, because reverse DNS lags behind a pod's address.
             - { name: ETCD_PEER_CERT_ALLOWED_CN, value: etcd-tikv }
             - { name: ETCD_PEER_SKIP_CLIENT_SAN_VERIFICATION, value: 'true' }
+            # For etcdctl under "kubectl exec". The server does not read these.
+            - { name: ETCDCTL_ENDPOINTS, value: $(ETCD_ADVERTISE_CLIENT_URLS) }
+            - { name: ETCDCTL_CACERT, value: $(ETCD_TRUSTED_CA_FILE) }
+            - { name: ETCDCTL_CERT, value: $(ETCD_CERT_FILE) }
+            - { name: ETCDCTL_KEY, value: $(ETCD_KEY_FILE) }
             # Change this with the memory limit. Buffers are outside the heap.
             - { name: NODE_OPTIONS, value: --max-old-space-size=1024 }
           ports:
@@ -120,8 +125,9 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 10
             failureThreshold: 6
+          # Plain /readyz fails on all pods while one region of TiKV is down, which would cut clients off from all keys.
           readinessProbe:
-            httpGet: { port: metrics, path: /readyz }
+            httpGet: { port: metrics, path: '/readyz?exclude=linearizable_read' }
             periodSeconds: 5
             timeoutSeconds: 3
           securityContext:

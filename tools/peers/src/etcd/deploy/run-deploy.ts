@@ -29,6 +29,9 @@ export async function runDeploy(length: 'short' | 'long'): Promise<PeerResult> {
         'the unit fails with an empty ETCD_PD': () => needsPd(unitDeployment('etcd-tikv', '')),
         'the unit fails without ETCD_PD': () => needsPd(unitDeployment('etcd-tikv', undefined)),
         'the pod fails with an empty ETCD_PD': () => needsPd(manifestDeployment('etcd-tikv', '')),
+        // The package's tests of partial outages show that this probe passes then.
+        'the pods stay ready while a region is down': async () =>
+          assert.equal(manifestDeployment('etcd-tikv', '').probes?.readiness.path, '/readyz?exclude=linearizable_read'),
       })),
     );
     for (const server of serverNames) {
@@ -64,6 +67,8 @@ function checkUnit(server: ServerName, folder: string): Promise<Verdict[]> {
       const output = await outputOf('systemd-analyze', ['verify', unit]);
       assert.ok(!output.includes(server), output);
     },
+    'systemd lets a waiting server keep running': async () =>
+      assert.match(readDeployFile(`systemd/${server}.service`), /^TimeoutStartSec=infinity$/m),
     'systemd-analyze security finds it hardened': () =>
       outputOf('systemd-analyze', ['security', '--offline=true', `--threshold=${maxExposure}`, unit]),
   });

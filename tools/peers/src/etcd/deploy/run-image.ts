@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { summary } from '../../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../../runner/peer-result.js';
 import { outputOf, runCases } from '../../runner/run-cases.js';
-import { installNode } from '../../runner/toolchains.js';
+import { buildEtcd, installNode } from '../../runner/toolchains.js';
 import { assertNeedsPd, clusterCases } from './cluster-cases.js';
 import { deployFolder, manifestDeployment, readDeployFile, serverNames } from './deploy-files.js';
 import type { ServerName } from './deploy-files.js';
@@ -30,6 +30,10 @@ export async function runImage(): Promise<PeerResult> {
       const deployment = manifestDeployment(server, server === 'etcd-tikv' ? await scratch.startTikv() : '');
       const cluster = await scratch.prepare(deployment, program);
       const cases = clusterCases(cluster, 'long');
+      cases['etcdctl reaches the cluster with the variables of a pod'] = async () => {
+        const env = { ...program.env, ...cluster.environment(0) };
+        assert.equal((await outputOf('etcdctl', ['member', 'list'], { env })).match(/started/g)?.length, 3);
+      };
       if (server === 'etcd-tikv') {
         cases['it fails without --pd'] = async () => {
           const members = deployment.members.map((member) => {
@@ -60,7 +64,7 @@ async function pack(server: ServerName, folder: string): Promise<void> {
 
 /** Runs the steps of a target with `root` in place of `/`, adds a verdict for each `RUN`, and returns its entry point. */
 async function runSteps(target: ServerName, root: string, path: string, verdicts: Verdict[]): Promise<Program> {
-  const env: Record<string, string> = { PATH: path };
+  const env: Record<string, string> = { PATH: `${join(root, 'usr/local/bin')}:${path}` };
   let cwd = root;
   let id: number | undefined;
   let command: Program['command'] | undefined;
@@ -70,6 +74,10 @@ async function runSteps(target: ServerName, root: string, path: string, verdicts
     if (instruction === 'WORKDIR') {
       cwd = argument;
       mkdirSync(cwd, { recursive: true });
+    } else if (instruction === 'COPY' && argument.startsWith('--from=etcd ')) {
+      // A build from etcd's sources replaces the file of its image.
+      cpSync(buildEtcd().etcdctl, join(root, argument.split(' ').at(-1)!));
+      verdicts.push({ id: step, outcome: 'skipped', reason: "etcd's image is not pulled" });
     } else if (instruction === 'COPY') {
       const [from = '', to = ''] = argument.split(' ');
       cpSync(join(root, 'context', from), join(cwd, to), { recursive: true });
