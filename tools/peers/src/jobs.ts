@@ -8,7 +8,8 @@ import { runDeploy } from './etcd/deploy/run-deploy.js';
 import { runImage } from './etcd/deploy/run-image.js';
 import { runManifests } from './etcd/deploy/run-manifests.js';
 import { runEtcdClient } from './etcd/run-etcd-client.js';
-import { runEtcdSuite } from './etcd/etcd-suite.js';
+import { runRobustness } from './etcd/suites/run-robustness.js';
+import { runEtcdSuite } from './etcd/suites/run-suite.js';
 import { runEtcd3Contention } from './etcd/run-etcd3-contention.js';
 import { runEtcd3 } from './etcd/run-etcd3.js';
 import { runEtcd } from './etcd/run-etcd.js';
@@ -170,6 +171,7 @@ export const jobs: readonly Job[] = [
   { name: 'etcd-client', about: 'its own tests, on etcd, etcd-raft and etcd-tikv', long: true, run: runEtcdClient },
   { name: 'etcd-suite', about: "etcd's client tests", long: true, run: () => runEtcdSuite('common') },
   { name: 'etcd-suite-e2e', about: "etcd's end-to-end tests", long: true, run: () => runEtcdSuite('e2e') },
+  { name: 'etcd-robustness', about: "etcd's robustness tests", long: true, run: runRobustness },
   { name: 'etcd-check-perf', about: 'etcdctl check perf, compared with etcd', long: true, run: runCheckPerf },
   { name: 'etcd-kill', about: 'members killed repeatedly under load, on each engine', run: runKills },
   { name: 'etcd-restart', about: 'a rolling restart under load, compared with etcd', run: runRestarts },
