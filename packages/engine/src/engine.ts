@@ -36,6 +36,14 @@ export interface WriteOptions {
   readonly durable?: boolean | undefined;
 }
 
+/** An estimate of memory, counted from the contents. It does not depend on when garbage is collected. */
+export interface MemoryUse {
+  /** Bytes in V8's heap. */
+  readonly heapBytes: number;
+  /** Bytes in buffers outside the heap. */
+  readonly externalBytes: number;
+}
+
 /** The read operations of an engine or snapshot. Each call sees one consistent state. */
 export interface EngineReader {
   /** Returns the value, or undefined if the key is absent. */
@@ -76,6 +84,11 @@ export interface OrderedEngine extends EngineReader {
   flush(): Awaitable<void>;
   /** Frees the space of deleted and overwritten values now, instead of eventually. */
   reclaim(): Awaitable<void>;
+  /**
+   * Returns the memory that a column family holds, in constant time. An engine omits this method if its memory does not
+   * grow with its data.
+   */
+  memoryUse?(family?: string): MemoryUse;
   /** Closes the engine. Calling it again does nothing. */
   close(): Awaitable<void>;
 }

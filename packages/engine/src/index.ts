@@ -5,6 +5,7 @@ export type {
   EngineReader,
   EngineSnapshot,
   IterateOptions,
+  MemoryUse,
   OrderedEngine,
   PairVisitor,
   SyncEngineReader,

@@ -1,5 +1,6 @@
 import type { OrderedEngine } from '@tikv-client/engine';
-import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
+import { SeededRandom, silentLogger, SimulatedClock } from '@tikv-client/runtime';
+import type { LogFields, Logger } from '@tikv-client/runtime';
 import { callMethod, MemoryNetwork } from '@tikv-client/transport';
 import type { Channel, ClientStream, Metadata, Server, Status } from '@tikv-client/transport';
 import { serveBackend } from '../src/server/etcd-services.js';
@@ -23,6 +24,8 @@ export class ServedStore {
   readonly clock: SimulatedClock;
   readonly store: EtcdStore;
   readonly backend: LocalBackend;
+  /** The warnings that the services have logged. */
+  readonly warnings: { readonly message: string; readonly fields: LogFields | undefined }[] = [];
   readonly #services: EtcdServices;
   readonly #server: Server;
   readonly #channel: Channel;
@@ -58,10 +61,12 @@ export class ServedStore {
     const store = (await clock.runUntil(EtcdStore.open({ clock, engine: opened })))!;
     const backend = new LocalBackend(store);
     const random = new SeededRandom(1);
-    const deps = { clock, random, passwords: plainPasswords, signedTokens };
+    const logger: Logger = { ...silentLogger, warn: (message, fields) => served.warnings.push({ message, fields }) };
+    const deps = { clock, random, logger, passwords: plainPasswords, signedTokens };
     const services = serveBackend(backend, deps, options);
     const server = await network.listen(services.handlers, { address: 'etcd:2379' });
-    return new ServedStore(clock, engines, store, backend, services, server, network.open('etcd:2379'));
+    const served = new ServedStore(clock, engines, store, backend, services, server, network.open('etcd:2379'));
+    return served;
   }
 
   get stats(): EtcdServices['stats'] {

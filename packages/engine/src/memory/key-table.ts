@@ -1,4 +1,5 @@
-import { PackedValues } from './packed-values.js';
+import type { MemoryUse } from '../engine.js';
+import { maxPackedBytes, PackedValues } from './packed-values.js';
 import type { Slot } from './packed-values.js';
 
 /**
@@ -21,6 +22,11 @@ const goodChunk = 384;
 const minRecent = 1024;
 const maxRecent = 32_768;
 
+/** The heap of one pair besides its key's characters: the string's header, and two slots with spare capacity. */
+const pairBytes = 48;
+/** The heap of a value that is not packed: a typed array and its `ArrayBuffer`. */
+const arrayBytes = 200;
+
 /**
  * An ordered map with string keys, optimized for writes in random order. The data is kept in chunks of consecutive
  * keys. Writes accumulate unsorted in `#recent`, and are merged into the chunks in key order when there are many or
@@ -39,6 +45,8 @@ export class KeyTable {
   readonly #packsValues: boolean;
   /** Calls of `set` and `delete` since the last merge. */
   #recentWrites = 0;
+  #heapBytes = 0;
+  #externalBytes = 0;
 
   constructor(from?: KeyTable, packsValues = false) {
     this.#packsValues = packsValues;
@@ -48,6 +56,18 @@ export class KeyTable {
     this.#chunks = from.#chunks.slice();
     this.#firsts = from.#firsts.slice();
     this.#size = from.#size;
+    this.#heapBytes = from.#heapBytes;
+    this.#externalBytes = from.#externalBytes;
+  }
+
+  /** The memory of the pairs. A value that was replaced or deleted is held, and counted, until the next merge. */
+  get memoryUse(): MemoryUse {
+    return { heapBytes: this.#heapBytes, externalBytes: this.#externalBytes };
+  }
+
+  /** Releases the values that were replaced or deleted. */
+  release(): void {
+    this.#mergeRecent();
   }
 
   get size(): number {
@@ -92,6 +112,7 @@ export class KeyTable {
       const low = lowerBound(keys, start, 0);
       const high = lowerBound(keys, end, low);
       this.#size -= high - low;
+      for (let at = low; at < high; at += 1) this.#account(-1, keys[at]!, chunk.packed.lengthOf(chunk.values[at]!));
       if (low > 0) kept.push(this.#part(chunk, 0, low));
       if (high < keys.length) kept.push(this.#part(chunk, high, keys.length));
     }
@@ -134,7 +155,16 @@ export class KeyTable {
     return count;
   }
 
+  #account(sign: 1 | -1, key: string, valueBytes: number): void {
+    const isPacked = this.#packsValues && valueBytes <= maxPackedBytes;
+    this.#heapBytes += sign * (pairBytes + key.length + (isPacked ? 0 : arrayBytes));
+    this.#externalBytes += sign * valueBytes;
+  }
+
   #record(key: string, value: Uint8Array | undefined): void {
+    const unmerged = this.#recent.get(key);
+    if (unmerged !== undefined) this.#account(-1, key, unmerged.length);
+    if (value !== undefined) this.#account(1, key, value.length);
     this.#recent.set(key, value);
     // A table that packs values merges more often. Packing copies the values, so a long merge would stall the event
     // loop. Frequent merges also let V8 free the original buffers while they are still in its young generation.
@@ -168,7 +198,7 @@ export class KeyTable {
   }
 
   /** Merges `run[from..to)` into one chunk, in place. */
-  #merge({ keys, values }: Chunk, run: readonly string[], from: number, to: number): void {
+  #merge({ keys, values, packed }: Chunk, run: readonly string[], from: number, to: number): void {
     const before = keys.length;
     const fresh: string[] = [];
     let places: number[] = [];
@@ -181,7 +211,10 @@ export class KeyTable {
         if (value === undefined) continue;
         fresh.push(key);
         places.push(at);
-      } else if (value === undefined) gone.add(at);
+        continue;
+      }
+      this.#account(-1, key, packed.lengthOf(values[at]!));
+      if (value === undefined) gone.add(at);
       else values[at] = value;
     }
     if (gone.size > 0) {

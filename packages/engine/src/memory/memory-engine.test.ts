@@ -103,3 +103,38 @@ describe('memory engine against a model', () => {
     expect(copy.countKeys()).toBe(0);
   });
 });
+
+describe('memory use', () => {
+  test.for([true, false])('depends only on the contents (packValues: %s)', (packValues) => {
+    fc.assert(
+      fc.property(fc.array(fc.array(operation, { maxLength: 8 }), { maxLength: 20 }), (batches) => {
+        const engine = createMemoryEngine({ packValues });
+        for (const operations of batches) {
+          const batch = new WriteBatch();
+          for (const one of operations) batch.operations.push({ ...one, family: 'default' });
+          engine.write(batch);
+        }
+        const contents = new WriteBatch();
+        let valueBytes = 0;
+        engine.iterate({}, (key, value) => {
+          contents.put(key, value);
+          valueBytes += value.length;
+        });
+        const rebuilt = createMemoryEngine({ packValues });
+        rebuilt.write(contents);
+        expect(engine.memoryUse()).toEqual({ heapBytes: rebuilt.memoryUse().heapBytes, externalBytes: valueBytes });
+        expect(engine.clone().memoryUse()).toEqual(engine.memoryUse());
+      }),
+    );
+  });
+
+  test('falls as soon as a value is deleted from an engine that packs values', () => {
+    const engine = createMemoryEngine({ packValues: true });
+    const key = Uint8Array.of(1);
+    engine.write(new WriteBatch().put(key, new Uint8Array(100_000)));
+    expect(engine.countKeys()).toBe(1);
+    expect(engine.memoryUse().heapBytes).toBeGreaterThan(0);
+    engine.write(new WriteBatch().delete(key));
+    expect(engine.memoryUse()).toEqual({ heapBytes: 0, externalBytes: 0 });
+  });
+});

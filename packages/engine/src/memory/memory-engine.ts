@@ -1,4 +1,4 @@
-import type { SyncEngineSnapshot, SyncOrderedEngine } from '../engine.js';
+import type { MemoryUse, SyncEngineSnapshot, SyncOrderedEngine } from '../engine.js';
 import type { WriteBatch } from '../write-batch.js';
 import { endToString } from './key-string.js';
 import { KeyTable } from './key-table.js';
@@ -72,6 +72,14 @@ export class MemoryEngine extends TableReader implements SyncOrderedEngine {
           break;
       }
     }
+    if (this.#packValues !== true) return;
+    // A table would otherwise hold up to a thousand deleted values, of any size, until more is written.
+    for (const { kind, family } of operations) if (kind === 'delete') this.table(family).release();
+  }
+
+  /** Returns the memory of a column family's keys and values, without those that only snapshots still hold. */
+  memoryUse(family = 'default'): MemoryUse {
+    return this.table(family).memoryUse;
   }
 
   flush(): void {

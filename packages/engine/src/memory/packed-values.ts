@@ -2,7 +2,7 @@
 export type Slot = Uint8Array | number;
 
 /** Longer values are not packed, because the overhead of a separate buffer is small compared with their size. */
-const maxPackedBytes = 4096;
+export const maxPackedBytes = 4096;
 /** The memory that an unpacked short value may retain: its typed array and a share of Node's buffer pool. */
 const looseValueBytes = 2048;
 
@@ -26,6 +26,11 @@ export class PackedValues {
     return this.#bytes.subarray(this.#offsets[slot], this.#offsets[slot + 1]);
   }
 
+  /** Returns the length of a value without creating a view. */
+  lengthOf(slot: Slot): number {
+    return typeof slot === 'number' ? this.#offsets[slot + 1]! - this.#offsets[slot]! : slot.length;
+  }
+
   /**
    * Returns packed values for `slots`, and updates `slots` in place. The values are copied into a new buffer only if
    * that frees more than half as many bytes as it copies, so the amortized cost of a write is constant.
@@ -33,7 +38,7 @@ export class PackedValues {
   repack(slots: Slot[]): PackedValues {
     let [packedBytes, looseBytes, looseCount, count] = [0, 0, 0, 0];
     for (const slot of slots) {
-      if (typeof slot === 'number') packedBytes += this.#lengthOf(slot);
+      if (typeof slot === 'number') packedBytes += this.lengthOf(slot);
       else if (slot.length > maxPackedBytes) continue;
       else {
         looseBytes += slot.length;
@@ -55,9 +60,5 @@ export class PackedValues {
       index += 1;
     }
     return new PackedValues(bytes, offsets);
-  }
-
-  #lengthOf(index: number): number {
-    return this.#offsets[index + 1]! - this.#offsets[index]!;
   }
 }

@@ -1,10 +1,11 @@
 import type { Retention } from '../member/auto-compaction.js';
 import type { EtcdServiceOptions } from '../server/server-options.js';
 import { featureGates, idleGates } from './feature-gates.js';
+import { memoryLimitsOf } from './memory-limits.js';
 import { durationMs, FlagError, isTrue } from './parse-flags.js';
 import type { GivenFlags } from './parse-flags.js';
 
-/** Returns the limits of the gRPC services. */
+/** Returns the limits of the gRPC services, from the flags and from this process's memory limits. */
 export function servicesOf(
   values: GivenFlags['values'],
   features: ReadonlySet<string>,
@@ -15,6 +16,7 @@ export function servicesOf(
     maxTxnOps: Number(values['max-txn-ops']),
     maxRequestBytes: maxRequestBytesOf(values),
     quotaBytes: Number(values['quota-backend-bytes']),
+    ...memoryLimitsOf(),
     watchProgressNotifyIntervalMs: durationMs(values['watch-progress-notify-interval']) || undefined,
     authTokenTtlMs: Math.min(1_000 * Number(values['auth-token-ttl']), Number.MAX_SAFE_INTEGER) || undefined,
     leaseCheckpointIntervalMs: features.has('LeaseCheckpoint') ? 300_000 : 0,

@@ -5,6 +5,7 @@ import type { Registry } from 'prom-client';
 import { clusterVersion, withoutPatch } from '../server/cluster-version.js';
 import type { ServiceStats } from '../server/etcd-services.js';
 import { etcdVersion } from '../server/server-options.js';
+import { addMemoryMetrics } from './memory-metrics.js';
 import { readCounter } from './read-counter.js';
 import { BufferedCounter } from './buffered-counter.js';
 
@@ -32,6 +33,7 @@ export class MemberMetrics {
       const gauge: Gauge = new Gauge({ name, help, registers, collect: () => gauge.set(Number(read())) });
     }
     for (const [name, help, read] of countersOf(deps)) readCounter(registry, name, help, read);
+    addMemoryMetrics(registry, deps.services.memoryLimits, store);
     const { memberId } = backend.status;
     const local = memberId.toString(16);
     for (const [name, label, value] of [

@@ -17,6 +17,7 @@ import { LeaseKeeper } from './lease-keeper.js';
 import { LeaseService } from './lease-service.js';
 import { lockHandlers } from './lock-service.js';
 import { maintenanceHandlers } from './maintenance-service.js';
+import type { MemoryLimits } from './memory-budget.js';
 import { Quota } from './quota.js';
 import { bcryptPasswords } from './passwords.js';
 import type { Passwords } from './passwords.js';
@@ -46,6 +47,7 @@ export interface ServiceDeps {
 export interface ServiceStats {
   readonly watches: Pick<WatchHub, 'sentEvents' | 'unsyncedCount' | 'watcherCount'>;
   readonly leases: Pick<LeaseKeeper, 'expirations' | 'renewals'>;
+  readonly memoryLimits: MemoryLimits;
 }
 
 /** The gRPC services of one member. */
@@ -81,11 +83,14 @@ export function serveBackend(backend: Backend, deps: ServiceDeps, options: EtcdS
   const unobserve = store.observe({
     changed: (_revision, changes) => {
       hub.changed(changes);
-      quota.changed(changes);
+      if (changes.some(({ deleted }) => !deleted)) quota.grew();
     },
     applied: () => hub.flush(),
     compacted: () => hub.compacted(),
-    leaseGranted: (lease) => keeper.granted(lease),
+    leaseGranted: (lease) => {
+      keeper.granted(lease);
+      quota.grew();
+    },
     leaseRevoked: (id) => keeper.revoked(id),
     assigned: (token, user) => tokens.assign(token, user, clock.monotonic()),
     revoked: (user) => tokens.revoke(user),
@@ -113,7 +118,8 @@ export function serveBackend(backend: Backend, deps: ServiceDeps, options: EtcdS
     electionHandlers(claims, { member, hub }, gate),
     healthHandlers(new HealthStatuses()),
   ];
-  const stats = { watches: hub, leases: keeper };
+  const { heapLimitBytes, memoryLimitBytes } = resolved;
+  const stats = { watches: hub, leases: keeper, memoryLimits: { heapLimitBytes, memoryLimitBytes } };
   return {
     handlers: {
       unary: Object.assign({}, ...parts.map(({ unary }) => unary)) as NonNullable<Handlers['unary']>,

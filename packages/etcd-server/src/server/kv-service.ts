@@ -125,7 +125,8 @@ export class KvService {
   }
 
   async put(request: rpc.PutRequest, call: CallContext): Promise<rpc.PutResponse> {
-    if (this.#quota.isExceededBy(putCost(request))) await this.#quota.rejectWrite(call);
+    const admission = this.#quota.admit(putCost(request), call);
+    if (admission !== undefined) await admission;
     checkPutRequest(request);
     return await this.#member.propose(command('put', request), call);
   }
@@ -145,7 +146,8 @@ export class KvService {
   }
 
   async #txnBytes(request: rpc.TxnRequest, call: CallContext): Promise<Uint8Array> {
-    if (this.#quota.isExceededBy(txnCost(request))) await this.#quota.rejectWrite(call);
+    const admission = this.#quota.admit(txnCost(request), call);
+    if (admission !== undefined) await admission;
     checkTxnRequest(request, this.#member.options.maxTxnOps);
     if (!isReadOnly(request)) {
       const response = await this.#member.propose<StoredTxn>(command('txn', request), call);

@@ -68,7 +68,8 @@ export class LeaseService {
   }
 
   async grant(request: rpc.LeaseGrantRequest, call: CallContext): Promise<rpc.LeaseGrantResponse> {
-    if (this.#quota.isExceededBy(leaseCost)) await this.#quota.rejectWrite(call);
+    const admission = this.#quota.admit(leaseCost, call);
+    if (admission !== undefined) await admission;
     await this.#member.requireCaller(call);
     // The ID is chosen before proposing, because applying must be deterministic.
     const ID = request.ID === 0n ? this.#newId() : request.ID;

@@ -1,55 +1,108 @@
 import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { anonymous } from '../store/auth/auth-table.js';
-import type { Change } from '../store/mvcc/key-value-store.js';
 import { Refusal } from '../store/etcd-errors.js';
-import { command, unbounded } from './served-member.js';
-import type { CallContext, ServedMember } from './served-member.js';
+import { unbounded } from './call-context.js';
+import type { CallContext } from './call-context.js';
+import { memoryBudget, memoryNeeded } from './memory-budget.js';
+import type { ByMemory } from './memory-budget.js';
+import { command } from './served-member.js';
+import type { ServedMember } from './served-member.js';
 
-/** Enforces the space quota (`--quota-backend-bytes`). */
+/** The log line of each limit. */
+const causes = {
+  quota: {
+    message: 'raising NOSPACE: the data has reached the space quota',
+    remedy: 'delete keys, compact and defragment, or raise --quota-backend-bytes; then disarm the alarm',
+  },
+  heap: {
+    message: 'raising NOSPACE: the data has reached its share of the JavaScript heap',
+    remedy: 'delete keys and compact, or raise --max-old-space-size in NODE_OPTIONS; then disarm the alarm',
+  },
+  process: {
+    message: 'raising NOSPACE: the data has reached its share of the memory limit',
+    remedy: 'delete keys and compact, raise the memory limit, or use --engine=rocksdb; then disarm the alarm',
+  },
+} as const;
+
+/** A limit that the store has reached. */
+interface Shortage {
+  readonly cause: keyof typeof causes;
+  readonly neededBytes: number;
+  readonly budgetBytes: number;
+}
+
+/**
+ * Enforces the space quota (`--quota-backend-bytes`) and the memory budget. Members may have different limits, so each
+ * checks its own and proposes the NOSPACE alarm. Applying an entry depends only on that alarm.
+ */
 export class Quota {
   readonly #member: ServedMember;
-  #isRaising = false;
+  readonly #budget: ByMemory;
+  #isChecking = false;
+  #pendingAlarms = 0;
 
   constructor(member: ServedMember) {
     this.#member = member;
-  }
-
-  /** Returns whether `cost` more bytes would exceed the quota. */
-  isExceededBy(cost: number): boolean {
-    const { store, options } = this.#member;
-    return cost > 0 && options.quotaBytes >= 0 && store.bytes + cost >= options.quotaBytes;
+    this.#budget = memoryBudget(member.options);
   }
 
   /**
-   * Raises the NOSPACE alarm, which makes all members reject writes that need space, and rejects this call.
-   * @throws Refusal `no-space`, always
+   * Checks a write that needs `cost` more bytes, before it is proposed.
+   * @returns `undefined` if the write fits, and otherwise a promise to await.
+   * @throws Refusal `no-space`, after raising the NOSPACE alarm, which makes all members reject writes that need space
    */
-  async rejectWrite(call: CallContext): Promise<never> {
-    await this.#raise(call);
+  admit(cost: number, call: CallContext): Promise<void> | undefined {
+    const shortage = cost > 0 ? this.#shortage(this.#member.store.bytes, cost) : undefined;
+    return shortage === undefined ? undefined : this.#rejectIfFull(shortage, cost, call);
+  }
+
+  async #rejectIfFull(found: Shortage, cost: number, call: CallContext): Promise<void> {
+    const { store } = this.#member;
+    let shortage: Shortage | undefined = found;
+    if (found.cause !== 'quota') {
+      // The memory may be about to be freed, by entries that this member has not applied or by a running compaction.
+      await this.#member.catchUp(call);
+      if (!this.#hasAlarm()) await store.compacted();
+      shortage = this.#shortage(store.bytes, cost);
+      if (shortage === undefined) return;
+    }
+    await this.#raise(shortage, call);
     throw new Refusal('no-space');
   }
 
   /**
-   * Checks the quota after a write has been applied. The check before proposing is not enough: the write may have come
-   * through a member with a larger quota, or many writes may have passed that check at once.
+   * Checks the limits after a put or a lease grant has been applied. `admit` is not enough: the write may have come
+   * through a member with larger limits, or many writes may have passed that check at once.
    */
-  changed(changes: readonly Change[]): void {
-    if (!this.#isFull() || this.#isRaising || changes.every(({ deleted }) => deleted)) return;
-    this.#isRaising = true;
-    void this.#raiseIfFull().finally(() => (this.#isRaising = false));
+  grew(): void {
+    if (this.#isChecking || this.#unreported() === undefined) return;
+    this.#isChecking = true;
+    void this.#raiseIfFull().finally(() => (this.#isChecking = false));
+  }
+
+  #shortage(storedBytes: number, cost: number): Shortage | undefined {
+    const { store, options } = this.#member;
+    if (options.quotaBytes >= 0 && storedBytes + cost >= options.quotaBytes) {
+      return { cause: 'quota', neededBytes: storedBytes + cost, budgetBytes: options.quotaBytes };
+    }
+    const { memory } = store;
+    if (memory === undefined) return undefined;
+    const needed = memoryNeeded(memory);
+    const cause = needed.heap + cost >= this.#budget.heap ? 'heap' : 'process';
+    const [neededBytes, budgetBytes] = [needed[cause] + cost, this.#budget[cause]];
+    return neededBytes < budgetBytes ? undefined : { cause, neededBytes, budgetBytes };
   }
 
   /**
-   * Uses `bytesInUse` instead of the allocated size. Replaying the Raft log raises the allocated size to its historical
-   * peak, which would raise the alarm again.
+   * Returns the shortage for which no alarm is active. It uses `bytesInUse` instead of the allocated size. Replaying the
+   * Raft log raises the allocated size to its historical peak, which would raise the alarm again.
    */
-  #isFull(): boolean {
-    const { options, store } = this.#member;
-    return (
-      options.quotaBytes >= 0 &&
-      store.bytesInUse >= options.quotaBytes &&
-      !store.state.alarms.has(rpc.AlarmType.NOSPACE)
-    );
+  #unreported(): Shortage | undefined {
+    return this.#hasAlarm() ? undefined : this.#shortage(this.#member.store.bytesInUse, 0);
+  }
+
+  #hasAlarm(): boolean {
+    return this.#member.store.state.alarms.has(rpc.AlarmType.NOSPACE);
   }
 
   async #raiseIfFull(): Promise<void> {
@@ -62,16 +115,23 @@ export class Quota {
       // The next write checks again.
       return;
     }
-    if (this.#isFull()) await this.#raise(call);
+    const shortage = this.#unreported();
+    if (shortage !== undefined) await this.#raise(shortage, call);
   }
 
   /** Proposes the alarm. A failure is ignored, because the client gets the same error either way. */
-  async #raise(call: CallContext): Promise<void> {
+  async #raise({ cause, neededBytes, budgetBytes }: Shortage, call: CallContext): Promise<void> {
+    if (this.#pendingAlarms === 0 && !this.#hasAlarm()) {
+      const { message, remedy } = causes[cause];
+      this.#member.logger.warn(message, { 'needed-bytes': neededBytes, 'budget-bytes': budgetBytes, remedy });
+    }
     const alarm = {
       action: rpc.AlarmRequest_AlarmAction.ACTIVATE,
       memberID: this.#member.backend.status.memberId,
       alarm: rpc.AlarmType.NOSPACE,
     };
+    this.#pendingAlarms += 1;
     await this.#member.propose(command('alarm', alarm), call, anonymous).catch(() => undefined);
+    this.#pendingAlarms -= 1;
   }
 }

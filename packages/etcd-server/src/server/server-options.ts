@@ -16,6 +16,18 @@ export interface EtcdServiceOptions {
    * @default 2 GiB
    */
   readonly quotaBytes?: number | undefined;
+  /**
+   * The bytes of V8's old generation that this member may use. It raises NOSPACE before its data needs more. The
+   * commands set this from `--max-old-space-size`.
+   * @default no limit
+   */
+  readonly heapLimitBytes?: number | undefined;
+  /**
+   * Like `heapLimitBytes`, for all memory, including the values of the memory engine. The commands set this to the
+   * limit of their control group, or to the machine's memory.
+   * @default no limit
+   */
+  readonly memoryLimitBytes?: number | undefined;
   /** The interval of progress notifications on idle watches that request them, in milliseconds. @default 600000 */
   readonly watchProgressNotifyIntervalMs?: number | undefined;
   /** The milliseconds after which an unused simple token expires. @default 300000 */
@@ -53,6 +65,8 @@ const allowed: Readonly<Record<keyof EtcdServiceOptions, readonly [min: number, 
   maxTxnOps: [0],
   maxRequestBytes: [0],
   quotaBytes: [-Infinity],
+  heapLimitBytes: [1],
+  memoryLimitBytes: [1],
   watchProgressNotifyIntervalMs: [0],
   authTokenTtlMs: [0],
   leaseCheckpointIntervalMs: [0],
@@ -68,6 +82,8 @@ export function resolveServiceOptions(options: EtcdServiceOptions): ResolvedServ
     maxTxnOps: options.maxTxnOps ?? 128,
     maxRequestBytes: options.maxRequestBytes ?? 1.5 * 1024 * 1024,
     quotaBytes: options.quotaBytes === undefined || options.quotaBytes === 0 ? 2 * gib : options.quotaBytes,
+    heapLimitBytes: options.heapLimitBytes ?? Infinity,
+    memoryLimitBytes: options.memoryLimitBytes ?? Infinity,
     watchProgressNotifyIntervalMs: Math.max(100, options.watchProgressNotifyIntervalMs ?? 600_000),
     authTokenTtlMs: options.authTokenTtlMs ?? 300_000,
     leaseCheckpointIntervalMs: options.leaseCheckpointIntervalMs ?? 0,

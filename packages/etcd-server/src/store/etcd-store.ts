@@ -22,7 +22,7 @@ import { Refusal } from './etcd-errors.js';
 import { RecordMissing } from './mvcc/record-store.js';
 import { StoreObservers } from './store-observers.js';
 import { fillFromSnapshot, pairsOf, writeSnapshot } from './store-snapshot.js';
-import type { ServedStore, StoreObserver, StoreSnapshot } from './served-store.js';
+import type { ServedStore, StoreMemory, StoreObserver, StoreSnapshot } from './served-store.js';
 import { engineFamilies, StoreSpace } from './store-space.js';
 import type { SpaceSnapshot } from './store-space.js';
 import { loadState, saveStatus } from './store-storage.js';
@@ -156,6 +156,14 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
   get bytes(): number {
     this.#allocatedBytes = Math.max(this.#allocatedBytes, this.bytesInUse);
     return this.#allocatedBytes;
+  }
+
+  /** An estimate of the memory that the index, the leases and the engine hold, counted from their contents. */
+  get memory(): StoreMemory {
+    const { keys, leases } = this.#state;
+    const { heapBytes, externalBytes } = this.#space.memoryUse;
+    const { liveKeys } = keys.index;
+    return { heapBytes: heapBytes + keys.index.heapBytes + leases.heapBytes, externalBytes, liveKeys };
   }
 
   /** Adds an observer. Returns a function that removes it. */

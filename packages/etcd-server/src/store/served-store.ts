@@ -1,4 +1,4 @@
-import type { Awaitable } from '@tikv-client/engine';
+import type { Awaitable, MemoryUse } from '@tikv-client/engine';
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import type { AlarmTable } from './alarm-table.js';
 import type { ApplyEvents } from './apply/command-handler.js';
@@ -31,6 +31,12 @@ export interface StoreSnapshot {
   close(): void;
 }
 
+/** The memory that a store holds for its keys, revisions and leases. */
+export interface StoreMemory extends MemoryUse {
+  /** The number of keys that are not deleted. */
+  readonly liveKeys: number;
+}
+
 /** The part of a store's state that is in memory, and can be read synchronously. */
 export interface ServedState {
   readonly keys: { readonly revision: number; readonly compactRevision: number };
@@ -59,6 +65,8 @@ export interface ServedStore {
   /** The allocated size in bytes, to which the quota applies. */
   readonly bytes: number;
   readonly bytesInUse: number;
+  /** Absent if the store's memory does not grow with its data. */
+  readonly memory?: StoreMemory | undefined;
   /** Returns the number of live keys. */
   countKeys(): number;
   /** Adds an observer. Returns a function that removes it. */

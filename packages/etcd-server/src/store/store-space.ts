@@ -3,6 +3,7 @@ import type {
   Awaitable,
   EngineReader,
   IterateOptions,
+  MemoryUse,
   OrderedEngine,
   PairVisitor,
   WriteOperation,
@@ -63,6 +64,17 @@ export class StoreSpace implements SpaceReader {
   /** Whether the engine is on disk, and therefore asynchronous. */
   get isPersistent(): boolean {
     return this.#engine.isPersistent;
+  }
+
+  /** The memory that the engine holds for this space. It leaves out a snapshot that is being restored beside it. */
+  get memoryUse(): MemoryUse {
+    let [heapBytes, externalBytes] = [0, 0];
+    for (const family of storeFamilies) {
+      const use = this.#engine.memoryUse?.(familyAt(this.#slot, family));
+      heapBytes += use?.heapBytes ?? 0;
+      externalBytes += use?.externalBytes ?? 0;
+    }
+    return { heapBytes, externalBytes };
   }
 
   get other(): StoreSpace {

@@ -5,6 +5,11 @@ import { Refusal } from '../etcd-errors.js';
 /** The maximum TTL, in seconds. */
 const maxTtl = 9_000_000_000n;
 
+/** The heap of one lease, with its set of keys and the leader's expiry time. */
+const leaseBytes = 480;
+/** The heap of an attached key besides its characters: a copy of the string, and entries in a map and a set. */
+const attachmentBytes = 140;
+
 /** A lease without its keys. */
 export type LeaseTtl = Omit<Lease, 'keys'>;
 
@@ -54,6 +59,8 @@ export class LeaseTable {
   readonly #leaving = new Map<Lease, KeyString[]>();
   /** The new lease of each key that the write in progress has put. */
   readonly #joining = new Map<KeyString, bigint>();
+  /** The total length of the keys in `#byKey`. */
+  #keyBytes = 0;
 
   constructor(writes: WriteSink) {
     this.#writes = writes;
@@ -65,6 +72,11 @@ export class LeaseTable {
 
   get size(): number {
     return this.#leases.size;
+  }
+
+  /** An estimate of the heap that the leases and their lists of keys take, in bytes. */
+  get heapBytes(): number {
+    return this.#leases.size * leaseBytes + this.#byKey.size * attachmentBytes + this.#keyBytes;
   }
 
   all(): Iterable<Lease> {
@@ -112,6 +124,7 @@ export class LeaseTable {
     const id = this.#byKey.get(key);
     if (id === undefined) return;
     this.#byKey.delete(key);
+    this.#keyBytes -= key.length;
     const lease = this.#leases.get(id);
     if (lease === undefined) return;
     lease.delete(key);
@@ -134,6 +147,7 @@ export class LeaseTable {
     if (before === id) return;
     if (before !== undefined) this.#leases.get(before)?.delete(key);
     const lease = id === 0n ? undefined : this.#leases.get(id);
+    this.#keyBytes += key.length * (Number(lease !== undefined) - Number(before !== undefined));
     if (lease === undefined) {
       this.#byKey.delete(key);
     } else {

@@ -21,6 +21,11 @@ export type DroppedRecord = (main: number, sub: number, tombstone: boolean, byte
 /** Numbers per revision in `#older`: main, sub, created, version and bytes. */
 const stride = 5;
 
+/** The heap of a history besides its key's characters: the object, its slot in a leaf, and the string's header. */
+const historyBytes = 112;
+/** The heap of an array without its elements. */
+const arrayBytes = 48;
+
 /**
  * The readable revisions of one key, without its values. The newest revision is stored inline, so a key with a single
  * revision costs one small object.
@@ -52,6 +57,15 @@ export class KeyHistory {
   /** The main revision of the key's latest change. */
   get modified(): number {
     return this.#main;
+  }
+
+  /** An estimate of the heap that this history takes, in bytes. */
+  get heapBytes(): number {
+    const bytes = historyBytes + this.key.length;
+    if (this.#older === undefined) return bytes;
+    const { length } = this.#older;
+    // V8 grows a full array by half, plus 16 elements.
+    return bytes + arrayBytes + 8 * (length === stride ? length : length * 1.5 + 16);
   }
 
   /** Adds a revision that is newer than all others. */

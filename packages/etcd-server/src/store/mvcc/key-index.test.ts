@@ -101,6 +101,10 @@ test('the index agrees with a list of all revisions', () => {
             .flatMap((name) => stateAt(log, name, revision) ?? []);
           const range = { single: false, start, end } as const;
           expect(index.size).toBe(names.length);
+          expect(index.liveKeys).toBe(names.filter((name) => stateAt(log, name, main) !== undefined).length);
+          const rebuilt = new KeyIndex();
+          for (const entry of log) rebuilt.append(entry.key, () => entry);
+          expect(index.heapBytes).toBe(rebuilt.heapBytes);
           expect(index.at(start, revision)).toEqual(stateAt(log, start, revision));
           expect(scan(index, range, revision, most, false)).toEqual(wanted);
           expect(scan(index, range, revision, most, true)).toEqual(wanted.toReversed());

@@ -37,6 +37,8 @@ export class KeyIndex {
   /** Never empty. The first leaf starts at the empty key. */
   readonly #leaves: Leaf[] = [leafOf('', [])];
   #size = 0;
+  #liveKeys = 0;
+  #heapBytes = 0;
 
   constructor(maxLeafKeys = 256) {
     this.#maxLeafKeys = maxLeafKeys;
@@ -45,6 +47,16 @@ export class KeyIndex {
   /** Number of keys with a history, including deleted ones. */
   get size(): number {
     return this.#size;
+  }
+
+  /** Number of keys whose newest revision is not a tombstone. */
+  get liveKeys(): number {
+    return this.#liveKeys;
+  }
+
+  /** An estimate of the heap that the index takes, in bytes. It depends only on the keys and revisions. */
+  get heapBytes(): number {
+    return this.#heapBytes;
   }
 
   at(key: KeyString, revision: number): KeyState | undefined {
@@ -62,10 +74,19 @@ export class KeyIndex {
     const history = histories[at]?.key === key ? histories[at] : undefined;
     const current = history?.at(Infinity);
     const revision = next(current);
-    leaf.live += Number(revision.version > 0) - Number(current !== undefined);
+    const added = Number(revision.version > 0) - Number(current !== undefined);
+    leaf.live += added;
+    this.#liveKeys += added;
     leaf.modified = Math.max(leaf.modified, revision.main);
-    if (history !== undefined) return history.append(revision);
-    histories.splice(at, 0, new KeyHistory(key, revision));
+    if (history !== undefined) {
+      this.#heapBytes -= history.heapBytes;
+      history.append(revision);
+      this.#heapBytes += history.heapBytes;
+      return;
+    }
+    const created = new KeyHistory(key, revision);
+    histories.splice(at, 0, created);
+    this.#heapBytes += created.heapBytes;
     this.#size += 1;
     if (histories.length <= this.#maxLeafKeys) return;
     const half = histories.length >>> 1;
@@ -158,7 +179,12 @@ export class KeyIndex {
       const leaf = this.#leaves[leafIndex]!;
       const { length } = leaf.histories;
       examined += length;
-      leaf.histories = leaf.histories.filter((history) => history.compact(revision, dropped));
+      leaf.histories = leaf.histories.filter((history) => {
+        this.#heapBytes -= history.heapBytes;
+        const isKept = history.compact(revision, dropped);
+        if (isKept) this.#heapBytes += history.heapBytes;
+        return isKept;
+      });
       this.#size -= length - leaf.histories.length;
       const previous = this.#leaves[leafIndex - 1];
       if (previous !== undefined && previous.histories.length + leaf.histories.length <= this.#maxLeafKeys / 2) {

@@ -1,0 +1,37 @@
+import type { StoreMemory } from '../store/served-store.js';
+import type { ResolvedServiceOptions } from './server-options.js';
+
+export type MemoryLimits = Pick<ResolvedServiceOptions, 'heapLimitBytes' | 'memoryLimitBytes'>;
+
+/** A number of bytes for V8's heap, and one for the whole process, which includes the heap. */
+export type ByMemory = Readonly<Record<'heap' | 'process', number>>;
+
+const mib = 1024 * 1024;
+
+/** The share of a limit that the store may need. The rest is for calls in flight, the Raft log and garbage. */
+const storeShare = 3 / 4;
+
+/** What an empty server takes. */
+const emptyServerBytes: ByMemory = { heap: 16 * mib, process: 96 * mib };
+
+/** The heap that deleting one key takes until its write is complete: the tombstone, its engine write and its event. */
+const deletionBytes = 560;
+
+/** Returns the memory that a store may need before the member raises NOSPACE. */
+export function memoryBudget({ heapLimitBytes, memoryLimitBytes }: MemoryLimits): ByMemory {
+  const share = (limit: number, empty: number): number => Math.floor(Math.max(limit * storeShare - empty, limit / 8));
+  return {
+    heap: share(heapLimitBytes, emptyServerBytes.heap),
+    process: share(memoryLimitBytes, emptyServerBytes.process),
+  };
+}
+
+/**
+ * Returns the memory that a store needs: what it holds, and a reserve for the larger of two operations that a member
+ * cannot reject. One is an entry that deletes every key. The other is a snapshot from the leader, which is loaded
+ * beside the current state.
+ */
+export function memoryNeeded({ heapBytes, externalBytes, liveKeys }: StoreMemory): ByMemory {
+  const withReserve = (held: number): number => held + Math.max(held, liveKeys * deletionBytes);
+  return { heap: withReserve(heapBytes), process: withReserve(heapBytes + externalBytes) };
+}
