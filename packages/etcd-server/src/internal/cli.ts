@@ -3,7 +3,8 @@ export type { CommandProcess } from '../cli/command-process.js';
 export { featureGates } from '../cli/feature-gates.js';
 export { durationMs, isTrue } from '../cli/flag-values.js';
 export { boolean, duration, integer, text, urls } from '../cli/flag.js';
-export type { Flag, FlagTable } from '../cli/flag.js';
+// The declarations of the servers' flag tables refer to `FlagKind`.
+export type { Flag, FlagKind, FlagTable } from '../cli/flag.js';
 export { idleFlags, sharedFlags, sharedGroups } from '../cli/flags.js';
 export { flagSections, helpSection, helpText, wrap } from '../cli/help-text.js';
 export { checkUrls, networkOf, portsOf, requireClientUrls } from '../cli/network-config.js';
