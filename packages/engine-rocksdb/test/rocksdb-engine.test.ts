@@ -1,7 +1,7 @@
 import { WriteBatch } from '@tikv-client/engine';
 import type { OrderedEngine } from '@tikv-client/engine';
 import { engineCompliance } from '@tikv-client/engine/compliance';
-import { randomBytes } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { readdirSync, statSync, symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -133,8 +133,8 @@ describe('the RocksDB engine', () => {
   test('reclaims overwritten values that a snapshot kept during an earlier reclaim', async () => {
     const engine = await machines.open();
     const folder = machines.folderOf(engine);
-    const overwrite = async (): Promise<void> =>
-      engine.write(new WriteBatch().put(bytes('key'), randomBytes(1_000_000)));
+    const incompressible = createHash('shake128', { outputLength: 1_000_000 }).digest();
+    const overwrite = async (): Promise<void> => engine.write(new WriteBatch().put(bytes('key'), incompressible));
     const tableMegabytes = (): number => {
       const tables = readdirSync(folder).filter((name) => name.endsWith('.sst'));
       const sizes = tables.map((name) => statSync(join(folder, name), { throwIfNoEntry: false })?.size ?? 0);
