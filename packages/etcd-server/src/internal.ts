@@ -19,6 +19,7 @@ export { commandKind, decodeCommand, encodeCommand } from './store/command.js';
 export type { Command } from './store/command.js';
 export { Refusal } from './store/etcd-errors.js';
 export type { StoreHash } from './store/mvcc/store-hash.js';
+export type { ReadMeter } from './store/mvcc/read-meter.js';
 export type { ServedState, ServedStore } from './store/served-store.js';
 export { TurnBudget, turnsOf } from './store/work-in-turns.js';
 export type { NextTurn } from './store/work-in-turns.js';

@@ -96,6 +96,17 @@ test('a read is limited by the size of its result, not of its range', () =>
     expect([count, ...kvs.map(({ modRevision }) => modRevision)]).toEqual([1500n, 16n, 16n]);
   }));
 
+test('a read that does not fit the shared memory starts over in the queue, and gets the same result', () =>
+  World.run(async (world) => {
+    const a = await world.start('a', { services: { memoryLimitBytes: 4 * 1024 * 1024 } });
+    await a.fill('k/', 300, 'v'.repeat(1000));
+    const range = { request: { $case: 'requestRange', requestRange: everything } } as const;
+    const { kvs } = await a.call(kvMethods.Range, everything);
+    expect(kvs).toHaveLength(300);
+    const { responses } = await a.call(kvMethods.Txn, { success: [range] });
+    expect(responses).toMatchObject([{ response: { responseRange: { count: 300n } } }]);
+  }));
+
 test('an unsupported call is rejected with a reason', () =>
   World.run(async (world) => {
     const a = await world.start('a');

@@ -9,7 +9,7 @@ import {
 } from '@tikv-client/etcd-server/internal/cli';
 import type { Flag, FlagTable, GivenFlags } from '@tikv-client/etcd-server/internal/cli';
 
-const { allTls, authentication, clientTls, clientTraffic, peerTls } = sharedGroups;
+const { allTls, authentication, clientTls, peerTls } = sharedGroups;
 
 const member = {
   'config-file': sharedFlags['config-file'],
@@ -47,6 +47,15 @@ const storage = {
   'auto-compaction-mode': sharedFlags['auto-compaction-mode'],
   'auto-compaction-retention': sharedFlags['auto-compaction-retention'],
   'unsafe-no-fsync': boolean('Skip disk syncs. A power failure then loses acknowledged writes.'),
+} satisfies Record<string, Flag>;
+
+const clientTraffic = {
+  ...sharedGroups.clientTraffic,
+  'max-read-bytes': integer(
+    'BYTES',
+    'Maximum size of the keys and values that one request reads, up to 2 GiB. Serving a read takes up to twice its size in memory.',
+    536_870_912,
+  ),
 } satisfies Record<string, Flag>;
 
 const clustering = {

@@ -29,3 +29,10 @@ test('values beyond what the listeners accept become the nearest that they do', 
   expect(member.services?.maxRequestBytes).toBe(2 ** 31 - 1);
   expect(warnings).toEqual([expect.stringContaining('using 10ms'), expect.stringContaining('using 600000ms')]);
 });
+
+test('the limits of reads come from the flag, and those of memory from the process', () => {
+  const { services } = configOf('--max-read-bytes=4096').member;
+  expect(services?.maxReadBytes).toBe(4096);
+  expect(services?.heapLimitBytes).toBeLessThan(Infinity);
+  expect(() => configOf('--max-read-bytes=1')).toThrow('--max-read-bytes must be from 1024');
+});

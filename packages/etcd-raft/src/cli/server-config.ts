@@ -67,6 +67,10 @@ export function serverConfig({ values, given, warnings }: MemberFlags): ServerCo
   const retention = retentionOf(values['auto-compaction-mode'], values['auto-compaction-retention']);
   const { engine } = values;
   if (!isEngineName(engine)) throw new FlagError(`--engine must be ${engineNames.join(' or ')}, got ${engine}`);
+  const maxReadBytes = integer('max-read-bytes');
+  if (maxReadBytes < 1024 || maxReadBytes > 2 ** 31) {
+    throw new FlagError(`--max-read-bytes must be from 1024 to ${2 ** 31}, got ${values['max-read-bytes']}`);
+  }
   const dataDir = dataDirOf(values);
   return {
     dataDir,
@@ -101,7 +105,7 @@ export function serverConfig({ values, given, warnings }: MemberFlags): ServerCo
         forceNewCluster: isTrue(values['force-new-cluster']),
         fsync: !isTrue(values['unsafe-no-fsync']),
       },
-      services: servicesOf(values, features, allWarnings),
+      services: { ...servicesOf(values, features, allWarnings), maxReadBytes },
     },
   };
 }

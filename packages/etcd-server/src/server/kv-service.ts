@@ -12,16 +12,16 @@ import { continueWith } from '../store/continue-with.js';
 import { hasDefaultOrder, hasRevisionFilters } from '../store/mvcc/range-read.js';
 import type { StoredRange } from '../store/mvcc/stored-range.js';
 import { Refusal } from '../store/etcd-errors.js';
-import type { NextTurn } from '../store/work-in-turns.js';
+import type { CallContext } from './call-context.js';
 import type { Gate } from './gate.js';
 import type { Quota } from './quota.js';
 import { encodePutResponse } from './encode-header.js';
 import { encodeResponse } from './encode-response.js';
 import { RangeStream } from './range-stream.js';
-import { LongReads } from './long-reads.js';
+import { ReadMemory } from './read-memory.js';
 import { ReadTurns } from './read-turns.js';
 import { command } from './served-member.js';
-import type { CallContext, ServedMember } from './served-member.js';
+import type { ServedMember } from './served-member.js';
 import { checkDeleteRequest, checkPutRequest, checkRangeRequest, checkTxnRequest } from './txn-limits.js';
 
 /** `Put` with a faster encoder for the usual response, which has only a header. */
@@ -41,12 +41,13 @@ export class KvService {
   readonly #member: ServedMember;
   readonly #quota: Quota;
   readonly #turns: ReadTurns;
-  readonly #longReads = new LongReads();
+  readonly #reads: ReadMemory;
 
   constructor(member: ServedMember, quota: Quota) {
     this.#member = member;
     this.#quota = quota;
     this.#turns = new ReadTurns(member.clock);
+    this.#reads = new ReadMemory(member.options, member.store, this.#turns);
   }
 
   handlers(gate: Gate): Required<Pick<Handlers, 'unary' | 'stream'>> {
@@ -78,49 +79,24 @@ export class KvService {
   }
 
   async #rangeBytes(request: rpc.RangeRequest, call: CallContext): Promise<Uint8Array> {
-    const { nextTurn, end } = this.#turnsOf(call);
-    try {
-      const response = await this.#readRange(request, call, () => {
-        let hasWaited = false;
-        const read = (): Awaitable<StoredRange> => {
-          if (hasWaited) call.signal.throwIfAborted();
-          return this.#member.store.rangeRecords(request, nextTurn);
-        };
+    checkRangeRequest(request);
+    if (!request.serializable) await this.#member.linearize(call);
+    return this.#reads.run(call, (scope) => {
+      let hasWaited = false;
+      const read = (): Awaitable<StoredRange> => {
+        if (hasWaited) call.signal.throwIfAborted();
+        return this.#member.store.rangeRecords(request, scope.nextTurn, scope);
+      };
+      const found = this.#read(call, (caller, permission) => {
+        permission.range(caller, request);
         const reading = this.#turns.run(read, bytesOf);
         hasWaited = true;
         return reading;
       });
-      this.#member.completeHeader(response);
-      const encoded = encodeResponse({ kind: 'range', response }, nextTurn);
-      return encoded instanceof Promise ? await encoded : encoded;
-    } finally {
-      end();
-    }
-  }
-
-  /**
-   * Returns the function with which one call yields to the event loop. From its first yield until `end`, the call
-   * queues behind other long reads.
-   */
-  #turnsOf(call: CallContext): { readonly nextTurn: NextTurn; readonly end: () => void } {
-    let entered: Promise<() => void> | undefined;
-    return {
-      nextTurn: async () => {
-        await (entered ??= this.#longReads.enter());
-        // A cancelled call must not delay the reads behind it.
-        call.signal.throwIfAborted();
-        await this.#turns.next();
-      },
-      end: () => void entered?.then((leave) => leave()),
-    };
-  }
-
-  async #readRange<Found>(request: rpc.RangeRequest, call: CallContext, read: () => Awaitable<Found>): Promise<Found> {
-    checkRangeRequest(request);
-    if (!request.serializable) await this.#member.linearize(call);
-    return this.#read(call, (caller, permission) => {
-      permission.range(caller, request);
-      return read();
+      return continueWith(found, (response) => {
+        this.#member.completeHeader(response);
+        return encodeResponse({ kind: 'range', response }, scope.nextTurn);
+      });
     });
   }
 
@@ -137,6 +113,9 @@ export class KvService {
 
   async #deleteBytes(request: rpc.DeleteRangeRequest, call: CallContext): Promise<Uint8Array> {
     checkDeleteRequest(request);
+    const success = [{ request: { $case: 'requestDeleteRange', requestDeleteRange: request } } as const];
+    const checking = this.#checkSize({ compare: [], success, failure: [] }, call);
+    if (checking !== undefined) await checking;
     const response = await this.#member.propose<StoredDeletion>(command('deleteRange', request), call);
     return this.#encode({ kind: 'deleteRange', response }, call);
   }
@@ -150,29 +129,36 @@ export class KvService {
     if (admission !== undefined) await admission;
     checkTxnRequest(request, this.#member.options.maxTxnOps);
     if (!isReadOnly(request)) {
+      const checking = this.#checkSize(request, call);
+      if (checking !== undefined) await checking;
       const response = await this.#member.propose<StoredTxn>(command('txn', request), call);
       return this.#encode({ kind: 'txn', response }, call);
     }
     if (!isSerializable(request)) await this.#member.linearize(call);
-    const { nextTurn, end } = this.#turnsOf(call);
-    try {
-      const response = await this.#read(call, (caller, permission) => {
+    return this.#reads.run(call, (scope) => {
+      const found = this.#read(call, (caller, permission) => {
         permission.txn(caller, request);
-        return this.#member.store.readTxn(request, nextTurn);
+        return this.#member.store.readTxn(request, scope.nextTurn, scope);
       });
-      this.#member.completeHeader(response);
-      const encoded = encodeResponse({ kind: 'txn', response }, nextTurn);
-      return encoded instanceof Promise ? await encoded : encoded;
-    } finally {
-      end();
-    }
+      return continueWith(found, (response) => {
+        this.#member.completeHeader(response);
+        return encodeResponse({ kind: 'txn', response }, scope.nextTurn);
+      });
+    });
+  }
+
+  /** Rejects a write that would read or delete too much at once. */
+  #checkSize(request: rpc.TxnRequest, call: CallContext): Awaitable<void> {
+    const size = this.#member.store.writeSize?.(request, () => {
+      call.signal.throwIfAborted();
+      return this.#turns.next();
+    });
+    return size && continueWith(size, ({ heapBytes, recordBytes }) => this.#reads.check(heapBytes, recordBytes));
   }
 
   /** Encodes the response to a write. */
-  #encode(stored: StoredResponse, call: CallContext): Awaitable<Uint8Array> {
-    const { nextTurn, end } = this.#turnsOf(call);
-    const encoded = encodeResponse(stored, nextTurn);
-    return encoded instanceof Promise ? encoded.finally(end) : encoded;
+  #encode(stored: StoredResponse, call: CallContext): Promise<Uint8Array> {
+    return this.#reads.run(call, ({ nextTurn }) => encodeResponse(stored, nextTurn));
   }
 
   async compact(request: rpc.CompactionRequest, call: CallContext): Promise<rpc.CompactionResponse> {

@@ -1,3 +1,4 @@
+import { deletedKeyBytes } from '../store/mvcc/read-meter.js';
 import type { StoreMemory } from '../store/served-store.js';
 import type { ResolvedServiceOptions } from './server-options.js';
 
@@ -14,8 +15,8 @@ const storeShare = 3 / 4;
 /** What an empty server takes. */
 const emptyServerBytes: ByMemory = { heap: 16 * mib, process: 96 * mib };
 
-/** The heap that deleting one key takes until its write is complete: the tombstone, its engine write and its event. */
-const deletionBytes = 560;
+/** The share of the heap that the store and one request may take together. */
+const requestShare = 7 / 8;
 
 /** Returns the memory that a store may need before the member raises NOSPACE. */
 export function memoryBudget({ heapLimitBytes, memoryLimitBytes }: MemoryLimits): ByMemory {
@@ -32,6 +33,12 @@ export function memoryBudget({ heapLimitBytes, memoryLimitBytes }: MemoryLimits)
  * beside the current state.
  */
 export function memoryNeeded({ heapBytes, externalBytes, liveKeys }: StoreMemory): ByMemory {
-  const withReserve = (held: number): number => held + Math.max(held, liveKeys * deletionBytes);
+  const withReserve = (held: number): number => held + Math.max(held, liveKeys * deletedKeyBytes);
   return { heap: withReserve(heapBytes), process: withReserve(heapBytes + externalBytes) };
+}
+
+/** Returns the heap that one request may take. A store that is far above its budget can still be read in pages. */
+export function spareHeap({ heapLimitBytes }: MemoryLimits, memory: StoreMemory | undefined): number {
+  const spare = heapLimitBytes * requestShare - emptyServerBytes.heap - (memory?.heapBytes ?? 0);
+  return Math.max(spare, heapLimitBytes / 64);
 }

@@ -1,10 +1,16 @@
 import type { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { etcdserverpb } from '@tikv-client/etcd-proto';
+import type { ReadMeter } from '../store/mvcc/read-meter.js';
 import type { MessageStream } from './gate.js';
 import type { ServedMember } from './served-member.js';
 
 /** The number of keys in the first response. */
 const firstKeys = 10n;
+
+/** The memory that one response may take. Its number of keys follows from the one before, whose values may be tiny. */
+const maxPartBytes = 64 * 1024 * 1024;
+
+class PartTooLarge extends Error {}
 
 /** Streams a range at one revision, in responses of about the maximum request size. */
 export class RangeStream {
@@ -49,7 +55,11 @@ export class RangeStream {
     let revision: bigint | undefined;
     let sent = 0n;
     while (!this.#isClosed) {
-      const response = await store.rangePart(part);
+      const response = await this.#readPart(part);
+      if (response === undefined) {
+        part = { ...part, limit: part.limit > 8n ? part.limit / 8n : 1n };
+        continue;
+      }
       if (revision === undefined) authorize();
       revision ??= response.header?.revision;
       if (part.revision === 0n) part.revision = revision ?? 0n;
@@ -67,6 +77,25 @@ export class RangeStream {
       const limit = nextLimit(part.limit, bytes, options.maxRequestBytes);
       const left = wanted === undefined ? limit : wanted - sent;
       part = { ...part, key: Buffer.concat([last, new Uint8Array(1)]), limit: limit < left ? limit : left };
+    }
+  }
+
+  /** Returns `undefined` if several keys were requested and they take too much memory. */
+  async #readPart(part: rpc.RangeRequest): Promise<rpc.RangeResponse | undefined> {
+    const maxBytes = Math.min(maxPartBytes, this.#member.options.maxReadBytes / 2);
+    let bytes = 0;
+    const meter: ReadMeter = {
+      charge: (heapBytes, recordBytes) => {
+        bytes += heapBytes + recordBytes;
+        if (bytes > maxBytes && part.limit !== 1n) throw new PartTooLarge();
+      },
+      reset: () => (bytes = 0),
+    };
+    try {
+      return await this.#member.store.rangePart(part, meter);
+    } catch (error) {
+      if (error instanceof PartTooLarge) return undefined;
+      throw error;
     }
   }
 

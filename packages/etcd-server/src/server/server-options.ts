@@ -11,6 +11,8 @@ export interface EtcdServiceOptions {
   readonly maxTxnOps?: number | undefined;
   /** The maximum size of one write as proposed, in bytes. @default 1.5 MiB */
   readonly maxRequestBytes?: number | undefined;
+  /** The maximum size of the keys and values that one request reads, in bytes. @default 512 MiB */
+  readonly maxReadBytes?: number | undefined;
   /**
    * The space quota in bytes, above which puts and lease grants are rejected. A negative value means no limit.
    * @default 2 GiB
@@ -64,6 +66,7 @@ const allowed: Readonly<Record<keyof EtcdServiceOptions, readonly [min: number, 
   electionTimeoutMs: [1],
   maxTxnOps: [0],
   maxRequestBytes: [0],
+  maxReadBytes: [1024, 2 * gib],
   quotaBytes: [-Infinity],
   heapLimitBytes: [1],
   memoryLimitBytes: [1],
@@ -81,6 +84,7 @@ export function resolveServiceOptions(options: EtcdServiceOptions): ResolvedServ
     electionTimeoutMs: options.electionTimeoutMs ?? 1000,
     maxTxnOps: options.maxTxnOps ?? 128,
     maxRequestBytes: options.maxRequestBytes ?? 1.5 * 1024 * 1024,
+    maxReadBytes: options.maxReadBytes ?? gib / 2,
     quotaBytes: options.quotaBytes === undefined || options.quotaBytes === 0 ? 2 * gib : options.quotaBytes,
     heapLimitBytes: options.heapLimitBytes ?? Infinity,
     memoryLimitBytes: options.memoryLimitBytes ?? Infinity,

@@ -5,6 +5,8 @@ import type { CommittedEntry, StateMachine, StateMachineSnapshot } from '@tikv-c
 import type { Clock } from '@tikv-client/runtime';
 import { applyCommand } from './apply/apply-command.js';
 import { runTxn } from './apply/txn.js';
+import { writeSize } from './apply/write-size.js';
+import type { WriteSize } from './apply/write-size.js';
 import { databaseBytes } from './database-bytes.js';
 import { decodeCommand } from './command.js';
 import { continueWith } from './continue-with.js';
@@ -14,6 +16,7 @@ import type { KeyString } from './key-string.js';
 import type { Change } from './mvcc/key-value-store.js';
 import { readPreviousRecords } from './mvcc/previous-records.js';
 import { HistoryMaintenance } from './mvcc/history-maintenance.js';
+import type { ReadMeter } from './mvcc/read-meter.js';
 import { decodeRange, readStoredRange } from './mvcc/stored-range.js';
 import type { StoredRange } from './mvcc/stored-range.js';
 import type { StoredTxn } from './apply/stored-response.js';
@@ -261,21 +264,26 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
   }
 
   /** Like `range`, but counts only up to the limit. Use it to read a long range page by page. */
-  rangePart(request: etcdserverpb.RangeRequest): Awaitable<etcdserverpb.RangeResponse> {
-    const found = this.#read(({ keys }) => readStoredRange(keys, request, this.#nextTurn, false));
+  rangePart(request: etcdserverpb.RangeRequest, meter?: ReadMeter): Awaitable<etcdserverpb.RangeResponse> {
+    const options = { countsAll: false, meter };
+    const found = this.#read(({ keys }) => readStoredRange(keys, request, this.#nextTurn, options), meter);
     return continueWith(found, decodeRange);
   }
 
   /** Like `range`, but returns the records still encoded. A large read awaits `nextTurn` between chunks. */
-  rangeRecords(request: etcdserverpb.RangeRequest, nextTurn: NextTurn): Awaitable<StoredRange> {
-    return this.#read(({ keys }) => readStoredRange(keys, request, nextTurn));
+  rangeRecords(request: etcdserverpb.RangeRequest, nextTurn: NextTurn, meter?: ReadMeter): Awaitable<StoredRange> {
+    return this.#read(({ keys }) => readStoredRange(keys, request, nextTurn, { meter }), meter);
   }
 
   /** Runs a read-only transaction. It yields as `rangeRecords` does, and fails as `range` does. */
-  readTxn(request: etcdserverpb.TxnRequest, nextTurn: NextTurn): Awaitable<StoredTxn> {
-    return this.#read(({ keys }) =>
-      runTxn({ store: keys, write: keys.begin(), budget: new TurnBudget(nextTurn), isAwaited: true }, request),
-    );
+  readTxn(request: etcdserverpb.TxnRequest, nextTurn: NextTurn, meter?: ReadMeter): Awaitable<StoredTxn> {
+    const work = { budget: new TurnBudget(nextTurn), isAwaited: true, meter };
+    return this.#read(({ keys }) => runTxn({ store: keys, write: keys.begin(), ...work }, request), meter);
+  }
+
+  /** Estimates the memory that applying a transaction would take now, for the keys that it reads or deletes. */
+  writeSize(request: etcdserverpb.TxnRequest, nextTurn: NextTurn): Awaitable<WriteSize> {
+    return writeSize(this.#state.keys, request, new TurnBudget(nextTurn));
   }
 
   /** Resolves when all compactions so far have physically completed. */
@@ -320,15 +328,16 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
   }
 
   /** Runs a read, and retries it if a compaction or snapshot removed a record while the engine was fetching it. */
-  #read<Found>(read: (state: StoreState) => Awaitable<Found>): Awaitable<Found> {
+  #read<Found>(read: (state: StoreState) => Awaitable<Found>, meter?: ReadMeter): Awaitable<Found> {
     const state = this.#state;
     const { compactRevision } = state.keys;
     const found = read(state);
     if (!(found instanceof Promise)) return found;
     return found.catch((error: unknown) => {
       const hasChanged = this.#state !== state || state.keys.compactRevision !== compactRevision;
-      if (error instanceof RecordMissing && hasChanged) return this.#read(read);
-      throw error;
+      if (!(error instanceof RecordMissing && hasChanged)) throw error;
+      meter?.reset();
+      return this.#read(read, meter);
     });
   }
 

@@ -3,12 +3,14 @@ import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import type { AlarmTable } from './alarm-table.js';
 import type { ApplyEvents } from './apply/command-handler.js';
 import type { StoredTxn } from './apply/stored-response.js';
+import type { WriteSize } from './apply/write-size.js';
 import type { AuthTable, Caller } from './auth/auth-table.js';
 import type { PermissionCheck } from './auth/check-permission.js';
 import type { DowngradeTarget } from './downgrade-target.js';
 import type { KeyString } from './key-string.js';
 import type { LeaseTtl } from './lease/lease-table.js';
 import type { Change } from './mvcc/key-value-store.js';
+import type { ReadMeter } from './mvcc/read-meter.js';
 import type { StoredRange } from './mvcc/stored-range.js';
 import type { StoredPair } from './store-snapshot.js';
 import type { ChangeHistory } from './watch/change-history.js';
@@ -72,12 +74,14 @@ export interface ServedStore {
   /** Adds an observer. Returns a function that removes it. */
   observe(observer: StoreObserver): () => void;
 
-  /** Reads a range. A large read awaits `nextTurn` between chunks. */
-  rangeRecords(request: etcdserverpb.RangeRequest, nextTurn: NextTurn): Awaitable<StoredRange>;
+  /** Reads a range. A large read awaits `nextTurn` between chunks. It fails with any error that `meter` throws. */
+  rangeRecords(request: etcdserverpb.RangeRequest, nextTurn: NextTurn, meter?: ReadMeter): Awaitable<StoredRange>;
   /** Reads one page of a range, and counts only up to the limit. */
-  rangePart(request: etcdserverpb.RangeRequest): Awaitable<etcdserverpb.RangeResponse>;
+  rangePart(request: etcdserverpb.RangeRequest, meter?: ReadMeter): Awaitable<etcdserverpb.RangeResponse>;
   /** Runs a read-only transaction. */
-  readTxn(request: etcdserverpb.TxnRequest, nextTurn: NextTurn): Awaitable<StoredTxn>;
+  readTxn(request: etcdserverpb.TxnRequest, nextTurn: NextTurn, meter?: ReadMeter): Awaitable<StoredTxn>;
+  /** Estimates the memory of applying a transaction. Absent if the backend limits its writes itself. */
+  writeSize?(request: etcdserverpb.TxnRequest, nextTurn: NextTurn): Awaitable<WriteSize>;
 
   /** Returns a snapshot of the changes since the last compaction. The caller must close it. */
   history(): ChangeHistory;

@@ -150,8 +150,10 @@ export function resolveFrontEndOptions(options: EtcdFrontEndOptions): FrontEndSe
   if (peerUrl !== undefined) checkPeerUrl(peerUrl);
   if (retention !== false) checkRetention(retention);
   const given = resolveServiceOptions(options.services ?? {});
+  const readBytes = options.maxReadBytes ?? options.services?.maxReadBytes ?? 256 * mib;
+  const maxReadBytes = inRange('maxReadBytes', readBytes, 1024, 2048 * mib);
   // As in etcd, a quota of 0 selects the default.
-  const services = { ...given, quotaBytes: options.services?.quotaBytes || -1 };
+  const services = { ...given, maxReadBytes, quotaBytes: options.services?.quotaBytes || -1 };
   inRange('services.maxRequestBytes', services.maxRequestBytes, 0, largestRequestBytes);
   const timing = timingOf(services.electionTimeoutMs);
   return {
@@ -166,7 +168,7 @@ export function resolveFrontEndOptions(options: EtcdFrontEndOptions): FrontEndSe
     retention,
     garbageCollector,
     maxCommandBytes: inRange('maxCommandBytes', options.maxCommandBytes ?? 64 * mib, 1024, 128 * mib),
-    maxReadBytes: inRange('maxReadBytes', options.maxReadBytes ?? 256 * mib, 1024, 2048 * mib),
+    maxReadBytes,
     services,
     timing,
   };

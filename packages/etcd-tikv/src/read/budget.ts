@@ -1,3 +1,4 @@
+import type { ReadMeter } from '@tikv-client/etcd-server/internal';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 
 /** The memory that a key takes in addition to its bytes, while a request is served. */
@@ -25,9 +26,12 @@ export class OverLimitError extends StatusError {
 export class Budget {
   readonly #limit: number;
   readonly #kind: 'command' | 'read';
+  readonly #meter: ReadMeter | undefined;
   #used = 0;
 
-  constructor(kind: 'command' | 'read', limit: number) {
+  /** `meter` bounds the memory of concurrent reads. */
+  constructor(kind: 'command' | 'read', limit: number, meter?: ReadMeter) {
+    this.#meter = meter;
     this.#kind = kind;
     this.#limit = limit;
   }
@@ -35,7 +39,7 @@ export class Budget {
   /** Adds to the memory in use, or frees some for a negative cost. @throws OverLimitError */
   charge(cost: number): void {
     this.#used += cost;
-    if (this.#used <= this.#limit) return;
+    if (this.#used <= this.#limit) return this.#meter?.charge(0, cost);
     const advice = this.#kind === 'read' ? 'read them in pages' : 'split it into smaller ranges';
     const limit = `${this.#limit} bytes (--max-${this.#kind}-bytes)`;
     throw new OverLimitError(`its keys and values need more than ${limit}; ${advice}`);

@@ -1,7 +1,7 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import type { StoreObserver } from '@tikv-client/etcd-server';
 import { anonymous, Refusal, TurnBudget, turnsOf } from '@tikv-client/etcd-server/internal';
-import type { Caller, NextTurn, ServedState, ServedStore } from '@tikv-client/etcd-server/internal';
+import type { Caller, NextTurn, ReadMeter, ServedState, ServedStore } from '@tikv-client/etcd-server/internal';
 import {
   databaseBytes,
   decodeRange,
@@ -156,17 +156,17 @@ export class TikvStore implements ServedStore {
     return true;
   }
 
-  rangeRecords(request: etcdserverpb.RangeRequest, nextTurn: NextTurn): Promise<StoredRange> {
-    return this.#reader.range(request, this.#limits(nextTurn)).catch(this.#readFailed);
+  rangeRecords(request: etcdserverpb.RangeRequest, nextTurn: NextTurn, meter?: ReadMeter): Promise<StoredRange> {
+    return this.#reader.range(request, this.#limits(nextTurn, meter)).catch(this.#readFailed);
   }
 
-  rangePart(request: etcdserverpb.RangeRequest): Promise<etcdserverpb.RangeResponse> {
-    const limits = this.#limits(turnsOf(this.#deps.clock));
+  rangePart(request: etcdserverpb.RangeRequest, meter?: ReadMeter): Promise<etcdserverpb.RangeResponse> {
+    const limits = this.#limits(turnsOf(this.#deps.clock), meter);
     return this.#reader.range(request, limits, false).then(decodeRange, this.#readFailed);
   }
 
-  readTxn(request: etcdserverpb.TxnRequest, nextTurn: NextTurn): Promise<StoredTxn> {
-    return this.#readTxn(this.#reader, request, this.#limits(nextTurn)).catch(this.#readFailed);
+  readTxn(request: etcdserverpb.TxnRequest, nextTurn: NextTurn, meter?: ReadMeter): Promise<StoredTxn> {
+    return this.#readTxn(this.#reader, request, this.#limits(nextTurn, meter)).catch(this.#readFailed);
   }
 
   history(): ChangeHistory {
@@ -264,8 +264,8 @@ export class TikvStore implements ServedStore {
     return keys;
   }
 
-  #limits(nextTurn: NextTurn): ReadLimits {
-    return { budget: new Budget('read', this.#deps.maxReadBytes), nextTurn };
+  #limits(nextTurn: NextTurn, meter: ReadMeter | undefined): ReadLimits {
+    return { budget: new Budget('read', this.#deps.maxReadBytes, meter), nextTurn };
   }
 
   /**

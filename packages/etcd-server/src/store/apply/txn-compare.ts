@@ -4,6 +4,8 @@ import type { Coroutine } from '../coroutine.js';
 import type { KeyState } from '../mvcc/key-history.js';
 import { keyRange } from '../mvcc/key-range.js';
 import type { KeyValueStore, WriteTxn } from '../mvcc/key-value-store.js';
+import { recordBytesOf } from '../mvcc/read-meter.js';
+import type { ReadMeter } from '../mvcc/read-meter.js';
 import { findKeys, readRecords } from '../mvcc/stored-range.js';
 import type { TurnBudget } from '../work-in-turns.js';
 
@@ -22,6 +24,7 @@ export interface ComparedStore {
   readonly store: KeyValueStore;
   readonly write: Pick<WriteTxn, 'revision'>;
   readonly budget: TurnBudget;
+  readonly meter?: ReadMeter | undefined;
 }
 
 /** Evaluates all conditions, nested ones too, on the state before the transaction. */
@@ -35,16 +38,18 @@ export function* choosePath(compared: ComparedStore, txn: TxnRequest): Coroutine
 }
 
 /** True when each condition holds for every key of its range. */
-function* allHold({ store, write, budget }: ComparedStore, compares: readonly Compare[]): Coroutine<boolean> {
+function* allHold({ store, write, budget, meter }: ComparedStore, compares: readonly Compare[]): Coroutine<boolean> {
   const ranges: (readonly KeyState[])[] = [];
   const onDisk: KeyState[] = [];
   for (const compare of compares) {
     const { key, rangeEnd } = compare;
-    const { states } = yield* settled(findKeys(store, keyRange(key, rangeEnd), write.revision, budget.nextTurn));
+    const range = keyRange(key, rangeEnd);
+    const { states } = yield* settled(findKeys(store, range, write.revision, budget.nextTurn, { meter }));
     yield* settled(budget.spend(states.length));
     ranges.push(states);
     if (needsRecord(compare)) for (const state of states) onDisk.push(state);
   }
+  meter?.charge(0, recordBytesOf(onDisk));
   const records = yield* settled(readRecords(store, onDisk, budget.nextTurn));
   let next = 0;
   for (const [index, compare] of compares.entries()) {
@@ -62,7 +67,8 @@ function* allHold({ store, write, budget }: ComparedStore, compares: readonly Co
   return true;
 }
 
-function needsRecord({ target }: Compare): boolean {
+/** Whether a comparison needs more than the index has. */
+export function needsRecord({ target }: Compare): boolean {
   return target === Target.VALUE || target === Target.LEASE;
 }
 

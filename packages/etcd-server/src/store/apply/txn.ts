@@ -6,6 +6,7 @@ import { continueWith } from '../continue-with.js';
 import type { KeyState } from '../mvcc/key-history.js';
 import { keyRange } from '../mvcc/key-range.js';
 import type { KeyValueStore, WriteTxn } from '../mvcc/key-value-store.js';
+import type { ReadMeter } from '../mvcc/read-meter.js';
 import type { RecordReader } from '../mvcc/record-store.js';
 import { headerAt } from '../mvcc/range-read.js';
 import { findKeys, findRange, finishRange, readRecords, recordsOf } from '../mvcc/stored-range.js';
@@ -30,6 +31,8 @@ export interface TxnWork {
   /** False if no caller waits for the response, which then omits what was read. */
   readonly isAwaited: boolean;
   readonly readElsewhere?: ExternalRanges | undefined;
+  /** Only a read-only transaction may have one, because applying a write must not fail. */
+  readonly meter?: ReadMeter | undefined;
 }
 
 /**
@@ -168,7 +171,7 @@ function* fillAll(
 
 /** Looks up a range, including the transaction's earlier changes. */
 function findRecords(
-  { store, write, budget, readElsewhere }: TxnWork,
+  { store, write, budget, readElsewhere, meter }: TxnWork,
   request: etcdserverpb.RangeRequest,
 ): Awaitable<Unfilled<StoredResponse>> {
   const { revision } = write;
@@ -180,7 +183,7 @@ function findRecords(
   }
   const { nextTurn } = budget;
   const at = request.revision > 0n ? Number(request.revision) : revision;
-  return continueWith(findRange(store, request, { revision, at }, nextTurn), (found) =>
+  return continueWith(findRange(store, request, { revision, at }, nextTurn, { meter }), (found) =>
     continueWith(budget.spend(found.count), () =>
       operationResponse('range', {
         wanted: recordsOf(found),

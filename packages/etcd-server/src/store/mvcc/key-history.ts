@@ -8,12 +8,12 @@ export interface KeyState {
   /** The main revision of the put that created the key. */
   readonly created: number;
   readonly version: number;
-}
-
-/** One revision of a key. A tombstone has version 0. `bytes` is the length of the stored record. */
-export interface KeyRevision extends Omit<KeyState, 'key'> {
+  /** The length of the stored record. */
   readonly bytes: number;
 }
+
+/** One revision of a key. A tombstone has version 0. */
+export type KeyRevision = Omit<KeyState, 'key'>;
 
 /** Called for each revision that compaction has dropped. `bytes` is the size of its record. */
 export type DroppedRecord = (main: number, sub: number, tombstone: boolean, bytes: number) => void;
@@ -85,13 +85,21 @@ export class KeyHistory {
     const { key } = this;
     if (this.#main <= revision) {
       if (!this.isLive) return undefined;
-      return { key, main: this.#main, sub: this.#sub, created: this.#created, version: this.#version };
+      return {
+        key,
+        main: this.#main,
+        sub: this.#sub,
+        created: this.#created,
+        version: this.#version,
+        bytes: this.#bytes,
+      };
     }
     const older = this.#older;
     if (older === undefined || older[0]! > revision) return undefined;
     const at = newestUpTo(older, revision);
     const version = older[at + 3]!;
-    return version === 0 ? undefined : { key, main: older[at]!, sub: older[at + 1]!, created: older[at + 2]!, version };
+    if (version === 0) return undefined;
+    return { key, main: older[at]!, sub: older[at + 1]!, created: older[at + 2]!, version, bytes: older[at + 4]! };
   }
 
   /**

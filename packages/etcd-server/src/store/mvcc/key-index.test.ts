@@ -28,7 +28,7 @@ const step = fc.oneof(
 function stateAt(log: readonly Entry[], name: string, revision: number): KeyState | undefined {
   const entry = log.findLast((one) => one.key === name && one.main <= revision);
   if (entry === undefined || entry.version === 0) return undefined;
-  return { key: name, main: entry.main, sub: entry.sub, created: entry.created, version: entry.version };
+  return entry;
 }
 
 function isObsolete(log: readonly Entry[], entry: Entry, revision: number): boolean {

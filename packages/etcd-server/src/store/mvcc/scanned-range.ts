@@ -113,7 +113,7 @@ function pageOf({ start, end }: Span, states: readonly FoundKey[], request: Rang
 function foundKey({ name, value }: Row, request: RangeRequest): FoundKey {
   const { created, modified, version } = readRecordFields(value);
   const record = request.keysOnly && !isByValue(request) ? noBytes : value;
-  return { key: name, main: modified, sub: 0, created, version, record };
+  return { key: name, main: modified, sub: 0, created, version, bytes: value.length, record };
 }
 
 /** The sort is stable, so keys that compare equal stay in the order of the scan. */

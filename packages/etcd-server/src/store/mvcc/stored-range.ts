@@ -10,6 +10,8 @@ import { keyRange } from './key-range.js';
 import type { KeyRange } from './key-range.js';
 import type { KeyValueStore } from './key-value-store.js';
 import * as range from './range-read.js';
+import { foundKeyBytes, recordBytesOf } from './read-meter.js';
+import type { ReadMeter } from './read-meter.js';
 import { readRecordValue } from './record.js';
 import { RecordMissing } from './record-store.js';
 
@@ -36,20 +38,27 @@ export interface FoundRange {
   readonly count: number;
 }
 
+/** The options of a range read. */
+interface RangeOptions {
+  /** If false, the count covers only the keys that were scanned. @default true */
+  readonly countsAll?: boolean;
+  /** Is charged for the keys as they are found, and for their records before they are loaded. */
+  readonly meter?: ReadMeter | undefined;
+}
+
 /**
- * Reads a range at one revision. A large read yields to the event loop. Without `countsAll`, the count covers only the
- * keys that were scanned.
+ * Reads a range at one revision. A large read yields to the event loop.
  * @throws Refusal, or RecordMissing if the revision was compacted meanwhile, possibly as a rejection
  */
 export function readStoredRange(
   store: KeyValueStore,
   request: etcdserverpb.RangeRequest,
   nextTurn: NextTurn,
-  countsAll = true,
+  options: RangeOptions = {},
 ): Awaitable<StoredRange> {
   const { revision } = store;
   const at = store.readRevision(request.revision);
-  return continueWith(findRange(store, request, { revision, at }, nextTurn, countsAll), (found) =>
+  return continueWith(findRange(store, request, { revision, at }, nextTurn, options), (found) =>
     continueWith(readRecords(store, recordsOf(found), nextTurn), (records) => finishRange(found, records, nextTurn)),
   );
 }
@@ -64,14 +73,23 @@ export function findRange(
   request: etcdserverpb.RangeRequest,
   { revision, at }: { readonly revision: number; readonly at: number },
   nextTurn: NextTurn,
-  countsAll = true,
+  { countsAll = true, meter }: RangeOptions = {},
 ): Awaitable<FoundRange> {
   const limit = request.countOnly ? 0 : range.scanLimit(request);
   const keys = keyRange(request.key, request.rangeEnd);
   const reverse = range.isDescendingByKey(request);
-  return continueWith(findKeys(store, keys, at, nextTurn, { limit, countsAll, reverse }), (found) =>
-    selectKeys(request, revision, found, nextTurn),
+  return continueWith(findKeys(store, keys, at, nextTurn, { limit, countsAll, reverse, meter }), (found) =>
+    continueWith(selectKeys(request, revision, found, nextTurn), (selected) => {
+      meter?.charge(0, bytesToLoad(selected));
+      return selected;
+    }),
   );
+}
+
+/** Returns the size of the records that a range loads. A keys-only read builds records from its keys instead. */
+function bytesToLoad(found: FoundRange): number {
+  const { states } = found;
+  return recordsOf(found) === states ? recordBytesOf(states) : states.reduce((sum, { key }) => sum + key.length, 0);
 }
 
 /** Filters, sorts and limits the keys that a scan has found, in its order. The result holds the same state objects. */
@@ -128,7 +146,12 @@ export function findKeys(
   keys: KeyRange,
   revision: number,
   nextTurn: NextTurn,
-  { limit = Infinity, countsAll = true, reverse = false } = {},
+  {
+    limit = Infinity,
+    countsAll = true,
+    reverse = false,
+    meter,
+  }: RangeOptions & { readonly limit?: number; readonly reverse?: boolean } = {},
 ): Awaitable<{ readonly states: KeyState[]; readonly count: number }> {
   const states: KeyState[] = [];
   let count = 0;
@@ -137,12 +160,14 @@ export function findKeys(
   /** Does the work of one event-loop iteration, and returns whether more is left. */
   const step = (): boolean => {
     if (!isCounting) {
+      const before = states.length;
       after = store.index.visitSome(
         keys,
         revision,
         { after, most: keysPerTurn, reverse },
         (state) => states.push(state) < limit,
       );
+      meter?.charge((states.length - before) * foundKeyBytes, 0);
       if (after !== undefined) return true;
       isCounting = countsAll && states.length >= limit;
       if (!isCounting) {
