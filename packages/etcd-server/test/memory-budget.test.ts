@@ -122,6 +122,21 @@ test('a write waits for a running compaction instead of raising the alarm again'
   expect(hasAlarm()).toBe(false);
 });
 
+test('a member that replays its log waits for compactions instead of accumulating their history', async () => {
+  await start({ memoryLimitBytes: 16 * small });
+  const request = rpc.PutRequest.fromPartial({ key: bytes('key'), value: new Uint8Array(100 * kib) });
+  const replay: Promise<unknown>[] = [];
+  let peakBytes = 0;
+  for (let round = 1; round <= 10; round += 1) {
+    const puts = Array.from({ length: 4 }, () => ({ kind: 'put', request }) as const);
+    const compact = { kind: 'compact', request: { revision: BigInt(1 + 4 * round), physical: false } } as const;
+    const applied = served.applyBatch([...puts, compact]);
+    replay.push(applied.then(() => (peakBytes = Math.max(peakBytes, served.store.memory.externalBytes))));
+  }
+  await served.clock.runUntil(Promise.all(replay));
+  expect(peakBytes).toBeLessThan(1024 * kib);
+});
+
 test('a snapshot that is being restored does not count', async () => {
   await start();
   await put('key', 100 * kib);

@@ -44,6 +44,7 @@ export class Quota {
   constructor(member: ServedMember) {
     this.#member = member;
     this.#budget = memoryBudget(member.options);
+    member.store.throttleWhen?.(() => this.#memoryShortage(0) !== undefined);
   }
 
   /**
@@ -81,11 +82,15 @@ export class Quota {
   }
 
   #shortage(storedBytes: number, cost: number): Shortage | undefined {
-    const { store, options } = this.#member;
+    const { options } = this.#member;
     if (options.quotaBytes >= 0 && storedBytes + cost >= options.quotaBytes) {
       return { cause: 'quota', neededBytes: storedBytes + cost, budgetBytes: options.quotaBytes };
     }
-    const { memory } = store;
+    return this.#memoryShortage(cost);
+  }
+
+  #memoryShortage(cost: number): Shortage | undefined {
+    const { memory } = this.#member.store;
     if (memory === undefined) return undefined;
     const needed = memoryNeeded(memory);
     const cause = needed.heap + cost >= this.#budget.heap ? 'heap' : 'process';

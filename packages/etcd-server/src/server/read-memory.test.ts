@@ -1,3 +1,4 @@
+import { systemClock } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
 import { unbounded } from './call-context.js';
 import { ReadMemory } from './read-memory.js';
@@ -14,7 +15,7 @@ function setUp() {
       scope.charge(0, bytes);
       return new Promise((resolve) => holding.set(name, resolve));
     });
-  const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+  const settle = (): Promise<void> => new Promise((resolve) => systemClock.nextTurn(resolve));
   const running = async (): Promise<string[]> => settle().then(() => [...holding.keys()]);
   const finish = (name: string): void => {
     holding.get(name)!();

@@ -74,6 +74,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
   #written: number;
   /** The allocated size. Compaction frees space within it, and defragmentation shrinks it. */
   #allocatedBytes = 0;
+  #isFull: () => boolean = () => false;
 
   private constructor(
     engine: OrderedEngine,
@@ -169,6 +170,14 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     return { heapBytes: heapBytes + keys.index.heapBytes + leases.heapBytes, externalBytes, liveKeys };
   }
 
+  /**
+   * Makes applying wait for pending compactions whenever `isFull` returns true. A member that replays its log or
+   * catches up would otherwise outrun them, and hold more history than any member did when the entries were written.
+   */
+  throttleWhen(isFull: () => boolean): void {
+    this.#isFull = isFull;
+  }
+
   /** Adds an observer. Returns a function that removes it. */
   observe(observer: StoreObserver): () => void {
     return this.#observers.add(observer);
@@ -186,6 +195,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     const results: StoreResult[] = [];
     let entryRecords = 0;
     for (const entry of entries) {
+      if (entryRecords === 0 && this.#maintenance.isCompacting && this.#isFull()) yield this.#maintenance.idle();
       const result = this.#applyOne(entry);
       results.push(result instanceof Promise ? ((yield result) as StoreResult) : result);
       entryRecords += recordsIn(entry.data.length);

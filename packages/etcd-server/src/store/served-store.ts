@@ -69,6 +69,8 @@ export interface ServedStore {
   readonly bytesInUse: number;
   /** Absent if the store's memory does not grow with its data. */
   readonly memory?: StoreMemory | undefined;
+  /** Makes applying wait for pending compactions whenever `isFull` returns true. It changes no result. */
+  throttleWhen?(isFull: () => boolean): void;
   /** Returns the number of live keys. */
   countKeys(): number;
   /** Adds an observer. Returns a function that removes it. */

@@ -21,6 +21,7 @@ export class HistoryMaintenance {
   readonly #nextTurn: NextTurn;
   #queue: Promise<unknown> = Promise.resolve();
   #epoch = 0;
+  #pendingCompactions = 0;
   /** The revision up to which compaction has physically completed. */
   #compacted = 0;
   /** The hashes of the latest compactions, oldest first. */
@@ -43,6 +44,11 @@ export class HistoryMaintenance {
     this.#epoch += 1;
   }
 
+  /** Whether a physical compaction is running or queued. */
+  get isCompacting(): boolean {
+    return this.#pendingCompactions > 0;
+  }
+
   /** Resolves when all work queued so far has ended. */
   idle(): Promise<unknown> {
     return this.#queue;
@@ -51,6 +57,7 @@ export class HistoryMaintenance {
   /** Schedules a physical compaction. `before` is the revision of the previous compaction. */
   compact(revision: number, before?: number): void {
     const epoch = this.#epoch;
+    this.#pendingCompactions += 1;
     const compaction = this.#enqueue(async ({ space, keys }) => {
       if (epoch !== this.#epoch) return;
       if (before !== undefined) {
@@ -64,7 +71,7 @@ export class HistoryMaintenance {
     });
     // A failure can be ignored here: the next start completes the compaction, and the next write reports a failed
     // engine.
-    compaction.catch(() => undefined);
+    void compaction.catch(() => undefined).then(() => (this.#pendingCompactions -= 1));
   }
 
   /** Implements `EtcdStore.hashKeys`. */
