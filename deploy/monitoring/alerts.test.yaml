@@ -196,3 +196,96 @@ tests:
         expr: *firing
         exp_samples:
           - { labels: '{alertname="EtcdTikvHoldsBackGc", job="etcd-tikv"}', value: 1 }
+
+  - name: garbage in the heap is quiet, and memory that stays near either limit is not
+    interval: 1m
+    input_series:
+      - { series: 'etcd_server_memory_limit_bytes{job="etcd-raft", instance="a", memory="heap"}', values: 100x20 }
+      - { series: 'etcd_server_memory_limit_bytes{job="etcd-raft", instance="a", memory="process"}', values: 200x20 }
+      - { series: 'etcd_server_memory_limit_bytes{job="etcd-tikv", instance="a", memory="heap"}', values: 100x20 }
+      - { series: 'etcd_server_memory_limit_bytes{job="etcd-tikv", instance="a", memory="process"}', values: 200x20 }
+      - { series: 'nodejs_heap_size_used_bytes{job="etcd-raft", instance="a"}', values: 95 95 95 40 95 95 95 40 95x12 }
+      - { series: 'process_resident_memory_bytes{job="etcd-raft", instance="a"}', values: 150x20 }
+      - { series: 'nodejs_heap_size_used_bytes{job="etcd-tikv", instance="a"}', values: 40x20 }
+      - { series: 'process_resident_memory_bytes{job="etcd-tikv", instance="a"}', values: 150x7 190x12 }
+    promql_expr_test:
+      - eval_time: 7m
+        expr: *firing
+        exp_samples: []
+      - eval_time: 15m
+        expr: *firing
+        exp_samples:
+          - { labels: '{alertname="EtcdMemoryNearLimit", job="etcd-raft"}', value: 1 }
+          - { labels: '{alertname="EtcdMemoryNearLimit", job="etcd-tikv"}', value: 1 }
+
+  - name: the data grows towards its memory budget
+    interval: 1m
+    input_series:
+      - { series: 'etcd_server_memory_budget_bytes{job="etcd-raft", instance="a", memory="heap"}', values: 100x30 }
+      - { series: 'etcd_server_memory_needed_bytes{job="etcd-raft", instance="a", memory="heap"}', values: 75x12 85x17 }
+      - { series: 'etcd_server_memory_budget_bytes{job="etcd-raft", instance="a", memory="process"}', values: 200x30 }
+      - { series: 'etcd_server_memory_needed_bytes{job="etcd-raft", instance="a", memory="process"}', values: 85x30 }
+    promql_expr_test:
+      - eval_time: 12m
+        expr: *firing
+        exp_samples: []
+      - eval_time: 25m
+        expr: *firing
+        exp_samples:
+          - { labels: '{alertname="EtcdRaftMemoryBudgetNearlyFull", job="etcd-raft"}', value: 1 }
+
+  - name: the disk of the WAL fills
+    interval: 1m
+    input_series:
+      - { series: 'etcd_disk_size_bytes{job="etcd-raft", instance="a", dir="data"}', values: 100x20 }
+      - { series: 'etcd_disk_available_bytes{job="etcd-raft", instance="a", dir="data"}', values: 50x20 }
+      - { series: 'etcd_disk_size_bytes{job="etcd-raft", instance="a", dir="wal"}', values: 100x20 }
+      - { series: 'etcd_disk_available_bytes{job="etcd-raft", instance="a", dir="wal"}', values: 20x7 10x12 }
+    promql_expr_test:
+      - eval_time: 7m
+        expr: *firing
+        exp_samples: []
+      - eval_time: 15m
+        expr: *firing
+        exp_samples:
+          - { labels: '{alertname="EtcdRaftDiskNearlyFull", job="etcd-raft"}', value: 1 }
+
+  - name: a certificate with six days left alerts until it is replaced
+    interval: 1m
+    input_series:
+      - {
+          series: 'etcd_server_certificate_expiry_timestamp_seconds{job="etcd-tikv", instance="a", side="peer", file="cert"}',
+          values: 518400x15 7776000x5,
+        }
+      - {
+          series: 'etcd_server_certificate_expiry_timestamp_seconds{job="etcd-tikv", instance="a", side="peer", file="trusted-ca"}',
+          values: 691200x21,
+        }
+    promql_expr_test:
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - { labels: '{alertname="EtcdCertificateExpiring", job="etcd-tikv"}', value: 1 }
+      - eval_time: 18m
+        expr: *firing
+        exp_samples: []
+
+  - name: a rollout of front ends is quiet, a missing one is not, and a last one alerts for good
+    interval: 1m
+    input_series:
+      - { series: 'up{job="etcd-tikv", instance="a"}', values: 1x120 }
+      - { series: 'up{job="etcd-tikv", instance="b"}', values: 1x29 stale }
+      - { series: 'up{job="etcd-tikv", instance="c"}', values: 1x4 stale }
+      - { series: 'up{job="etcd-tikv", instance="new-c"}', values: _x7 1x7 stale }
+    promql_expr_test:
+      - eval_time: 13m
+        expr: *firing
+        exp_samples: []
+      - eval_time: 25m
+        expr: *firing
+        exp_samples:
+          - { labels: '{alertname="EtcdTikvFrontEndsMissing", job="etcd-tikv"}', value: 1 }
+      - eval_time: 115m
+        expr: *firing
+        exp_samples:
+          - { labels: '{alertname="EtcdTikvFrontEndsMissing", job="etcd-tikv"}', value: 1 }

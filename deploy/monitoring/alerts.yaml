@@ -69,9 +69,10 @@ groups:
         annotations:
           summary: '{{ $labels.job }} has a {{ $labels.alarm_type }} alarm, and rejects writes.'
           description: >-
-            For NOSPACE, delete keys and run "etcdctl compact" and "etcdctl defrag", or raise --quota-backend-bytes. For
-            CORRUPT, "etcdctl alarm list" names the member whose data differs. Keep a copy of its data directory, and
-            replace the member. In both cases, finish with "etcdctl alarm disarm".
+            For NOSPACE, delete keys and run "etcdctl compact" and "etcdctl defrag", or raise the limit that the log
+            line "raising NOSPACE" names: --quota-backend-bytes, the heap or the memory limit. For CORRUPT, "etcdctl
+            alarm list" names the member whose data differs. Keep a copy of its data directory, and replace the member.
+            In both cases, finish with "etcdctl alarm disarm".
 
       - alert: EtcdQuotaNearlyFull
         expr: max by (job) (etcd_mvcc_db_total_size_in_bytes{job=~"etcd-(raft|tikv).*"} / etcd_server_quota_backend_bytes) > 0.8
@@ -83,6 +84,32 @@ groups:
             At the quota, writes are rejected. If the number of keys is steady, the history is too long: shorten
             --auto-compaction-retention, then run "etcdctl defrag" on one member at a time. Otherwise delete keys, or
             raise --quota-backend-bytes together with the memory and disk of the servers.
+
+      - alert: EtcdMemoryNearLimit
+        # The heap includes garbage, so it counts only if no collection brings it down for the whole duration.
+        expr: >-
+          nodejs_heap_size_used_bytes{job=~"etcd-(raft|tikv).*"} / ignoring (memory) group_right etcd_server_memory_limit_bytes{memory="heap"} > 0.85
+          or process_resident_memory_bytes{job=~"etcd-(raft|tikv).*"} / ignoring (memory) group_right etcd_server_memory_limit_bytes{memory="process"} > 0.9
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.instance }} is near the limit of its {{ $labels.memory }} memory.'
+          description: >-
+            At the limit, the server is killed. Look for many watchers on the dashboard, and for large ranges in the
+            "request stats" lines of the log. For the heap, raise --max-old-space-size in NODE_OPTIONS. For the process,
+            raise the container's limit or lower --max-read-bytes. Keep the heap at about half of that limit.
+
+      - alert: EtcdCertificateExpiring
+        # Shorten this if your certificates are renewed later than a week before they expire.
+        expr: etcd_server_certificate_expiry_timestamp_seconds{job=~"etcd-(raft|tikv).*"} - time() < 7 * 86400
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The {{ $labels.side }} {{ $labels.file }} file of {{ $labels.instance }} expires within a week.
+          description: >-
+            Once it has expired, new connections fail, and the servers lose each other at their next restart. Replace the
+            file or its Secret. The server reads it for each connection, so it needs no restart. For trusted-ca, add the
+            new CA to the file on every server before you replace any certificate.
 
       - alert: EtcdEventLoopBlocked
         expr: nodejs_eventloop_lag_p99_seconds{job=~"etcd-(raft|tikv).*"} > 0.1
@@ -119,6 +146,28 @@ groups:
             other members log "cannot connect to a peer" with the cause, such as DNS, a firewall or an expired
             certificate. If it is gone for good, remove it before you add its replacement.
 
+      - alert: EtcdRaftMemoryBudgetNearlyFull
+        expr: max by (job, memory) (etcd_server_memory_needed_bytes{job=~"etcd-raft.*"} / etcd_server_memory_budget_bytes) > 0.8
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The data of {{ $labels.job }} needs more than 80 % of its budget of {{ $labels.memory }} memory.
+          description: >-
+            At the budget, the cluster raises NOSPACE and rejects writes, even far below its quota. If the number of keys
+            is steady, shorten --auto-compaction-retention. Otherwise delete keys, or raise --max-old-space-size in
+            NODE_OPTIONS together with the memory limit. With --engine=rocksdb, values take no memory.
+
+      - alert: EtcdRaftDiskNearlyFull
+        expr: min without (dir) (etcd_disk_available_bytes{job=~"etcd-raft.*"} / etcd_disk_size_bytes) < 0.15
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: A disk of {{ $labels.instance }} has less than 15 % free.
+          description: >-
+            On a full disk, the member exits and cannot start. The dashboard shows whether the data or the WAL directory
+            is affected. Expand the volume, or remove old backups and the data.TIMESTAMP folders of restores. Then run
+            "etcdctl compact" and "etcdctl defrag". Do not delete files inside the data directory.
+
       - alert: EtcdRaftDiskSlow
         expr: histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{job=~"etcd-raft.*"}[5m])) > 0.1
         for: 10m
@@ -131,6 +180,20 @@ groups:
 
   - name: etcd-tikv
     rules:
+      - alert: EtcdTikvFrontEndsMissing
+        # A deleted pod leaves service discovery and the member list, so only the earlier count shows that it is missing.
+        expr: >-
+          count by (job) (up{job=~"etcd-tikv.*"} == 1)
+          < clamp_min(max_over_time(count by (job) (up{job=~"etcd-tikv.*"} == 1)[1h:1m]), 2)
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.job }} has only {{ $value }} front ends: fewer than in the last hour, or fewer than two.'
+          description: >-
+            The others serve all clients, with less capacity and redundancy. Run "kubectl describe" on the StatefulSet
+            and its pods, and look for a pod that cannot be scheduled or cannot pull its image. A front end has no data,
+            so start another anywhere. If you scaled down on purpose, this alert ends after an hour.
+
       - alert: EtcdTikvBatchesFailing
         expr: sum by (job) (rate(etcd_tikv_batch_failures_total{job=~"etcd-tikv.*"}[2m])) > 0
         for: 5m

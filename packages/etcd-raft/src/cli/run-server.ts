@@ -25,6 +25,7 @@ import { DiscoveryError } from './discovery/discovery-error.js';
 import type { Discovery } from './discovery/discovery-flags.js';
 import type { Resolver } from './discovery/srv-records.js';
 import { systemResolver } from './discovery/system-resolver.js';
+import { addDiskSpaceMetrics } from './metrics/disk-space.js';
 import { measuredDisk } from './metrics/measured-disk.js';
 import { measuredEngine } from './metrics/measured-engine.js';
 import { measuredPeers } from './metrics/measured-peers.js';
@@ -57,6 +58,7 @@ async function serve(config: ServerConfig, log: ServerLogger, io: CommandProcess
     await makeDataFolder(dataDir);
     if (walDir !== undefined) await makeDataFolder(walDir);
     const { clients, metrics, signedTokens, ...resources } = await serverResources(config, dataDir, log);
+    addDiskSpaceMetrics(metrics, { data: dataDir, wal: walDir ?? dataDir }, systemClock);
     const peers = measuredPeers(resources.peers, systemClock, metrics);
     const walDisk = createSystemDisk(walDir ?? dataDir, { inlineWrites: inlineWalWrites });
     const logDisk = measuredDisk(walDisk, systemClock, metrics);

@@ -65,5 +65,9 @@ test('every metric of etcd 3.7.1 is exported with its type and labels, or is doc
   await rm(folder, { recursive: true });
   expect(wrong).toEqual([]);
   expect(ours.get('etcd_server_healthchecks_total')?.labels).toEqual(['name', 'status', 'type']);
+  for (const name of ['limit', 'budget', 'needed']) {
+    expect(ours.get(`etcd_server_memory_${name}_bytes`)?.labels).toEqual(['memory']);
+  }
+  expect(ours.get('etcd_disk_available_bytes')?.labels).toEqual(['dir']);
   expect(ours.get('etcd_server_id')?.labels).toEqual(['server_id']);
 });

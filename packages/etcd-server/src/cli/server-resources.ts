@@ -8,6 +8,7 @@ import { atAnyAddress } from './any-address.js';
 import { connectionLimit } from './connection-limit.js';
 import { addOpenFileMetrics } from './open-files.js';
 import type { NetworkConfig } from './network-config.js';
+import type { FilesBySide } from './tls/certificate-metrics.js';
 import type { SecurePorts } from './tls/secure-ports.js';
 import type { Networking } from './tls/secure-networking.js';
 
@@ -37,16 +38,23 @@ export async function serverResources(
     listener: { listen: (handlers, settings) => listener.listen(handlers, { ...settings, reusePort }) },
     transport: createGrpcTransport({ clock: systemClock, localAddress }),
   };
+  const certificates: FilesBySide = {};
   const networkingFor = async (ports: SecurePorts | undefined, side: 'client' | 'peer'): Promise<Networking> => {
     if (ports === undefined) return plain;
     const { secureNetworking } = await import('./tls/secure-networking.js');
-    return secureNetworking(plain, ports, side, dataDir, deps);
+    const { files, ...secure } = await secureNetworking(plain, ports, side, dataDir, deps);
+    certificates[side] = files;
+    return secure;
   };
   const metrics = new Registry();
   collectDefaultMetrics({ register: metrics });
   addOpenFileMetrics(metrics);
   const peers = await networkingFor(peerTls, 'peer');
   const clients = await networkingFor(clientTls, 'client');
+  if (peerTls !== undefined || clientTls !== undefined) {
+    const { addCertificateMetrics } = await import('./tls/certificate-metrics.js');
+    addCertificateMetrics(metrics, certificates);
+  }
   const maxConnections = await connectionLimit();
   return {
     clients: {

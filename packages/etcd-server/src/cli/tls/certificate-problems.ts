@@ -22,16 +22,18 @@ export function certificateProblems(
   return [...problemsOf(cert, ['serverAuth'], now), ...problemsOf(clientCert, ['clientAuth'], now)];
 }
 
-function problemsOf(file: string, usages: readonly Usage[], now: number): Problem[] {
-  let chain: X509Certificate[];
+/** Returns the certificates of a PEM file, or none if it cannot be read. That is reported when a port needs the file. */
+export function certificatesIn(file: string): X509Certificate[] {
   try {
     const blocks = readFileSync(file, 'latin1').match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g);
-    chain = (blocks ?? []).map((block) => new X509Certificate(block));
+    return (blocks ?? []).map((block) => new X509Certificate(block));
   } catch {
-    // An unreadable file is reported later, when the port is opened.
     return [];
   }
-  return chain.flatMap((certificate, at) => {
+}
+
+function problemsOf(file: string, usages: readonly Usage[], now: number): Problem[] {
+  return certificatesIn(file).flatMap((certificate, at) => {
     const prefix = at === 0 ? '' : `CA ${JSON.stringify(certificate.subject)} in its chain: `;
     return reasonsOf(certificate, usages, now).map((reason) => ({ file, reason: prefix + reason }));
   });

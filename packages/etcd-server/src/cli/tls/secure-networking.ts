@@ -7,6 +7,7 @@ import { rejectionText } from './rejection-text.js';
 import type { SecurePorts } from './secure-ports.js';
 import { systemHostNames } from './system-host-names.js';
 import { channelTls, listenerWithTls, serverTls, transportWithTls } from './tls-files.js';
+import type { TlsFiles } from './tls-files.js';
 
 /** The means to make outgoing connections and to accept incoming ones. */
 export interface Networking {
@@ -15,7 +16,7 @@ export interface Networking {
 }
 
 /**
- * Adds TLS to a transport, and to the listener's ports that are configured for it.
+ * Adds TLS to a transport, and to the listener's ports that are configured for it. Also returns the files in use.
  * @param side Whether the ports serve clients or peers.
  * @param clock Supplies the start of a self-signed certificate's validity.
  */
@@ -25,7 +26,7 @@ export async function secureNetworking(
   side: 'client' | 'peer',
   dataDir: string | undefined,
   { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
-): Promise<Networking> {
+): Promise<Networking & { readonly files: TlsFiles }> {
   const { files } = await withSelfSignedCertificate(ports, dataDir, side, clock.now());
   for (const problem of certificateProblems(files, side, clock.now())) {
     logger.warn(`the certificate of the ${side} endpoint may be rejected`, problem);
@@ -39,6 +40,7 @@ export async function secureNetworking(
       error: rejectionText(error),
     });
   return {
+    files,
     transport: transportWithTls(transport, channelTls(files)),
     listener: listenerWithTls(listener, ports, serverTls(files, systemHostNames, onRejected)),
   };

@@ -21,7 +21,7 @@ interface Rule {
 interface Panel {
   readonly type: string;
   readonly title: string;
-  readonly targets?: readonly { readonly expr: string }[];
+  readonly targets?: readonly { readonly expr: string; readonly legendFormat: string }[];
 }
 
 interface Query {
@@ -53,7 +53,9 @@ export function checkRules(): Promise<Verdict[]> {
 export async function checkScrapes(clusters: Clusters, folder: string): Promise<Verdict[]> {
   const address = `127.0.0.1:${(await freePorts(1)).join()}`;
   const prometheus = startPrometheus(address, clusters, folder);
-  const query = async (expr: string): Promise<{ readonly value: readonly [number, string] }[]> => {
+  const query = async (
+    expr: string,
+  ): Promise<{ readonly metric: object; readonly value: readonly [number, string] }[]> => {
     const response = await fetch(`http://${address}/api/v1/query?query=${encodeURIComponent(expr)}`);
     const { data, error } = (await response.json()) as { data?: { result: [] }; error?: string };
     return data?.result ?? assert.fail(error);
@@ -75,6 +77,15 @@ export async function checkScrapes(clusters: Clusters, folder: string): Promise<
               await clusters[server].post(0, '/v3/kv/put', { key: btoa('scraped') });
               return hasData(expr);
             });
+          }
+        }
+      },
+      'the legends name pods, whose addresses change in a rollout': async () => {
+        const perServer = readPanels().filter(({ legend }) => legend.includes('{{instance}}'));
+        for (const server of serverNames) {
+          for (const expr of queriesOf(server, perServer)) {
+            for (const { metric } of await query(expr))
+              assert.match(JSON.stringify(metric), /^\{"instance":"pod-\d"\}$/, expr);
           }
         }
       },
@@ -117,8 +128,11 @@ function startPrometheus(address: string, clusters: Clusters, folder: string): D
     rule_files: example.rule_files,
     scrape_configs: example.scrape_configs.map(({ job_name }) => {
       const cluster = clusters[job_name];
-      const targets = cluster.members.map((member) => cluster.address(member, ports.metrics));
-      return { job_name, static_configs: [{ targets }] };
+      const static_configs = cluster.members.map((member, at) => ({
+        targets: [cluster.address(member, ports.metrics)],
+        labels: { pod: `pod-${at}` },
+      }));
+      return { job_name, static_configs };
     }),
   };
   mkdirSync(folder);
@@ -135,11 +149,11 @@ function readAlerts(): (Rule & Query)[] {
   return groups.flatMap(({ name, rules }) => rules.map((rule) => ({ ...rule, section: name })));
 }
 
-function readPanels(): Query[] {
+function readPanels(): (Query & { readonly legend: string })[] {
   const { panels } = JSON.parse(readDeployFile('monitoring/dashboard.json')) as { readonly panels: readonly Panel[] };
   let section = '';
   return panels.flatMap(({ targets = [], title, type }) => {
     if (type === 'row') section = title;
-    return targets.map(({ expr }) => ({ section, expr }));
+    return targets.map(({ expr, legendFormat }) => ({ section, expr, legend: legendFormat }));
   });
 }
