@@ -16,23 +16,29 @@ const siblings = ['api', 'client/pkg', 'client', 'etcdctl', 'etcdutl', 'pkg', 's
 /** Folders that do not test a server program. They link etcd's server into the test, or need a hosted service. */
 const otherFolders = ['integration', 'antithesis'];
 
-/** What the robustness tests need in order to run on another server. Each row replaces the first match in a file. */
+/** What the tests need in order to run on another server. Each row replaces the first match in a file. */
 const edits: readonly (readonly [file: string, from: string, to: string])[] = [
-  // The exploratory scenarios then pick among the faults that need no hooks in the server.
-  ['scenarios/scenarios.go', 'e2e.WithGoFailEnabled(true)', 'e2e.WithGoFailEnabled(false)'],
-  // Our WAL has another format. The checks of watches that do not need it still run.
-  ['main_test.go', 'report.PersistedRequestsCluster(lg, c)', 'report.PersistedRequestsCluster(lg, nil)'],
-  ['report/wal.go', 'dataDirs := []string{}\n\tfor _, proc', 'if cluster == nil { return nil, nil }\n$&'],
+  // The proxy between peers stops accepting connections once 16 errors are unread, as while a member is down.
   [
-    'validate/validate.go',
+    'framework/e2e/etcd_process.go',
+    'case <-ep.proxy.Ready():',
+    '$&\ngo func(p proxy.Server) { for { select { case <-p.Error(): case <-p.Done(): return } } }(ep.proxy)',
+  ],
+  // The exploratory scenarios then pick among the faults that need no hooks in the server.
+  ['robustness/scenarios/scenarios.go', 'e2e.WithGoFailEnabled(true)', 'e2e.WithGoFailEnabled(false)'],
+  // Our WAL has another format. The checks of watches that do not need it still run.
+  ['robustness/main_test.go', 'report.PersistedRequestsCluster(lg, c)', 'report.PersistedRequestsCluster(lg, nil)'],
+  ['robustness/report/wal.go', 'dataDirs := []string{}\n\tfor _, proc', 'if cluster == nil { return nil, nil }\n$&'],
+  [
+    'robustness/validate/validate.go',
     'if len(persistedRequests) == 0 {',
     '$&\nresult.Watch = validateWatch(lg, cfg, reports, nil)',
   ],
-  ['validate/watch.go', 'err = validateResumable(', 'if replay == nil { continue }\n$&'],
+  ['robustness/validate/watch.go', 'err = validateResumable(', 'if replay == nil { continue }\n$&'],
   // Go cannot copy the socket that locks a data directory.
-  ['main_test.go', 'report.ServerDataPaths(c)', 'nil'],
+  ['robustness/main_test.go', 'report.ServerDataPaths(c)', 'nil'],
   // The search takes seconds, or grows exponentially with the number of failed writes.
-  ['main_test.go', '5*time.Minute', '30*time.Second'],
+  ['robustness/main_test.go', '5*time.Minute', '30*time.Second'],
 ];
 
 /**
@@ -83,7 +89,7 @@ function copyModule(): string {
   makeWritable(folder);
   replaceIn(join(folder, 'go.mod'), /^replace \([^)]*\)$/m, '');
   replaceIn(join(folder, 'go.mod'), /^.*go\.etcd\.io\/etcd\/cache\/v3.*$/m, '');
-  for (const [file, from, to] of edits) replaceIn(join(folder, 'robustness', file), from, to);
+  for (const [file, from, to] of edits) replaceIn(join(folder, file), from, to);
   go(['get', ...siblings], folder);
   go(['mod', 'tidy'], folder);
   writeFileSync(stamp, wanted);
