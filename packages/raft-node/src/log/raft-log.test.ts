@@ -239,3 +239,24 @@ async function damage(disk: MemoryDisk, path: string, change: (bytes: Uint8Array
   await file.sync();
   await file.close();
 }
+
+test('recovery keeps no entries that the snapshot covers, and finds the same ones after it', async () => {
+  await fc.assert(
+    fc.asyncProperty(script, fc.bigInt(0n, 60n), async (steps, index) => {
+      const batches = batchesOf(steps);
+      const disk = new MemoryDisk();
+      const written = await RaftLog.create(beginning, depsOf(disk), options);
+      for (const batch of batches) await written.append([batch]);
+      await written.close();
+      const { log, recovered } = await RaftLog.open(depsOf(disk), options, index);
+      await log.close();
+      expect(recovered.entries.filter((entry) => entry.index < index).length).toBeLessThanOrEqual(1);
+      const whole = stateAfter(batches);
+      const indexesOf = (entries?: readonly Entry[]) => entries?.map((entry) => entry.index);
+      for (let term = 0n; term <= 26n; term += 1n) {
+        expect(indexesOf(recovered.after({ index, term }))).toEqual(indexesOf(whole.after({ index, term })));
+        expect(recovered.endsAt({ index, term })).toBe(whole.endsAt({ index, term }));
+      }
+    }),
+  );
+});

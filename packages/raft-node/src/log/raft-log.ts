@@ -85,14 +85,16 @@ export class RaftLog {
   }
 
   /**
-   * Reads the log, and truncates a torn last write, which was never acknowledged.
+   * Reads the log, and truncates a torn last write, which was never acknowledged. `recovered` omits the entries before
+   * `snapshotIndex`.
    * @throws StorageError `corrupt`, `newer-format`
    */
   static async open(
     deps: RaftLogDeps,
     options: RaftLogOptions = {},
+    snapshotIndex = 0n,
   ): Promise<{ readonly log: RaftLog; readonly recovered: RecoveredLog }> {
-    const recovered = new RecoveredLog();
+    const recovered = new RecoveredLog(snapshotIndex);
     if (!(await deps.disk.list('')).includes(folder)) {
       const message = `there is no ${folder}/: if the member ran with another --wal-dir before, use that again or move ${folder}/ from there`;
       throw new StorageError('corrupt', message, { file: folder });
@@ -112,10 +114,13 @@ export class RaftLog {
         segments.pop();
         break;
       }
-      for (const { batches, offset } of read.batches) {
+      let offset = headBytes;
+      for (const payload of read.payloads) {
+        const batches = decodeBatches(payload);
         if (batches === undefined || !batches.every((batch) => recovered.replay(batch))) {
           throw corrupt(segment.path, offset, 'the records are malformed or out of order');
         }
+        offset += payload.length + frameOverheadBytes;
       }
       end = read;
     }
@@ -231,13 +236,7 @@ async function readSegment(deps: RaftLogDeps, segment: Segment, isLast: boolean)
     // Sync the file, because everything that was read counts as durable from now on. Later appends sync only their own
     // bytes.
     await file.sync();
-    let offset = headBytes;
-    const batches = payloads.map((payload) => {
-      const read = { offset, batches: decodeBatches(payload) };
-      offset += payload.length + frameOverheadBytes;
-      return read;
-    });
-    return { batches, size: end, salt: head.salt, format: head.format };
+    return { payloads, size: end, salt: head.salt, format: head.format };
   } finally {
     await file.close();
   }

@@ -7,6 +7,15 @@ export class RecoveredLog {
   base: LogPosition | undefined;
   entries: Entry[] = [];
   hardState: HardState = { term: 0n, vote: 0n, commit: 0n };
+  readonly #snapshotIndex: bigint;
+
+  /**
+   * Entries before `snapshotIndex` are dropped as they are replayed, except for the log's last one. The oldest segment
+   * can hold a million of them, which would not fit in a small heap.
+   */
+  constructor(snapshotIndex = 0n) {
+    this.#snapshotIndex = snapshotIndex;
+  }
 
   /** Whether the log ends at this position. */
   endsAt({ index, term }: LogPosition): boolean {
@@ -28,6 +37,8 @@ export class RecoveredLog {
       // A batch can overwrite entries from before the oldest segment. The log then starts with that batch.
       this.entries.length = Math.max(keep, 0);
       for (const entry of entries) this.entries.push(entry);
+      const covered = Math.min(Number(this.#snapshotIndex - this.entries[0]!.index), this.entries.length - 1);
+      if (covered > 0) this.entries.splice(0, covered);
     }
     if (hardState !== undefined) this.hardState = hardState;
     return true;

@@ -27,7 +27,8 @@ export async function recoverMember<Result>(
   await snapshots.prepare();
   const newest = await snapshots.newest();
   const position: LogPosition = newest?.head ?? { index: 0n, term: 0n };
-  const { log, recovered } = await RaftLog.open({ ...deps, disk: directory.logDisk }, { fsync: options.fsync });
+  const logDeps = { ...deps, disk: directory.logDisk };
+  const { log, recovered } = await RaftLog.open(logDeps, { fsync: options.fsync }, position.index);
   try {
     const following = recovered.after(position);
     if (following === undefined) {
