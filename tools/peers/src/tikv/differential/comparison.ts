@@ -24,7 +24,6 @@ interface Difference {
 }
 
 const maxShrinkRuns = 150;
-const lostLockReason = /(PessimisticLockNotFound \{[^}]*), reason: \w+/g;
 
 /** Runs histories on a reference store and on its imitation, one request at a time. */
 export class Comparison {
@@ -115,10 +114,8 @@ export class Comparison {
     const response = await store.connection.send(mode, step).catch((error: unknown) => new Error(String(error)));
     const panic = await store.recover(response instanceof Error);
     if (panic === undefined) {
-      const text = response instanceof Error ? response.message : messageText(normalized(response), scope);
-      // The imitation always adds the reason for a lost lock, which TiKV does from 7.1 on. No client reads it.
-      const hasReasons = !store.connection.version.startsWith('6.');
-      return { text: hasReasons ? text : text.replaceAll(lostLockReason, '$1'), isPanic: false };
+      if (response instanceof Error) return { text: response.message, isPanic: false };
+      return { text: messageText(normalized(response, store.connection.version), scope), isPanic: false };
     }
     // A restart raises `max_ts` to the present.
     if (store === this.#reference) this.#nextTs = undefined;

@@ -3,14 +3,18 @@ import { logicalBits, scopeMs } from './history.js';
 import type { Scope } from './history.js';
 
 /** The response fields that cannot match, and the part of each that is compared. */
-const varying: Readonly<Record<string, (value: unknown) => unknown>> = {
+const varying: Readonly<Record<string, (value: unknown, version: string) => unknown>> = {
   // Durations, and counters of RocksDB's work.
   execDetailsV2: () => undefined,
   // How long a request has waited for a lock.
   durationToLastUpdateMs: () => undefined,
   // TiKV starts some errors with their source file and line, which change with every patch release.
   message: (text) => String(text).replace(/^"\[[\w/.-]+:\d+\]: (.*)"$/, '$1'),
-  abort: (text) => String(text).replace(/\[[\w/.-]+:\d+\]: /, ''),
+  abort: (text, version) => {
+    const error = String(text).replace(/\[[\w/.-]+:\d+\]: /, '');
+    // The imitation always gives the reason for a lost lock, which TiKV does from 7.1 on. No client reads it.
+    return version.startsWith('6.') ? error.replace(/(PessimisticLockNotFound .*), reason: \w+/, '$1') : error;
+  },
   // A shortcut past lock and rollback records. The imitation has none, and only the MVCC debug calls show it.
   lastChangeTs: () => undefined,
   versionsToLastChange: () => undefined,
@@ -30,12 +34,12 @@ export function messageText(message: unknown, scope: Scope): string {
   return `{${fields.map(([name, value]) => `${name}: ${messageText(value, scope)}`).join(', ')}}`;
 }
 
-/** A response with its fields in one order, and without what varies between runs. */
-export function normalized(message: unknown): unknown {
-  if (Array.isArray(message)) return message.map(normalized);
+/** A response from a store of `version`, with its fields in one order, and without what varies between runs. */
+export function normalized(message: unknown, version: string): unknown {
+  if (Array.isArray(message)) return message.map((item) => normalized(item, version));
   if (typeof message !== 'object' || message === null || message instanceof Uint8Array) return message;
   const fields = Object.entries(message).sort(([a], [b]) => (a < b ? -1 : 1));
-  return Object.fromEntries(fields.map(([name, value]) => [name, (varying[name] ?? normalized)(value)]));
+  return Object.fromEntries(fields.map(([name, value]) => [name, (varying[name] ?? normalized)(value, version)]));
 }
 
 function isDefault(value: unknown): boolean {
