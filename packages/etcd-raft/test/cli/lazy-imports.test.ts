@@ -22,7 +22,7 @@ function staticImports(entry: URL): ReadonlySet<string> {
   return found;
 }
 
-test('a server without TLS, passwords or WebSockets does not load their libraries, nor the other commands', () => {
+test('a server starts without loading the libraries for TLS, passwords and WebSockets, or the other commands', () => {
   const loaded = [...staticImports(new URL('../../src/cli/main.ts', import.meta.url))];
   expect(loaded.filter((name) => name.endsWith('/etcd-store.ts'))).toHaveLength(1);
   const optional =

@@ -74,10 +74,20 @@ export function announceReady(
   const manner = clientTls === undefined ? 'insecurely; this is strongly discouraged!' : 'securely';
   log.info(`serving client traffic ${manner}`, { traffic: 'grpc+http', address });
   log.info('ready to serve client requests');
+  preloadRequestModules();
   io.notifyReady().then(
     (message) => message !== undefined && log.info(message),
     (error: unknown) => log.error('failed to notify systemd for readiness', { error }),
   );
+}
+
+/**
+ * Loads the modules that requests import on first use, without delaying the start. Node caches a failed import, so a
+ * first use while no file descriptor is free would break passwords or WebSockets until a restart.
+ */
+function preloadRequestModules(): void {
+  // If a module cannot be loaded, the requests that need it report that.
+  void Promise.allSettled([import('bcrypt'), import('ws')]);
 }
 
 /** Returns an error's message for the log, with etcd's text for a missing file. */
