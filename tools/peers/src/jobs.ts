@@ -27,6 +27,7 @@ import { runTraefik } from './etcd/programs/traefik.js';
 import { runMixedVersions } from './etcd/mixed-versions/run-mixed-versions.js';
 import { runReleasedPrograms } from './released/run-released-programs.js';
 import { runRestarts } from './etcd/run-restarts.js';
+import { runSurroundings } from './etcd/surroundings/run-surroundings.js';
 import { runMixed } from './tikv/raw/mixed.js';
 import { runMixedBank } from './tikv/txn/mixed-bank.js';
 import { runGrpc } from './grpc/run-grpc.js';
@@ -175,6 +176,7 @@ export const jobs: readonly Job[] = [
   { name: 'etcd-check-perf', about: 'etcdctl check perf, compared with etcd', long: true, run: runCheckPerf },
   { name: 'etcd-kill', about: 'members killed repeatedly under load, on each engine', run: runKills },
   { name: 'etcd-restart', about: 'a rolling restart under load, compared with etcd', run: runRestarts },
+  { name: 'etcd-surroundings', about: 'both servers with bad disks, slow DNS and low limits', run: runSurroundings },
   {
     name: 'etcd-mixed-versions',
     about: 'members of an earlier release and of this checkout in one cluster',

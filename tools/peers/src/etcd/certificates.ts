@@ -31,12 +31,21 @@ interface Authority {
  * - `other-ca`, which has signed `stranger`
  *
  * It also writes `revoked.crl`, a revocation list that contains `revoked`.
+ *
+ * @param serverHosts Host names for which `server` is valid, besides 127.0.0.1.
  */
-export async function writeCertificates(folder: string, serverName = 'a server'): Promise<void> {
+export async function writeCertificates(
+  folder: string,
+  serverName = 'a server',
+  serverHosts: readonly string[] = [],
+): Promise<void> {
   cryptoProvider.set(webcrypto);
   const ca = await authority(folder, 'ca');
   const other = await authority(folder, 'other-ca');
-  await signed(folder, 'server', ca, `CN=${serverName}`, here);
+  await signed(folder, 'server', ca, `CN=${serverName}`, [
+    ...here,
+    ...serverHosts.map((value) => ({ type: 'dns' as const, value })),
+  ]);
   await signed(folder, 'root', ca, 'CN=root', here);
   await signed(folder, 'ann', ca, 'CN=ann', [{ type: 'dns', value: 'ann.example' }]);
   await signed(folder, 'nameless', ca, 'O=nobody', here);

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { chownSync, copyFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
+import type { Agent } from 'node:https';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { freePorts } from '@tikv-client/simulator';
@@ -47,7 +48,11 @@ export class LocalCluster {
   ): Promise<LocalCluster> {
     const { members, server, tlsFolder, writable } = deployment;
     mkdirSync(folder);
-    await writeCertificates(folder, server);
+    await writeCertificates(
+      folder,
+      server,
+      members.map(({ host }) => host),
+    );
     const addresses = new Map<string, string>();
     for (const { host } of members) {
       for (const port of Object.values(ports))
@@ -126,16 +131,20 @@ export class LocalCluster {
     assert.ok(this.isRunning(member), `the server exited: ${this.log(member).slice(-600)}`);
   }
 
-  /** Posts to the JSON gateway over TLS. A `certificate` of `null` presents none. */
+  /** Posts to the JSON gateway over TLS. A `certificate` of `null` presents none. Without an `agent`, it opens a new connection. */
   async post(
     member: number,
     path: string,
     body: object,
-    { port = ports.client, certificate = 'root' }: { port?: number; certificate?: string | null } = {},
+    {
+      port = ports.client,
+      certificate = 'root',
+      agent,
+    }: { port?: number; certificate?: string | null; agent?: Agent } = {},
   ): Promise<string> {
     const read = (name: string): Buffer => readFileSync(join(this.#folder, name));
     const identity = certificate === null ? {} : { cert: read(`${certificate}.crt`), key: read(`${certificate}.key`) };
-    const options = { method: 'POST', agent: false, ca: read('ca.crt'), signal: AbortSignal.timeout(30_000) };
+    const options = { method: 'POST', agent: agent ?? false, ca: read('ca.crt'), signal: AbortSignal.timeout(30_000) };
     const call = request(`https://${this.address(member, port)}${path}`, { ...options, ...identity });
     const [response] = (await once(call.end(JSON.stringify(body)), 'response')) as [IncomingMessage];
     const content = await text(response);
