@@ -19,16 +19,6 @@ export { commandKind, decodeCommand, encodeCommand } from './store/command.js';
 export type { Command } from './store/command.js';
 export { Refusal } from './store/etcd-errors.js';
 export type { StoreHash } from './store/mvcc/store-hash.js';
-export type { ReadMeter } from './store/mvcc/read-meter.js';
 export type { ServedState, ServedStore } from './store/served-store.js';
 export { TurnBudget, turnsOf } from './store/work-in-turns.js';
 export type { NextTurn } from './store/work-in-turns.js';
-
-// Deprecated here: import these from the entries in `internal/`.
-export type { CommandProcess } from './cli/command-process.js';
-export { helpSection, helpText, wrap } from './cli/help-text.js';
-export { UsageError } from './cli/parse-flags.js';
-export { clientTlsFlags, withFlagNames } from './cli/tls-hints.js';
-export { restoredTerm } from './database/restored-term.js';
-export { openSnapshotFile } from './database/snapshot-file.js';
-export { bumpRevision } from './store/bump-revision.js';

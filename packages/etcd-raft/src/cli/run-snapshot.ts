@@ -1,14 +1,8 @@
 import { authMethods, etcdserverpb, maintenanceMethods } from '@tikv-client/etcd-proto';
 import { EtcdStore } from '@tikv-client/etcd-server';
-import {
-  bumpRevision,
-  clientTlsFlags,
-  openSnapshotFile,
-  restoredTerm,
-  UsageError,
-  withFlagNames,
-} from '@tikv-client/etcd-server/internal';
-import type { CommandProcess } from '@tikv-client/etcd-server/internal';
+import { clientTlsFlags, UsageError, withFlagNames } from '@tikv-client/etcd-server/internal/cli';
+import type { CommandProcess } from '@tikv-client/etcd-server/internal/cli';
+import { bumpRevision, openSnapshotFile, restoredTerm } from '@tikv-client/etcd-server/internal/snapshot';
 import { restoreMember } from '@tikv-client/raft-node/internal';
 import { createSystemDisk, silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
 import { callMethod, StatusCode } from '@tikv-client/transport';

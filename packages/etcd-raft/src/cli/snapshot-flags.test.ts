@@ -1,4 +1,4 @@
-import { UsageError } from '@tikv-client/etcd-server/internal';
+import { UsageError } from '@tikv-client/etcd-server/internal/cli';
 import { expect, test } from 'vitest';
 import { snapshotFlags } from './snapshot-flags.js';
 

@@ -1,4 +1,4 @@
-import { UsageError } from '@tikv-client/etcd-server/internal';
+import { UsageError } from '@tikv-client/etcd-server/internal/cli';
 import { nearestName } from './nearest-name.js';
 
 const defaults = {

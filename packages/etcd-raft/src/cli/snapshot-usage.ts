@@ -1,4 +1,4 @@
-import { helpSection, helpText, wrap } from '@tikv-client/etcd-server/internal';
+import { helpSection, helpText, wrap } from '@tikv-client/etcd-server/internal/cli';
 
 const commands = helpSection('Usage', [
   ['etcd-raft snapshot save FILE [flags]', 'Save a snapshot of a running member to FILE.'],

@@ -11,6 +11,7 @@ export type { Lease, LeaseTtl } from '../store/lease/lease-table.js';
 export { readRevision } from '../store/mvcc/key-value-store.js';
 export type { Change } from '../store/mvcc/key-value-store.js';
 export { mayHavePrevious } from '../store/mvcc/previous-records.js';
+export type { ReadMeter } from '../store/mvcc/read-meter.js';
 export {
   encodeRecord,
   encodeTombstone,

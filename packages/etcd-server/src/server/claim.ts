@@ -5,7 +5,8 @@ import { Refusal } from '../store/etcd-errors.js';
 import type { WatchHub } from '../store/watch/watch-hub.js';
 import type { KvService } from './kv-service.js';
 import type { LeaseService } from './lease-service.js';
-import type { CallContext, ServedMember } from './served-member.js';
+import type { CallContext } from './call-context.js';
+import type { ServedMember } from './served-member.js';
 
 const { Compare_CompareTarget: Target, RangeRequest_SortOrder: SortOrder, RangeRequest_SortTarget: SortTarget } = rpc;
 /** The TTL in seconds of the lease that is granted for a request that names no lease. */

@@ -17,9 +17,6 @@ import type { SignedTokens } from './signed-tokens.js';
 import { toEtcdError } from './to-etcd-error.js';
 import type { ResolvedServiceOptions } from './server-options.js';
 
-export { unbounded } from './call-context.js';
-export type { CallContext } from './call-context.js';
-
 export interface ServedMemberDeps {
   readonly backend: Backend;
   readonly clock: Clock;

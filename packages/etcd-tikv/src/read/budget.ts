@@ -1,4 +1,4 @@
-import type { ReadMeter } from '@tikv-client/etcd-server/internal';
+import type { ReadMeter } from '@tikv-client/etcd-server/internal/state';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 
 /** The memory that a key takes in addition to its bytes, while a request is served. */

@@ -1,7 +1,7 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import type { StoreObserver } from '@tikv-client/etcd-server';
 import { anonymous, Refusal, TurnBudget, turnsOf } from '@tikv-client/etcd-server/internal';
-import type { Caller, NextTurn, ReadMeter, ServedState, ServedStore } from '@tikv-client/etcd-server/internal';
+import type { Caller, NextTurn, ServedState, ServedStore } from '@tikv-client/etcd-server/internal';
 import {
   databaseBytes,
   decodeRange,
@@ -10,6 +10,7 @@ import {
   partialState,
 } from '@tikv-client/etcd-server/internal/state';
 import type {
+  ReadMeter,
   Change,
   ChangeHistory,
   KeyString,
