@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { systemClock } from '@tikv-client/runtime';
+import { silentLogger, systemClock } from '@tikv-client/runtime';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { StatusCode, createHttp2Listener, createHttp2Transport } from '../src/index.js';
 import type { Handlers, ServerOptions, Status } from '../src/index.js';
@@ -120,4 +120,21 @@ describe('untyped programs get clear errors', () => {
     expect(() => channel.stream('/a/b', options(), untyped({}))).toThrow('handlers must be an object with onMessage');
     channel.close();
   });
+});
+
+test("a logger that throws does not keep a handler's error from the client", async () => {
+  const fail = (message: string) => (): never => {
+    throw new Error(message);
+  };
+  const server = await createHttp2Listener({ logger: { ...silentLogger, warn: fail('cannot log') } }).listen(
+    { unary: { '/e.E/Unary': fail('the handler failed') } },
+    { address: '127.0.0.1:0' },
+  );
+  const channel = createHttp2Transport().open(server.address);
+  onTestFinished(async () => {
+    channel.close();
+    await server.close();
+  });
+  const failure = await new Promise((resolve) => channel.unary('/e.E/Unary', new Uint8Array(), options(), resolve));
+  expect(failure).toMatchObject({ code: StatusCode.UNKNOWN });
 });

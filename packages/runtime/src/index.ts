@@ -7,7 +7,7 @@ export type { DeadlineHandle, DeadlineWheelOptions } from './deadline-wheel.js';
 export type { Disk, DiskFile, DiskLock, OpenOptions } from './disk.js';
 export { createLineLogger } from './line-logger.js';
 export type { LineLoggerOptions, LogLevel } from './line-logger.js';
-export { silentLogger } from './logger.js';
+export { guardedLogger, silentLogger } from './logger.js';
 export type { LogFields, Logger } from './logger.js';
 export { rateLimitedLogger } from './rate-limited-logger.js';
 export type { Random } from './random.js';

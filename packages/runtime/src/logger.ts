@@ -23,3 +23,17 @@ export const silentLogger: Logger = Object.freeze({
   warn() {},
   error() {},
 });
+
+/** Wraps a logger so that it never throws. A line that cannot be logged is dropped, and the work that logs it goes on. */
+export function guardedLogger(logger: Logger): Logger {
+  const guarded =
+    (level: keyof Logger) =>
+    (...line: [message: string, fields?: LogFields]): void => {
+      try {
+        logger[level](...line);
+      } catch {
+        // There is nowhere else to report it.
+      }
+    };
+  return { debug: guarded('debug'), info: guarded('info'), warn: guarded('warn'), error: guarded('error') };
+}

@@ -2,7 +2,7 @@ import { createMemoryEngine } from '@tikv-client/engine';
 import type { OrderedEngine } from '@tikv-client/engine';
 import { checkDeps, ConfigError } from '@tikv-client/errors';
 import { engineFamilies } from '@tikv-client/etcd-server';
-import { MemoryDisk, silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
+import { guardedLogger, MemoryDisk, silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
 import type { Clock, Disk, Logger, Random } from '@tikv-client/runtime';
 import { createGrpcListener, MemoryNetwork } from '@tikv-client/transport';
 import type { Listener } from '@tikv-client/transport';
@@ -55,7 +55,8 @@ export async function createEtcdCluster(
   deps: EtcdClusterDeps = {},
 ): Promise<EtcdCluster> {
   checkDeps(deps, depNames);
-  const { transport, clock = systemClock, random = systemRandom, logger = silentLogger } = deps;
+  const { transport, clock = systemClock, random = systemRandom } = deps;
+  const logger = guardedLogger(deps.logger ?? silentLogger);
   const resolved = resolveClusterOptions(options);
   if (resolved.engine === 'rocksdb' && deps.createDisk !== undefined && deps.openEngine === undefined) {
     throw new ConfigError(

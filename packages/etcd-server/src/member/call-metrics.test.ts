@@ -3,7 +3,7 @@ import { silentLogger, SimulatedClock } from '@tikv-client/runtime';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { ServerCall, UnaryHandler } from '@tikv-client/transport';
 import { Registry } from 'prom-client';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Refusal, UndeterminedOutcome } from '../store/etcd-errors.js';
 import { CallMetrics } from './call-metrics.js';
 
@@ -57,4 +57,20 @@ test('requests are counted by client version', async () => {
   const { invoke, valueOf } = create(kvMethods.Put.path, () => new Uint8Array());
   await invoke();
   expect(await valueOf('etcd_server_client_requests_total\\{type="unary",client_api_version="3.7"\\}')).toBe(1);
+});
+
+test('a logger that throws changes neither the response nor the error of a slow call', async () => {
+  const warn = vi.fn<() => void>(() => {
+    throw new Error('cannot log');
+  });
+  const times = { warnAfterMs: -1, isMetric: true };
+  const deps = { registry: new Registry(), clock: new SimulatedClock(), logger: { ...silentLogger, warn }, times };
+  const [{ Put, Range }, error] = [kvMethods, new Refusal('no-leader')];
+  const { unary } = new CallMetrics(deps).counted({
+    unary: { [Range.path]: (request) => request, [Put.path]: () => Promise.reject(error) },
+  });
+  const message = Uint8Array.of(0x0a, 9);
+  expect(await unary![Range.path]!(message, call)).toBe(message);
+  await expect(unary![Put.path]!(message, call)).rejects.toBe(error);
+  expect(warn).toHaveBeenCalledTimes(2);
 });

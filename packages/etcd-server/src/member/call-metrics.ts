@@ -1,4 +1,5 @@
 import { kvMethods, watchMethods } from '@tikv-client/etcd-proto';
+import { guardedLogger } from '@tikv-client/runtime';
 import type { Clock, LogFields, Logger } from '@tikv-client/runtime';
 import type { Handlers, StreamHandler, UnaryHandler } from '@tikv-client/transport';
 import { StatusCode } from '@tikv-client/transport';
@@ -171,7 +172,12 @@ export class CallMetrics {
   #warn(ms: number, remote: string, stats: LogFields): void {
     const { clock, logger } = this.#deps;
     const startTime = new Date(clock.now() - ms).toISOString();
-    logger.warn('request stats', { 'start time': startTime, 'time spent': `${ms.toFixed(3)}ms`, remote, ...stats });
+    guardedLogger(logger).warn('request stats', {
+      'start time': startTime,
+      'time spent': `${ms.toFixed(3)}ms`,
+      remote,
+      ...stats,
+    });
   }
 
   #stream(path: string, handler: StreamHandler): StreamHandler {

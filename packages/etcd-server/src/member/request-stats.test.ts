@@ -52,3 +52,18 @@ test('a method without keys is logged by its name', () => {
     'request content': '',
   });
 });
+
+test('the count of a response above the decoding limit of 256 MiB is logged', () => {
+  // One key of 2^28 bytes, followed by the count. The pages of zeros are never touched.
+  const response = new Uint8Array(6 + 2 ** 28 + 2);
+  response.set([0x12, 0x80, 0x80, 0x80, 0x80, 0x01]);
+  response.set([0x20, 9], response.length - 2);
+  expect(requestStats(Range.path, new Uint8Array(), response)).toMatchObject({ 'response count': 9 });
+});
+
+test('a request that cannot be decoded is logged by its size', () => {
+  expect(requestStats(Put.path, Uint8Array.of(0x0a, 9), undefined)).toMatchObject({
+    'request count': -1,
+    'request size': 2,
+  });
+});

@@ -5,10 +5,10 @@ import { numberFields } from '@tikv-client/wire';
 
 /**
  * Returns etcd's log fields for a slow request: counts, sizes and keys. Values appear only as their size. A count is -1
- * if the method has none.
+ * if the method has none, or if a message cannot be decoded. It never throws, so that logging cannot change a response.
  */
 export function requestStats(path: string, request: Uint8Array, response: Uint8Array | undefined): LogFields {
-  const [requestCount, responseCount, content] = countsOf(path, request, response);
+  const [requestCount, responseCount, content] = countsIfReadable(path, request, response);
   return {
     'response type': path,
     'request count': requestCount,
@@ -20,6 +20,16 @@ export function requestStats(path: string, request: Uint8Array, response: Uint8A
 }
 
 type Counts = readonly [requestCount: number, responseCount: number, content: string];
+
+const noCounts: Counts = [-1, -1, ''];
+
+function countsIfReadable(path: string, request: Uint8Array, response: Uint8Array | undefined): Counts {
+  try {
+    return countsOf(path, request, response);
+  } catch {
+    return noCounts;
+  }
+}
 
 function countsOf(path: string, request: Uint8Array, response: Uint8Array | undefined): Counts {
   const { Range, Put, DeleteRange, Txn } = kvMethods;
@@ -37,7 +47,7 @@ function countsOf(path: string, request: Uint8Array, response: Uint8Array | unde
       return [(numberAt(2, response) === 1 ? success : failure).length, 0, content];
     }
     default:
-      return [-1, -1, ''];
+      return noCounts;
   }
 }
 

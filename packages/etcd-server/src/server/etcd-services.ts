@@ -1,6 +1,6 @@
 import type { Backend } from './backend.js';
 import { watchMethods } from '@tikv-client/etcd-proto';
-import { systemClock, silentLogger, systemRandom } from '@tikv-client/runtime';
+import { guardedLogger, systemClock, silentLogger, systemRandom } from '@tikv-client/runtime';
 import type { Clock, Logger, Random } from '@tikv-client/runtime';
 import { healthHandlers, HealthStatuses } from '@tikv-client/transport';
 import type { Handlers } from '@tikv-client/transport';
@@ -69,7 +69,8 @@ export interface EtcdServices {
 /** Creates all of etcd's gRPC services for one member. @throws ConfigError for an invalid option */
 export function serveBackend(backend: Backend, deps: ServiceDeps, options: EtcdServiceOptions): EtcdServices {
   const { store } = backend;
-  const { clock = systemClock, random = systemRandom, logger = silentLogger, signedTokens } = deps;
+  const { clock = systemClock, random = systemRandom, signedTokens } = deps;
+  const logger = guardedLogger(deps.logger ?? silentLogger);
   const resolved = resolveServiceOptions(options);
   const tokens = new SimpleTokens(resolved.authTokenTtlMs);
   const member = new ServedMember({ backend, clock, random, logger, signedTokens }, resolved, tokens);

@@ -8,7 +8,14 @@ import {
   turnsOf,
 } from '@tikv-client/etcd-server/internal';
 import type { ReplicatorStatus } from '@tikv-client/replication';
-import { rateLimitedLogger, silentLogger, systemClock, systemRandom, waitWithin } from '@tikv-client/runtime';
+import {
+  guardedLogger,
+  rateLimitedLogger,
+  silentLogger,
+  systemClock,
+  systemRandom,
+  waitWithin,
+} from '@tikv-client/runtime';
 import type { CallOptions, Clock, Logger, Random } from '@tikv-client/runtime';
 import { createGrpcListener, createGrpcTransport } from '@tikv-client/transport';
 import type { Listener, Server } from '@tikv-client/transport';
@@ -143,7 +150,8 @@ export class EtcdFrontEnd {
   static async open(options: EtcdFrontEndOptions, given: EtcdFrontEndDeps, call?: CallOptions): Promise<EtcdFrontEnd> {
     const settings = resolveFrontEndOptions(options);
     checkDeps(given, depNames);
-    const { clock = systemClock, random = systemRandom, logger = silentLogger } = given;
+    const { clock = systemClock, random = systemRandom } = given;
+    const logger = guardedLogger(given.logger ?? silentLogger);
     const client = await createTikvClient(settings.tikv, { clock, random, logger, ...given.tikv }, call);
     let frontEnd: EtcdFrontEnd | undefined;
     try {

@@ -1,5 +1,5 @@
 import { TikvError } from '@tikv-client/errors';
-import { silentLogger } from '@tikv-client/runtime';
+import { guardedLogger, silentLogger } from '@tikv-client/runtime';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import type {
   Channel,
@@ -60,7 +60,7 @@ export class MemoryNetwork implements Transport, Listener {
 
   constructor(deps: MemoryNetworkDeps) {
     this.#clock = deps.clock;
-    this.#logger = deps.logger ?? silentLogger;
+    this.#logger = guardedLogger(deps.logger ?? silentLogger);
     this.#policy = deps.link ?? (() => nextTurn);
   }
 

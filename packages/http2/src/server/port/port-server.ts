@@ -2,7 +2,7 @@ import { createServer as createNetServer, isIP } from 'node:net';
 import type { Server as NetServer, Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { checkDeps, ConfigError, describeValue } from '@tikv-client/errors';
-import { rateLimitedLogger, silentLogger, systemClock } from '@tikv-client/runtime';
+import { guardedLogger, rateLimitedLogger, silentLogger, systemClock } from '@tikv-client/runtime';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { formatAddress, parseAddress } from '../../protocol/address.js';
 import type { CloseOptions, Handlers, Listener, Server, ServerOptions } from '../server.js';
@@ -35,7 +35,7 @@ export function createPortListener(createFront: CreateHttp2Front, deps: PortList
   checkDeps(deps, { clock: true, logger: true });
   const clock = deps.clock ?? systemClock;
   // Rate-limit the log: clients cause nearly every line that a server logs, and repeat it with each retry.
-  const logger = rateLimitedLogger(deps.logger ?? silentLogger, clock);
+  const logger = guardedLogger(rateLimitedLogger(deps.logger ?? silentLogger, clock));
   return {
     listen: async (handlers: Handlers, options: ServerOptions): Promise<Server> => {
       checkHandlers(handlers);
