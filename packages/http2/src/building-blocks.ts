@@ -11,6 +11,8 @@ export type { ResolvedChannelOptions, SettledChannelOptions } from './client/res
 export { SilenceWatch } from './sockets/silence-watch.js';
 export type { SilenceWatchOptions, Traffic } from './sockets/silence-watch.js';
 export { TlsSource, secure, secureHttpSocket } from './client/tls.js';
+export { maskPeerCertificate } from './tls/peer-certificates.js';
+export { clientNameOf } from './server/client-name.js';
 export type { TlsTarget } from './client/tls.js';
 export { Inbox } from './grpc/inbox.js';
 export { addressOf, endpointsOf, parseEndpoint } from './protocol/endpoint.js';

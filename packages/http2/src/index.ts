@@ -23,7 +23,7 @@ export { StatusCode, describeStatus } from './protocol/status.js';
 export type { Status } from './protocol/status.js';
 export { handOver } from './protocol/hand-over.js';
 export { isValidForHost } from './tls/host-names.js';
-export { commonName } from './server/client-name.js';
+export { commonName } from './tls/common-names.js';
 export { createHttp2Listener } from './server/http2/http2-listener.js';
 export type { PortListenerDeps } from './server/port/port-server.js';
 export type {

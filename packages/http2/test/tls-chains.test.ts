@@ -9,7 +9,7 @@ import type { ChannelTls, ServerOptions } from '../src/index.js';
 import { readFacts } from '../src/tls/certificate-facts.js';
 import { findChain } from '../src/tls/find-chain.js';
 import { chainCases, hostName } from './chain-cases.js';
-import { extensions, issue } from './issue-certificate.js';
+import { der, extension, extensions, issue, sequence } from './issue-certificate.js';
 import type { CertificateSpec, Issued } from './issue-certificate.js';
 
 const path = '/a.Service/Call';
@@ -75,6 +75,11 @@ test('findChain accepts no weak signature or key', () => {
   expect(chainOf({})).toHaveLength(2);
   expect(chainOf({ hash: 'sha1' })).toBeUndefined();
   expect(chainOf({ keys: generateKeyPairSync('rsa', { modulusLength: 1024 }) })).toBeUndefined();
+});
+
+test('findChain accepts no malformed alternative names', () => {
+  const { cert } = issue('leaf', { extensions: [extension('551d11', sequence(der(5)))] });
+  expect(readFacts(new X509Certificate(cert))).toBeUndefined();
 });
 
 describe('a server logs why it rejects a connection', () => {

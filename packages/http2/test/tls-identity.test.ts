@@ -68,6 +68,25 @@ test.each<[string, Issued[]]>([
   expect(checked).toEqual(expect.arrayContaining([lower.cert, upper.cert]));
 });
 
+test('a client is admitted once it sends a replacement for a rejected intermediate', async () => {
+  const revoked = authority('replaced', { issuer: root });
+  const replacement = authority('replaced', { issuer: root, keys: revoked.keys });
+  const { cert, key } = issue('client', { issuer: revoked, extensions: [] });
+  const checkClient: ServerTls['checkClient'] = async (chain) => {
+    if (chain.map(String).includes(revoked.cert)) throw new Error('revoked');
+  };
+  const address = await listen({ clientCa: root.cert, checkClient });
+  expect(await call(address, { ca: root.cert, cert: cert + revoked.cert, key })).toBeDefined();
+  expect(await call(address, { ca: root.cert, cert: cert + replacement.cert, key })).toBeUndefined();
+});
+
+test('the second of two certificates for one intermediate can lead to the trusted CA', async () => {
+  const stray = authority('lower', { issuer: authority('other root'), keys: lower.keys });
+  const { cert, key } = issue('client', { issuer: lower, extensions: [] });
+  const address = await listen({ clientCa: upper.cert });
+  expect(await call(address, { ca: root.cert, cert: cert + stray.cert + lower.cert, key })).toBeUndefined();
+});
+
 test.each([null, 0, ''])('rejectUnauthorized: %j leaves verification on', async (value) => {
   const tls = { ca: authority('other').cert, rejectUnauthorized: value as unknown as boolean };
   expect(await call(await listen({}), tls)).toMatch(/certificate/);
@@ -132,6 +151,13 @@ describe('server names', () => {
   test('the name constraints of a trust anchor are enforced', async () => {
     const anchor = permitting('else.test', {});
     expect(await dial('pd0', common('pd0', anchor).slice(0, 1), anchor.cert)).toMatch(/name constraints/);
+  });
+
+  test('a server is accepted once it sends a CA without the constraints', async () => {
+    const limited = permitting('else.test');
+    const [server] = common('pd0', limited);
+    expect(await dial('pd0', [server!, limited])).toMatch(/name constraints/);
+    expect(await dial('pd0', [server!, authority('limited', { issuer: root, keys: limited.keys })])).toBeUndefined();
   });
 
   test('an expired copy of a CA does not hide its constraints', async () => {

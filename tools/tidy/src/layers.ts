@@ -72,7 +72,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'etcd-server': {
     layer: 'server',
-    mayImport: [...base, 'text-file', 'wire', 'replication', 'engine', 'transport', 'etcd-proto'],
+    mayImport: [...base, 'text-file', 'wire', 'replication', 'engine', 'http2', 'transport', 'etcd-proto'],
     testsMayImport: [...testing, 'engine-rocksdb'],
   },
   'etcd-raft': {

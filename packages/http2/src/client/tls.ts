@@ -3,6 +3,7 @@ import type { Socket } from 'node:net';
 import { connect } from 'node:tls';
 import type { SecureContext, TLSSocket } from 'node:tls';
 import { RenewedTls } from '../protocol/renewed-tls.js';
+import { maskPeerCertificate, takeIntermediates } from '../tls/peer-certificates.js';
 import { checkServerName } from '../tls/server-name.js';
 import { TlsContext, verifyWithOpenSsl } from '../tls/tls-context.js';
 import type { ChannelTls } from './channel.js';
@@ -12,7 +13,9 @@ export interface TlsTarget extends Pick<ChannelTls, 'serverName' | 'checkServer'
   /** The context with the trust anchors and the client certificate. */
   readonly context: SecureContext;
   /** The verifier of the server's chain. @default only OpenSSL's verification */
-  readonly verifier?: (Pick<TlsContext, 'verifyPeer'> & Partial<Pick<TlsContext, 'serverIssuers'>>) | undefined;
+  readonly verifier?:
+    | (Pick<TlsContext, 'verifyPeer'> & Partial<Pick<TlsContext, 'serverIssuers' | 'rejectChain'>>)
+    | undefined;
   /** The host to verify, unless `serverName` is set. */
   readonly host: string;
 }
@@ -64,6 +67,8 @@ export function secure(socket: Socket, target: TlsTarget, protocol: 'h2' | 'http
       checkServerIdentity: () => undefined,
       ...(isIP(name) === 0 ? { servername: name } : {}),
     });
+    // Node reads the certificate for `checkServerIdentity`.
+    const unmask = maskPeerCertificate(secured);
     const fail = (error: Error) => {
       // An error can come after the handshake. The socket's owner then reads it from the socket.
       secured.destroy(error);
@@ -71,6 +76,7 @@ export function secure(socket: Socket, target: TlsTarget, protocol: 'h2' | 'http
     };
     const onClose = () => fail(new Error('the connection was closed during the TLS handshake'));
     secured.once('secureConnect', () => {
+      unmask();
       const error = verifies ? verifyServer(secured, name, target) : undefined;
       if (error) return fail(error);
       if (protocol === 'h2' && secured.alpnProtocol !== 'h2') {
@@ -85,12 +91,21 @@ export function secure(socket: Socket, target: TlsTarget, protocol: 'h2' | 'http
   });
 }
 
+/** Returns the reason to reject a server, which includes any error from reading its certificates. */
 function verifyServer(socket: TLSSocket, name: string, { verifier, checkServer }: TlsTarget): Error | undefined {
-  const { presented, error } = verifier?.verifyPeer(socket, 'server') ?? verifyWithOpenSsl(socket);
-  if (error !== undefined) return error;
-  const certificate = presented[0]!;
-  const issuers = () => verifier?.serverIssuers?.(socket, presented) ?? presented.slice(1);
-  return checkServerName(certificate, name, issuers) ?? checkServer?.(certificate);
+  try {
+    const { presented, error } = verifier?.verifyPeer(socket, 'server') ?? verifyWithOpenSsl(socket);
+    if (error !== undefined) return error;
+    const certificate = presented[0]!;
+    const issuers = () =>
+      verifier?.serverIssuers?.(socket, presented) ??
+      (presented.length > 1 ? presented.slice(1) : takeIntermediates(socket));
+    const wrongName = checkServerName(certificate, name, issuers);
+    if (wrongName !== undefined) verifier?.rejectChain?.(certificate, 'server');
+    return wrongName ?? checkServer?.(certificate);
+  } catch (cause) {
+    return new Error(`cannot check the server's certificate: ${String(cause)}`, { cause });
+  }
 }
 
 /**

@@ -78,6 +78,8 @@ function parse(certificate: X509Certificate): CertificateFacts | undefined {
     if (valueTags.has(id) && readElements(value)[0]?.tag !== valueTags.get(id)) return undefined;
     extensions.set(id, value);
   }
+  // Node reports malformed alternative names as absent, which would let the common name count instead.
+  if (extensions.has('551d11') && typeof certificate.subjectAltName !== 'string') return undefined;
   const sequenceOf = (id: string): DerElement[] | undefined => {
     const value = extensions.get(id);
     return value === undefined ? undefined : readSequence(value);
@@ -94,10 +96,12 @@ function parse(certificate: X509Certificate): CertificateFacts | undefined {
 }
 
 function hasStrongKey({ publicKey }: X509Certificate): boolean {
+  const type = publicKey.asymmetricKeyType;
+  // The certificate may be untrusted, so Node converts no parameters that are not needed.
+  if (type !== 'rsa' && type !== 'ec') return type === 'ed25519';
   const { modulusLength = 0, namedCurve = '' } = publicKey.asymmetricKeyDetails ?? {};
   // The upper bound is Go's. It limits the cost of checking a signature.
-  if (publicKey.asymmetricKeyType === 'rsa') return modulusLength >= 2048 && modulusLength <= 8192;
-  return publicKey.asymmetricKeyType === 'ed25519' || strongCurves.has(namedCurve);
+  return type === 'rsa' ? modulusLength >= 2048 && modulusLength <= 8192 : strongCurves.has(namedCurve);
 }
 
 function hex({ content }: DerElement): string {

@@ -12,9 +12,12 @@ export function isValidForHost(certificate: X509Certificate, host: string): bool
 }
 
 /** The DNS names among a certificate's alternative names. */
-export function dnsNames({ subjectAltName = '' }: X509Certificate): string[] {
+export function dnsNames({ subjectAltName }: X509Certificate): string[] {
   // Node escapes the commas within a name. It also quotes such a name, which then matches no host.
-  return subjectAltName.split(', ').flatMap((name) => (name.startsWith('DNS:') ? name.slice('DNS:'.length) : []));
+  // Node 20 returns null for a malformed extension.
+  return (subjectAltName ?? '')
+    .split(', ')
+    .flatMap((name) => (name.startsWith('DNS:') ? name.slice('DNS:'.length) : []));
 }
 
 /** Whether a name in a certificate, which may be a wildcard, covers a host name. */

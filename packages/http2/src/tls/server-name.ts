@@ -1,6 +1,8 @@
 import type { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { checkServerIdentity } from 'node:tls';
+import type { PeerCertificate } from 'node:tls';
+import { commonNames } from './common-names.js';
 import { dnsNames, isValidForHost, matchesHost } from './host-names.js';
 import { permitsName } from './name-constraints.js';
 
@@ -33,17 +35,16 @@ export function checkServerName(
 
 const invalidName = 'ERR_TLS_CERT_ALTNAME_INVALID';
 
-function commonNames(certificate: X509Certificate): string[] {
-  return [certificate.toLegacyObject().subject?.CN ?? []].flat();
-}
-
 /**
  * Returns Node's mismatch error, which lists the certificate's names. Node accepts a partial wildcard such as
  * `db*.example.com`, so that case gets a custom error.
  */
 function mismatch(certificate: X509Certificate, host: string): Error {
   const message = `Hostname/IP does not match certificate's altnames: ${host} matches only a partial wildcard, which is not supported`;
+  const common = commonNames(certificate);
+  // `toLegacyObject` could abort the process.
+  const names = { subject: { CN: common.length > 1 ? common : common[0] }, subjectaltname: certificate.subjectAltName };
   return (
-    checkServerIdentity(host, certificate.toLegacyObject()) ?? Object.assign(new Error(message), { code: invalidName })
+    checkServerIdentity(host, names as PeerCertificate) ?? Object.assign(new Error(message), { code: invalidName })
   );
 }

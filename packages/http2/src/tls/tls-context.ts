@@ -1,12 +1,19 @@
-import { X509Certificate } from 'node:crypto';
-import { createSecureContext, rootCertificates } from 'node:tls';
-import type { DetailedPeerCertificate, SecureContext, SecureContextOptions, TLSSocket } from 'node:tls';
+import { createHash } from 'node:crypto';
+import type { X509Certificate } from 'node:crypto';
+import tls, { createSecureContext } from 'node:tls';
+import type { SecureContext, SecureContextOptions, TLSSocket } from 'node:tls';
 import { systemClock } from '@tikv-client/runtime';
 import { readBundle, withoutCycles } from './ca-bundle.js';
 import { readFacts } from './certificate-facts.js';
 import type { CertificateFacts } from './certificate-facts.js';
-import { findChain, isCurrent } from './find-chain.js';
+import { findChain } from './find-chain.js';
 import type { TlsRole } from './find-chain.js';
+import { parseDer, peerCertificate, takeIntermediates } from './peer-certificates.js';
+import { PeerChains } from './peer-chains.js';
+import type { Peer } from './peer-chains.js';
+
+/** All contexts share one instance, because it limits a leak of the process's memory. */
+const chains = new PeerChains();
 
 /** Node's only way to get OpenSSL's verdict as an error. Its types omit it. */
 interface VerifiedSocket {
@@ -14,7 +21,7 @@ interface VerifiedSocket {
 }
 
 export interface PeerVerification {
-  /** The peer's certificate, followed by its issuers as far as they are known. */
+  /** The peer's certificate, followed by its issuers if OpenSSL rejected it and `findChain` found them. */
   readonly presented: readonly X509Certificate[];
   /** OpenSSL's error, if the certificate is not trusted. */
   readonly error: Error | undefined;
@@ -35,6 +42,7 @@ export class TlsContext {
   readonly #ca: string | undefined;
   readonly #opensslOnly: boolean;
   #anchors: readonly CertificateFacts[] | undefined;
+  #caDigest: string | undefined;
 
   constructor({ opensslOnly = false, ...options }: TlsContextOptions) {
     const { ca } = options;
@@ -47,78 +55,66 @@ export class TlsContext {
   /** Verifies the peer's chain after the handshake. OpenSSL goes first, and `findChain` tries the chains it skipped. */
   verifyPeer(socket: TLSSocket, role: TlsRole): PeerVerification {
     const { presented, error } = verifyWithOpenSsl(socket);
-    if (error === undefined || this.#opensslOnly) return { presented, error };
-    return { presented, error: this.#findChain(presented, role) === undefined ? error : undefined };
+    if (error === undefined || presented.length === 0 || this.#opensslOnly || this.#ca === undefined) {
+      return { presented, error };
+    }
+    const chain = chains.search(this.#peer(socket, presented, role));
+    return chain === undefined ? { presented, error } : { presented: chain, error: undefined };
   }
 
-  /**
-   * Returns the certificate of a trusted client, followed by issuers that include a whole valid chain. `presented` is
-   * not enough: Node builds it by linking issuers without verifying them, so a client could keep a revoked issuer out
-   * of it.
-   */
+  /** Returns the certificate of a trusted client, followed by issuers that include a whole valid chain. */
   clientChain(socket: TLSSocket, presented: readonly X509Certificate[]): readonly X509Certificate[] {
-    return this.#findChain(presented, 'client') ?? sentCertificates(socket);
+    return presented.length > 1 ? presented : chains.ofTrusted(this.#peer(socket, presented, 'client'));
   }
 
-  /**
-   * Returns CAs that include all issuers of a trusted server. These are the issuers in `presented` if they form a valid
-   * chain. Otherwise the server may have sent a decoy to hide a constrained CA, so every possible issuer is returned.
-   */
+  /** Returns CAs that include all issuers of a trusted server. */
   serverIssuers(socket: TLSSocket, presented: readonly X509Certificate[]): readonly X509Certificate[] {
-    if (this.#isSignedChain(presented)) return presented.slice(1);
-    const found = this.#opensslOnly ? undefined : this.#findChain(presented, 'server');
-    if (found !== undefined) return found.slice(1);
-    const anchors = readBundle(this.#ca ?? '');
-    const issuers = new Set([...presented, ...sentCertificates(socket)]);
-    for (const one of issuers) for (const anchor of anchors) if (one.checkIssued(anchor)) issuers.add(anchor);
-    return [...issuers].slice(1);
+    return (presented.length > 1 ? presented : chains.ofTrusted(this.#peer(socket, presented, 'server'))).slice(1);
   }
 
-  /**
-   * Whether each certificate is signed by the next, each signer is a CA within its validity period, and the last
-   * certificate is a trust anchor.
-   */
-  #isSignedChain(chain: readonly X509Certificate[]): boolean {
-    const now = systemClock.now();
-    const last = chain.at(-1)!.raw.toString('base64');
-    const bundles = this.#ca === undefined ? rootCertificates : [this.#ca];
-    return (
-      bundles.some((pem) => pem.replaceAll(/\s/g, '').includes(last)) &&
-      chain.slice(1).every((issuer, at) => issuer.ca && isCurrent(issuer, now) && chain[at]!.verify(issuer.publicKey))
-    );
+  /** Reports that a trusted peer was rejected, so that its issuers are read again on its next connection. */
+  rejectChain(leaf: X509Certificate, role: TlsRole): void {
+    chains.markStale({ leaf, scope: this.#scope(role) });
   }
 
-  #findChain(presented: readonly X509Certificate[], role: TlsRole): X509Certificate[] | undefined {
-    this.#anchors ??= readAnchors(this.#ca ?? '');
+  #peer(socket: TLSSocket, [first]: readonly X509Certificate[], role: TlsRole): Peer {
+    const anchors = (this.#anchors ??= readAnchors(this.#ca ?? ''));
     // OpenSSL reads the system's time too, so an injected clock would make the two disagree.
-    return findChain(presented, this.#anchors, role, systemClock.now());
+    const [leaf, now] = [first!, systemClock.now()];
+    return {
+      leaf,
+      now,
+      scope: this.#scope(role),
+      takeSent: () => takeIntermediates(socket),
+      findChain: (intermediates) => findChain([leaf, ...intermediates], anchors, role, now),
+      anchors: () => (this.#ca === undefined ? defaultAnchors(socket) : readBundle(this.#ca)),
+    };
+  }
+
+  #scope(role: TlsRole): string {
+    this.#caDigest ??= createHash('sha256')
+      .update(this.#ca ?? '')
+      .digest('hex');
+    return `${role} ${this.#caDigest}`;
   }
 }
 
 /** OpenSSL's verdict on the peer's chain, after the handshake. */
 export function verifyWithOpenSsl(socket: TLSSocket): PeerVerification {
   const error = (socket as TLSSocket & VerifiedSocket).ssl.verifyError() ?? undefined;
-  const presented = presentedChain(socket);
-  return { presented, error: presented.length === 0 ? (error ?? new Error('the peer sent no certificate')) : error };
+  const leaf = peerCertificate(socket);
+  if (leaf === undefined) return { presented: [], error: error ?? new Error('the peer sent no certificate') };
+  return { presented: [leaf], error };
 }
 
-/** The peer's certificate and the issuers that Node links to it. */
-function presentedChain(socket: TLSSocket): X509Certificate[] {
-  const seen = new Set<object>();
-  const chain: X509Certificate[] = [];
-  let link = socket.getPeerCertificate(true) as Partial<DetailedPeerCertificate> | null | undefined;
-  for (; link?.raw !== undefined && !seen.has(link); link = link.issuerCertificate) {
-    seen.add(link);
-    chain.push(new X509Certificate(link.raw));
-  }
-  return chain;
-}
-
-/** Every certificate that the peer sent. This is a last resort, because Node leaks the memory of the intermediates. */
-function sentCertificates(socket: TLSSocket): X509Certificate[] {
-  const sent: X509Certificate[] = [];
-  for (let link = socket.getPeerX509Certificate(); link !== undefined; link = link.issuerCertificate) sent.push(link);
-  return sent;
+/** Node's default trust anchors, or at least the one that a trusted peer's chain leads to. */
+function defaultAnchors(socket: TLSSocket): X509Certificate[] {
+  const { getCACertificates } = tls as { readonly getCACertificates?: () => string[] };
+  if (getCACertificates !== undefined) return readBundle(getCACertificates().join('\n'));
+  // Before 22.15, only this call reveals the CAs of `NODE_EXTRA_CA_CERTS`. It does not abort in those versions.
+  const linked = new Set([socket.getPeerCertificate(true)]);
+  for (const { issuerCertificate } of linked) if (issuerCertificate !== undefined) linked.add(issuerCertificate);
+  return Array.from(linked, ({ raw }) => parseDer(raw));
 }
 
 /**

@@ -10,6 +10,13 @@ import { PeerUnavailable, cacheFolder, installFromConda, installNode } from '../
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const versions = [22, 24];
+/** The tests of code that depends on Node's sockets, TLS, certificates or DNS client. */
+const tests = [
+  'packages/http2',
+  'packages/transport',
+  'packages/runtime/test/names',
+  'packages/etcd-server/src/cli/tls',
+];
 const bunVersion = '1.5.0';
 const denoVersion = '2.8';
 
@@ -72,7 +79,7 @@ async function testsOn(version: number): Promise<Verdict[]> {
   const report = join(folder, 'tests.json');
   try {
     const args = ['node_modules/vitest/vitest.mjs', 'run', '--reporter=json', `--outputFile=${report}`];
-    const child = spawn(node, [...args, 'packages/http2', 'packages/transport'], { cwd: root, stdio: 'ignore' });
+    const child = spawn(node, [...args, ...tests], { cwd: root, stdio: 'ignore' });
     await once(child, 'exit');
     const { testResults } = JSON.parse(readFileSync(report, 'utf8')) as Report;
     return testResults.flatMap(({ name, message, assertionResults }): Verdict[] => {

@@ -1,6 +1,6 @@
-import { SubjectAlternativeNameExtension, X509Certificate as ParsedCertificate } from '@peculiar/x509';
 import { commonName, isValidForHost } from '@tikv-client/transport';
 import type { X509Certificate } from 'node:crypto';
+import { isIPv6, SocketAddress } from 'node:net';
 
 /** Further restrictions on valid client certificates. One match in a list suffices, and an empty list allows all. */
 export interface ClientRules {
@@ -27,7 +27,7 @@ export function notAllowedError(certificate: X509Certificate, { names, hosts }: 
 }
 
 export function isAllowed(certificate: X509Certificate, { names, hosts }: ClientRules): boolean {
-  if (names.length > 0) return names.includes(commonName(certificate.toLegacyObject()));
+  if (names.length > 0) return names.includes(commonName(certificate));
   return hosts.length === 0 || hosts.some((host) => hasAllowedHost(certificate, host));
 }
 
@@ -43,14 +43,16 @@ export async function requireOrigin(
   address: string,
   { addressesOf, namesOf }: HostNames,
 ): Promise<void> {
-  const names = new ParsedCertificate(certificate.raw).getExtension(SubjectAlternativeNameExtension)?.names.items ?? [];
-  const hosts = names.filter(({ type }) => type === 'dns').map(({ value }) => value);
-  if (hosts.length === 0 && !names.some(({ type }) => type === 'ip')) return;
+  const hosts = alternativeNames(certificate, 'DNS:');
+  const addresses = alternativeNames(certificate, 'IP Address:');
+  if (hosts.length === 0 && addresses.length === 0) return;
   if (isValidForHost(certificate, address)) return;
   // The messages are etcd's, because operators search for them.
   if (hosts.length === 0) {
-    const addresses = names.filter(({ type }) => type === 'ip').map(({ value }) => value);
-    throw new Error(`x509: certificate is valid for ${addresses.join(', ')}, not ${address}`);
+    const short = addresses.map((one) =>
+      isIPv6(one) ? new SocketAddress({ address: one, family: 'ipv6' }).address : one,
+    );
+    throw new Error(`x509: certificate is valid for ${short.join(', ')}, not ${address}`);
   }
   // The first match decides, because a certificate that members share can list the name of a dead site.
   const decided = new AbortController();
@@ -66,6 +68,13 @@ export async function requireOrigin(
   if (isMatch) return;
   const listed = hosts.map((host) => JSON.stringify(host)).join(' ');
   throw new Error(`tls: ${JSON.stringify(address)} does not match any of DNSNames [${listed}]`);
+}
+
+/** Node escapes the commas within a name. It also quotes such a name, which then matches no host. */
+function alternativeNames({ subjectAltName }: X509Certificate, prefix: string): string[] {
+  return (subjectAltName ?? '')
+    .split(', ')
+    .flatMap((name) => (name.startsWith(prefix) ? name.slice(prefix.length) : []));
 }
 
 /** Resolves to true as soon as one check does. A check that rejects counts as false. */

@@ -162,6 +162,24 @@ test('comments and certificates around PEM lists are skipped, but a DER list aft
   await expect(checkFile([leaf], ...before, revoking)).rejects.toThrow('follows other data');
 });
 
+test.each<[string, (list: Buffer) => string]>([
+  ['PKCS #7', (list) => `-----BEGIN PKCS7-----\n${list.toString('base64')}\n-----END PKCS7-----\n`],
+  ['bare base64', (list) => list.toString('base64')],
+  ['hex', (list) => list.toString('hex')],
+])('a list in %s beside another is not skipped', async (_format, encode) => {
+  const parts = [pemOf(await listOf(root, '77')), Buffer.from(encode(await listOf(issuing, '1001')))];
+  await expect(checkFile([leaf], ...parts)).rejects.toThrow('unsupported format');
+});
+
+test('a list after the padding of another in one PEM block admits no client', async () => {
+  const [padded] = ['77', '7777'].flatMap((serial) => {
+    const base64 = rawList(root, element(0x30, entryOf(serial))).toString('base64');
+    return base64.endsWith('=') ? base64 : [];
+  });
+  const block = `-----BEGIN X509 CRL-----\n${padded}\n${(await listOf(issuing, '1001')).toString('base64')}\n-----END X509 CRL-----`;
+  await expect(checkFile([leaf], Buffer.from(block))).rejects.toThrow('damaged');
+});
+
 test('a second list inside one PEM block admits no client', async () => {
   const both = Buffer.concat([await listOf(root, '77'), await listOf(issuing, '1001')]);
   await expect(checkFile([leaf], pemOf(both))).rejects.toThrow('damaged');

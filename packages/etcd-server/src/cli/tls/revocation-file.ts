@@ -1,7 +1,8 @@
-import { X509Certificate as ParsedCertificate, X509Crl } from '@peculiar/x509';
+import { X509Crl } from '@peculiar/x509';
 import type { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { elementBounds, parseRevocationList } from './revocation-list.js';
+import { elementBounds, tags } from './der-reader.js';
+import { parseRevocationList, readIssuerAndSerial } from './revocation-list.js';
 import type { RevocationList } from './revocation-list.js';
 
 /** A file with one or more CRLs. It is read for each connection, so that it can be renewed. */
@@ -33,23 +34,29 @@ export class RevocationFile {
    * client's own certificate has no CRL in the file, all CRLs apply to it, because etcd ignores the issuer.
    */
   #isRevoked(certificate: X509Certificate, isLeaf: boolean): boolean {
-    const listing = this.#lists.filter(({ serials }) => serials.has(serial(certificate.serialNumber)));
-    if (listing.length === 0) return false;
-    const { issuer } = new ParsedCertificate(certificate.raw);
-    const isFromIssuer = (list: RevocationList): boolean => list.issuer === issuer;
-    if (isLeaf) return listing.some(isFromIssuer) || !this.#lists.some(isFromIssuer);
-    return listing.some(isFromIssuer) && !certificate.verify(certificate.publicKey);
+    const { issuer, serial } = readIssuerAndSerial(certificate.raw);
+    const usesEveryList = isLeaf && !this.#lists.some(({ serials }) => serials.has(issuer));
+    const isListed = this.#lists.some(({ serials, bindsEveryIssuer }) =>
+      usesEveryList || bindsEveryIssuer
+        ? [...serials.values()].some((ofIssuer) => ofIssuer.has(serial))
+        : serials.get(issuer)?.has(serial),
+    );
+    // A root cannot be revoked.
+    return isListed && (isLeaf || !certificate.verify(certificate.publicKey));
   }
 }
 
-const sequenceTag = 0x30;
+/** A PEM block that can hold a CRL in a format that is not supported. */
+const otherContainer = /-----BEGIN (?!(?:X509 )?CRL-)[^\n-]*(?:CRL|PKCS ?#?7|CMS)/;
+/** The start of a list in base64 or hex. */
+const bareList = /^(?:MI[A-Za-z\d+/]{58}|308[1-3][\dA-Fa-f]{100})/m;
 
 /** Splits a file into its CRLs. Throws if a CRL is incomplete, because skipping it would admit revoked certificates. */
 function splitLists(bytes: Buffer): Buffer[] {
   const lists: Buffer[] = [];
   let rest = bytes;
   // A text file can also start with the sequence tag, which is the digit 0. The next bytes tell the two apart.
-  while (rest[0] === sequenceTag && rest.length > 2 && (rest[1]! > 0x80 || rest[2] === sequenceTag)) {
+  while (rest[0] === tags.sequence && rest.length > 2 && (rest[1]! > 0x80 || rest[2] === tags.sequence)) {
     const { end } = elementBounds(rest, 0);
     if (end > rest.length) throw new Error('a certificate revocation list is incomplete');
     lists.push(rest.subarray(0, end));
@@ -64,10 +71,12 @@ function splitLists(bytes: Buffer): Buffer[] {
   // Text between PEM blocks is ignored, so a list in DER must not hide there. Such a list always contains a zero byte,
   // at the start of its signature.
   if (rest.includes(0)) throw new Error('a certificate revocation list in DER follows other data');
+  if (otherContainer.test(text) || bareList.test(text.replaceAll(/-----BEGIN [^]+?-----END /g, ''))) {
+    throw new Error('a certificate revocation list is in an unsupported format: convert it to PEM or DER');
+  }
+  // The decoder stops at padding.
+  if (blocks.some(([, base64]) => /=[^=\s]|=\s+[^=\s]/.test(base64!))) {
+    throw new Error('a certificate revocation list is damaged');
+  }
   return [...lists, ...blocks.map(([, base64]) => Buffer.from(base64!, 'base64'))];
-}
-
-/** Parses a serial number. Serials are compared as numbers, because some encoders add a leading zero. */
-function serial(hex: string): bigint {
-  return BigInt(`0x${hex}`);
 }

@@ -1,13 +1,30 @@
-import { Name } from '@peculiar/x509';
+import { DerReader, tags } from './der-reader.js';
+import { readNameKey } from './distinguished-name.js';
 
 /** One certificate revocation list (CRL). */
 export interface RevocationList {
-  readonly issuer: string;
-  readonly serials: ReadonlySet<bigint>;
+  /** The revoked serial numbers, by the `readNameKey` of their issuer. The list's own issuer is always present. */
+  readonly serials: ReadonlyMap<string, ReadonlySet<bigint>>;
+  /** Whether a part that cannot be interpreted could assign the serial numbers to other issuers. */
+  readonly bindsEveryIssuer: boolean;
 }
 
-const tags = { integer: 0x02, bitString: 0x03, utcTime: 0x17, generalizedTime: 0x18, sequence: 0x30, extensions: 0xa0 };
 const timeTags = [tags.utcTime, tags.generalizedTime];
+const contextTags = { version: 0xa0, extensions: 0xa0, directoryName: 0xa4 };
+
+const certificateIssuer = '551d1d';
+/**
+ * The other extensions of RFC 5280, sections 5.2 and 5.3. None of them changes which certificate an entry names. In
+ * order: authority key identifier, issuer alternative name, CRL number, delta CRL indicator, issuing distribution point,
+ * freshest CRL, authority information access, reason code and invalidity date.
+ */
+const harmless = new Set('551d23 551d12 551d14 551d1b 551d1c 551d2e 2b06010505070101 551d15 551d18'.split(' '));
+
+interface Extension {
+  readonly id: string;
+  readonly isCritical: boolean;
+  readonly value: Buffer;
+}
 
 /**
  * Parses a CRL in DER (RFC 5280, section 5.1), and throws if it is damaged. The X.509 library's parser is not used,
@@ -25,73 +42,75 @@ export function parseRevocationList(der: Buffer): RevocationList {
 
   if (fields.isAt(tags.integer)) fields.take(tags.integer); // version
   fields.take(tags.sequence); // signature
-  const issuer = new Name(fields.take(tags.sequence)).toString();
+  let issuers = [readNameKey(fields)];
   fields.take(...timeTags); // thisUpdate
   if (fields.isAt(...timeTags)) fields.take(...timeTags); // nextUpdate
-  const serials = new Set<bigint>();
-  if (fields.isAt(tags.sequence)) {
-    const entries = fields.enter();
-    while (entries.isAt(tags.sequence)) serials.add(readEntry(entries.enter()));
-    entries.end();
+
+  const serials = new Map([[issuers[0]!, new Set<bigint>()]]);
+  let bindsEveryIssuer = false;
+  const entries = fields.isAt(tags.sequence) ? fields.enter() : undefined;
+  while (entries?.tag !== undefined) {
+    const { serial, extensions } = readEntry(entries.enter());
+    // In an indirect CRL, the issuer that an entry names also applies to the following entries (section 5.3.3).
+    const named = extensions.filter(({ id }) => id === certificateIssuer);
+    const names = named.flatMap(({ value }) => directoryNames(value));
+    if (names.length > 0) issuers = names;
+    else if (named.length > 0) bindsEveryIssuer = true;
+    bindsEveryIssuer ||= extensions.some((one) => one.id !== certificateIssuer && isUnknown(one));
+    for (const issuer of issuers) serials.set(issuer, (serials.get(issuer) ?? new Set<bigint>()).add(serial));
   }
-  if (fields.isAt(tags.extensions)) fields.take(tags.extensions);
+  if (fields.isAt(contextTags.extensions)) {
+    const extensions = readExtensions(fields.enter(contextTags.extensions));
+    bindsEveryIssuer ||= extensions.some(isUnknown);
+  }
   fields.end();
-  return { issuer, serials };
+  return { serials, bindsEveryIssuer };
 }
 
-/** Returns the offset of the content of the DER element at `at`, and the offset after it, which may be out of range. */
-export function elementBounds(bytes: Buffer, at: number): { readonly start: number; readonly end: number } {
-  const first = bytes[at + 1] ?? 0;
-  const start = at + 2 + Math.max(0, first - 0x80);
-  let length = first < 0x80 ? first : 0;
-  for (let next = at + 2; next < start; next++) length = length * 256 + (bytes[next] ?? 0);
-  return { start, end: start + length };
+/** Reads the fields by which a CRL names a certificate. Throws if the certificate is not DER. */
+export function readIssuerAndSerial(certificate: Buffer): { readonly issuer: string; readonly serial: bigint } {
+  const fields = new DerReader(certificate).enter().enter();
+  if (fields.isAt(contextTags.version)) fields.take(contextTags.version);
+  const serial = readSerial(fields);
+  fields.take(tags.sequence); // signature
+  return { issuer: readNameKey(fields), serial };
 }
 
-/** Returns the serial number of an entry. */
-function readEntry(entry: DerReader): bigint {
-  const integer = entry.take(tags.integer);
+/** Serial numbers are read as unsigned, because encoders disagree on a leading zero. */
+function readSerial(reader: DerReader): bigint {
+  return BigInt(`0x0${reader.content(tags.integer).toString('hex')}`);
+}
+
+function readEntry(entry: DerReader): { readonly serial: bigint; readonly extensions: readonly Extension[] } {
+  const serial = readSerial(entry);
   entry.take(...timeTags); // revocationDate
-  if (entry.isAt(tags.sequence)) entry.take(tags.sequence); // crlEntryExtensions
-  entry.end();
-  return BigInt(`0x0${integer.toString('hex', elementBounds(integer, 0).start)}`);
+  return { serial, extensions: entry.tag === undefined ? [] : readExtensions(entry) };
 }
 
-/** Reads consecutive DER elements. */
-class DerReader {
-  readonly #bytes: Buffer;
-  #at: number;
-
-  constructor(bytes: Buffer, at = 0) {
-    this.#bytes = bytes;
-    this.#at = at;
+/** Reads a sequence of extensions, which must be the reader's last element. */
+function readExtensions(reader: DerReader): Extension[] {
+  const extensions: Extension[] = [];
+  for (const list = reader.enter(); list.tag !== undefined;) {
+    const parts = list.enter();
+    const id = parts.content(tags.objectId).toString('hex');
+    const isCritical = parts.isAt(tags.boolean) && parts.content(tags.boolean)[0] !== 0;
+    extensions.push({ id, isCritical, value: parts.content(tags.octetString) });
+    parts.end();
   }
-
-  isAt(...expected: readonly number[]): boolean {
-    return expected.includes(this.#bytes[this.#at] ?? -1);
-  }
-
-  /** Returns the next element, with its header. It must have one of the expected tags. */
-  take(...expected: readonly number[]): Buffer {
-    const at = this.#at;
-    const { end } = elementBounds(this.#bytes, at);
-    if (!this.isAt(...expected) || end > this.#bytes.length) throw damaged();
-    this.#at = end;
-    return this.#bytes.subarray(at, end);
-  }
-
-  /** Returns a reader of the members of the next element, which must be a sequence. */
-  enter(): DerReader {
-    const sequence = this.take(tags.sequence);
-    return new DerReader(sequence, elementBounds(sequence, 0).start);
-  }
-
-  /** Throws if elements remain, because they could be entries that would be missed. */
-  end(): void {
-    if (this.#at !== this.#bytes.length) throw damaged();
-  }
+  reader.end();
+  return extensions;
 }
 
-function damaged(): Error {
-  return new Error('a certificate revocation list is damaged');
+function isUnknown({ id, isCritical }: Extension): boolean {
+  return isCritical && !harmless.has(id);
+}
+
+/** Returns the keys of the distinguished names among `GeneralNames`. */
+function directoryNames(generalNames: Buffer): string[] {
+  const keys: string[] = [];
+  for (const names = new DerReader(generalNames).enter(); names.tag !== undefined;) {
+    if (names.isAt(contextTags.directoryName)) keys.push(readNameKey(names.enter(contextTags.directoryName)));
+    else names.take(names.tag);
+  }
+  return keys;
 }

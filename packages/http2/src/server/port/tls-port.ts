@@ -5,7 +5,9 @@ import { TLSSocket } from 'node:tls';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { formatAddress } from '../../protocol/address.js';
 import { RenewedTls } from '../../protocol/renewed-tls.js';
+import { commonName } from '../../tls/common-names.js';
 import { TlsContext } from '../../tls/tls-context.js';
+import { setClientName } from '../client-name.js';
 import type { ServerTls } from '../server.js';
 
 export interface TlsPortDeps {
@@ -93,15 +95,29 @@ export class TlsPort {
         if (settle() && !socket.destroyed) onSecured(socket);
       };
       if (!this.#requiresCertificate) return admit();
-      const { presented, error } = context.verifyPeer(socket, 'client');
-      if (error !== undefined) return reject(untrusted(presented[0], error));
-      socket.authorized = true;
-      const { checkClient } = this.#tls;
-      if (checkClient === undefined) return admit();
-      new Promise<void>((resolve) => resolve(checkClient(context.clientChain(socket, presented), host))).then(
-        admit,
-        reject,
-      );
+      try {
+        const checked = this.#checkClient(socket, context, host);
+        if (checked !== undefined) return void checked.then(admit, reject);
+      } catch (error) {
+        return reject(error);
+      }
+      admit();
+    });
+  }
+
+  /** Throws if the client's certificate is untrusted or unreadable. Returns the result of `checkClient`, if it is set. */
+  #checkClient(socket: TLSSocket, context: TlsContext, host: string): Promise<void> | undefined {
+    const { presented, error } = context.verifyPeer(socket, 'client');
+    if (error !== undefined) throw untrusted(presented[0], error);
+    const leaf = presented[0]!;
+    setClientName(socket, commonName(leaf));
+    socket.authorized = true;
+    const { checkClient } = this.#tls;
+    if (checkClient === undefined) return undefined;
+    const chain = context.clientChain(socket, presented);
+    return new Promise<void>((resolve) => resolve(checkClient(chain, host))).catch((rejection: unknown) => {
+      context.rejectChain(leaf, 'client');
+      throw rejection;
     });
   }
 }

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { CallCredentials, ChannelCredentials } from '@grpc/grpc-js';
 import type { experimental } from '@grpc/grpc-js';
-import { secure } from '@tikv-client/http2/building-blocks';
+import { maskPeerCertificate, secure } from '@tikv-client/http2/building-blocks';
 import type { TlsTarget } from '@tikv-client/http2/building-blocks';
 
 /** The progress callbacks of a connection attempt. */
@@ -52,6 +52,7 @@ export class DialCredentials extends ChannelCredentials {
     if (tls === undefined) return { socket, secure: false };
     try {
       const secured = await secure(socket, tls);
+      maskPeerCertificate(secured);
       this.#observer.onSecured(secured);
       return { socket: secured, secure: true };
     } catch (error) {

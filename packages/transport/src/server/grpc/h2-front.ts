@@ -1,7 +1,9 @@
 import { EventEmitter } from 'node:events';
 import type { ServerHttp2Session, ServerHttp2Stream } from 'node:http2';
+import { TLSSocket } from 'node:tls';
 import { Server as GrpcServer, ServerCredentials } from '@grpc/grpc-js';
 import type { Handlers } from '@tikv-client/http2';
+import { clientNameOf, maskPeerCertificate } from '@tikv-client/http2/building-blocks';
 import type { Http2Front, ServingDeps, ResolvedServerOptions } from '@tikv-client/http2/building-blocks';
 import { createDispatcher, registerPaths } from './dispatch.js';
 
@@ -25,7 +27,10 @@ export function createGrpcJsFront(handlers: Handlers, options: ResolvedServerOpt
     http2Server.on('sessionError', (error: unknown) => deps.logger.debug('an HTTP/2 session failed', { error }));
   }
   return {
-    inject: (connection) => injector.injectConnection(connection),
+    inject: (connection) => {
+      if (connection instanceof TLSSocket) maskPeerCertificate(connection, clientNameOf(connection));
+      injector.injectConnection(connection);
+    },
     drain: () => injector.destroy(),
     close: () => {},
   };
