@@ -61,6 +61,11 @@ export const extensions = {
   unknownCritical: extension('2a0304', der(5), true),
 };
 
+/** An `edit` that makes the key P-256's point at infinity. */
+export function withKeyAtInfinity(fields: Buffer[]): void {
+  fields[6] = sequence(sequence(der(6, '2a8648ce3d0201'), der(6, '2a8648ce3d030107')), der(3, '0000'));
+}
+
 /** Builds an X.509 certificate, including kinds that certificate libraries refuse to issue. */
 export function issue(name: string, spec: CertificateSpec): Issued {
   const { keys = generateKeyPairSync('ec', { namedCurve: 'P-256' }), validDays = [-1, 1], hash = 'sha256' } = spec;

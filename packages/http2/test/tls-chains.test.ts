@@ -9,7 +9,7 @@ import type { ChannelTls, ServerOptions } from '../src/index.js';
 import { readFacts } from '../src/tls/certificate-facts.js';
 import { findChain } from '../src/tls/find-chain.js';
 import { chainCases, hostName } from './chain-cases.js';
-import { der, extension, extensions, issue, sequence } from './issue-certificate.js';
+import { der, extension, extensions, issue, sequence, withKeyAtInfinity } from './issue-certificate.js';
 import type { CertificateSpec, Issued } from './issue-certificate.js';
 
 const path = '/a.Service/Call';
@@ -75,6 +75,13 @@ test('findChain accepts no weak signature or key', () => {
   expect(chainOf({})).toHaveLength(2);
   expect(chainOf({ hash: 'sha1' })).toBeUndefined();
   expect(chainOf({ keys: generateKeyPairSync('rsa', { modulusLength: 1024 }) })).toBeUndefined();
+  expect(chainOf({ keys: generateKeyPairSync('rsa', { modulusLength: 2048 }) })).toHaveLength(2);
+  expect(chainOf({ keys: generateKeyPairSync('ed25519') })).toHaveLength(2);
+  for (const namedCurve of ['P-384', 'P-521', 'secp256k1']) {
+    const chain = chainOf({ keys: generateKeyPairSync('ec', { namedCurve }) });
+    expect(chain !== undefined).toBe(namedCurve !== 'secp256k1');
+  }
+  expect(chainOf({ edit: withKeyAtInfinity })).toBeUndefined();
 });
 
 test('findChain accepts no malformed alternative names', () => {

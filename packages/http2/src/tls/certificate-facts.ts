@@ -41,7 +41,9 @@ const valueTags = new Map([
 
 /** RSA and ECDSA with SHA-256, SHA-384 or SHA-512, and Ed25519. */
 const strongSignature = /^(?:2a864886f70d01010[bcd]|2a8648ce3d04030[234]|2b6570)$/;
-const strongCurves = new Set(['prime256v1', 'secp384r1', 'secp521r1']);
+const keyTypes = { rsa: '2a864886f70d010101', ec: '2a8648ce3d0201', ed25519: '2b6570' } as const;
+/** P-256, P-384 and P-521. */
+const strongCurves = new Set(['2a8648ce3d030107', '2b81040022', '2b81040023']);
 
 const tags = { integer: 0x02, version: 0xa0, extensions: 0xa3 } as const;
 
@@ -51,7 +53,8 @@ const tags = { integer: 0x02, version: 0xa0, extensions: 0xa3 } as const;
  */
 export function readFacts(certificate: X509Certificate): CertificateFacts | undefined {
   try {
-    return hasStrongKey(certificate) ? parse(certificate) : undefined;
+    // `publicKey` throws for a key that OpenSSL cannot load.
+    return hasStrongKey(certificate) && certificate.publicKey.type === 'public' ? parse(certificate) : undefined;
   } catch {
     return undefined;
   }
@@ -95,13 +98,19 @@ function parse(certificate: X509Certificate): CertificateFacts | undefined {
   };
 }
 
-function hasStrongKey({ publicKey }: X509Certificate): boolean {
-  const type = publicKey.asymmetricKeyType;
-  // The certificate may be untrusted, so Node converts no parameters that are not needed.
-  if (type !== 'rsa' && type !== 'ec') return type === 'ed25519';
-  const { modulusLength = 0, namedCurve = '' } = publicKey.asymmetricKeyDetails ?? {};
+/** Reads the key from the DER, because Node 24 aborts in `asymmetricKeyDetails` on the point at infinity. */
+function hasStrongKey({ raw }: X509Certificate): boolean {
+  const [body] = readSequence(raw);
+  const keyInfo = readElements(body!.content).filter(({ tag }) => tag !== tags.version)[5];
+  const [algorithm, bits] = readElements(keyInfo!.content);
+  const [type, curve = ''] = readElements(algorithm!.content).map(hex);
+  const key = bits!.content.subarray(1);
+  // The point at infinity is a single byte.
+  if (type === keyTypes.ec) return strongCurves.has(curve) && key.length > 1;
+  if (type !== keyTypes.rsa) return type === keyTypes.ed25519;
+  const modulusBits = BigInt(`0x${hex(readSequence(key)[0]!)}`).toString(2).length;
   // The upper bound is Go's. It limits the cost of checking a signature.
-  return type === 'rsa' ? modulusLength >= 2048 && modulusLength <= 8192 : strongCurves.has(namedCurve);
+  return modulusBits >= 2048 && modulusBits <= 8192;
 }
 
 function hex({ content }: DerElement): string {

@@ -12,6 +12,7 @@ import {
   issue,
   nameOf,
   sequence,
+  withKeyAtInfinity,
 } from '../../../../http2/test/issue-certificate.js';
 import type { Issued } from '../../../../http2/test/issue-certificate.js';
 import { oddSpec } from '../../../../http2/test/odd-certificates.js';
@@ -109,6 +110,11 @@ test.each<[string, (serial: Buffer) => Buffer]>([
 ])('the serial numbers of a list with %s apply to every issuer', async (_title, listing) => {
   expect(await rejectionOf(chain, listing(Buffer.of(2)))).toMatch('serial 02 revoked');
   expect(await rejectionOf(chain, listing(Buffer.of(9)))).toBeUndefined();
+});
+
+test('a revoked intermediate whose key is the point at infinity is rejected', async () => {
+  const odd = issue('odd', { issuer: root, extensions: [], serial: Buffer.of(2), edit: withKeyAtInfinity });
+  expect(await rejectionOf([leaf, odd], listOf(root.subject, [entryOf(Buffer.of(2))]))).toBeDefined();
 });
 
 test('a list that is cut off, or has a changed byte outside the names and serial numbers, still rejects', async () => {
