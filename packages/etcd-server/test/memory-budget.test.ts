@@ -1,6 +1,9 @@
+import { createMemoryEngine } from '@tikv-client/engine';
+import type { OrderedEngine } from '@tikv-client/engine';
 import { etcdserverpb as rpc, kvMethods, leaseMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { memoryBudget, memoryNeeded } from '../src/server/memory-budget.js';
+import { engineFamilies } from '../src/store/store-space.js';
 import { everyEngine, needEngine } from './engines.js';
 import { ServedStore } from './served-store.js';
 
@@ -110,7 +113,13 @@ test.for(['put', 'leaseGrant'] as const)(
 );
 
 test('a write waits for a running compaction instead of raising the alarm again', async () => {
-  await start({ memoryLimitBytes: 16 * small });
+  const engine = createMemoryEngine({ families: engineFamilies, packValues: true });
+  const write = engine.write.bind(engine);
+  vi.spyOn(engine as OrderedEngine, 'write').mockImplementation((batch) => {
+    const isCompaction = batch.operations.every(({ kind }) => kind === 'delete');
+    return isCompaction ? served.clock.sleep(1_000).then(() => write(batch)) : write(batch);
+  });
+  await start({ memoryLimitBytes: 16 * small }, engine);
   await fill(() => put('key', 100 * kib));
   const revision = BigInt(served.store.state.keys.revision);
   const alarm = { action: rpc.AlarmRequest_AlarmAction.DEACTIVATE, memberID: 1n, alarm: rpc.AlarmType.NOSPACE };
