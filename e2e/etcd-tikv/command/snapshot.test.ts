@@ -2,6 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { maintenanceMethods } from '@tikv-client/etcd-proto';
+import { callMethod, createGrpcTransport } from '@tikv-client/transport';
 import { expect, onTestFinished, test } from 'vitest';
 import { runServer } from '../../../packages/etcd-raft/src/cli/run-server.js';
 import { runSnapshot as raftSnapshot } from '../../../packages/etcd-raft/src/cli/run-snapshot.js';
@@ -47,7 +49,8 @@ test('a store moves to etcd-raft and back through snapshots', async () => {
   expect(await run(runSnapshot, 'restore', torn, '--check')).toEqual([1, expect.stringContaining('checksum')]);
   for (const flags of [[], target]) {
     const summary = expect.stringContaining('keys 2, leases 0, revision 10. Nothing was written');
-    expect(await run(runSnapshot, 'restore', '--check', back, ...flags)).toEqual([0, summary]);
+    const outcome = await run(runSnapshot, 'restore', '--check', back, ...flags);
+    expect([outcome, outcome[1].includes('Warning')]).toEqual([[0, summary], false]);
   }
   const early = runCommand(...(await freeUrls()).flags, ...target, '--initial-cluster-state=existing');
   expect([await early.exitCode, early.lines.at(-1)]).toEqual([1, expect.stringContaining('does not exist')]);
@@ -62,9 +65,23 @@ test('a store moves to etcd-raft and back through snapshots', async () => {
   expect(await last.command.line('"msg":"started"')).toContain('fedcba9876543210');
   // Each restore adds a million and its bump to the term in the file, and each start adds one.
   expect((await connect(last.url).maintenance.status()).raftTerm).toBe(2_000_103n);
+
+  const channel = createGrpcTransport().open(new URL(url).host);
+  onTestFinished(() => channel.close());
+  const alarm = maintenanceMethods.Alarm.request.fromPartial({ action: 1, memberID: 5n, alarm: 1 });
+  await callMethod(channel, maintenanceMethods.Alarm, alarm, { deadline: Infinity });
+  expect(await run(raftSnapshot, 'save', out, '--endpoints', url)).toEqual([0, expect.any(String)]);
+  for (const flags of [['--check'], [pd, '--store=alarmed']]) {
+    expect(await run(runSnapshot, 'restore', out, ...flags)).toEqual([0, expect.stringContaining('has alarms')]);
+  }
+});
+
+test.each(['-h', '--help', 'restore file -help'])('snapshot %s prints the flags', async (line) => {
+  expect(await run(runSnapshot, ...line.split(' '))).toEqual([0, expect.stringContaining('--skip-hash-check')]);
 });
 
 test.each([
+  ['restore a-h -host', 'not defined: -host'],
   ['save file', 'expected restore'],
   ['restore file', '--pd is required'],
   ['restore --pd 127.0.0.1:1', 'expected one FILE, got 0'],

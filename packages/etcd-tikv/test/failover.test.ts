@@ -5,8 +5,12 @@ import type { EtcdFrontEndSeams } from '../src/index.js';
 import { bytes, everything, isPd, text, World } from './world.js';
 import type { Node } from './world.js';
 
-const memberNames = async (node: Node): Promise<string[]> =>
-  (await node.call(clusterMethods.MemberList, {})).members.map(({ name }) => name).toSorted();
+/** Also checks that the members are listed in the order of their IDs, as in etcd. */
+async function memberNames(node: Node): Promise<string[]> {
+  const { members } = await node.call(clusterMethods.MemberList, {});
+  expect(members).toEqual(members.toSorted((a, b) => Number(a.ID - b.ID)));
+  return members.map(({ name }) => name).toSorted();
+}
 
 test('another front end takes over from a killed sequencer, and its watches miss nothing', () =>
   World.run(async (world) => {
@@ -47,6 +51,7 @@ test('a rolling restart fails no write', () =>
     }
     // No takeover had to wait for a timeout.
     expect(world.clock.monotonic()).toBeLessThan(3000);
+    expect(world.warnings).toEqual([]);
   }));
 
 test('MoveLeader makes the target the sequencer', () =>
@@ -122,6 +127,8 @@ test.each([
 test('front ends that start together create one store', () =>
   World.run(async (world) => {
     const nodes = await Promise.all(['a', 'b', 'c'].map((name) => world.start(name)));
+    // Losing the race is not a failure.
+    expect(world.warnings).toEqual([]);
     expect(new Set(nodes.map(({ frontEnd }) => frontEnd.status.clusterId)).size).toBe(1);
     expect(nodes.filter(({ isSequencer }) => isSequencer)).toHaveLength(1);
   }));

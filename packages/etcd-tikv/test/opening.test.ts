@@ -1,5 +1,6 @@
 import { kvMethods } from '@tikv-client/etcd-proto';
 import { silentLogger } from '@tikv-client/runtime';
+import { TikvError } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
 import { expect, test } from 'vitest';
 import { Layout } from '../src/format/layout.js';
@@ -76,4 +77,17 @@ test('a dump that was written over an unfinished snapshot restore is not served'
     await (await world.start('a')).frontEnd.close();
     await (await world.tikv()).runTransaction(async (txn) => txn.put('etcd/default/R', 'id'));
     await expect(world.open('b')).rejects.toThrow(/is incomplete.*repeat `etcd-tikv snapshot restore`/);
+  }));
+
+test('a takeover that loses a race has no result, and one that cannot commit fails', () =>
+  World.run(async (world) => {
+    const { txn } = await world.tikv();
+    const base = { tikv: txn, layout: new Layout('default', 4096), random: world.random, logger: silentLogger };
+    const deps = { ...base, mustExist: false, keyHistory: (key: Uint8Array) => txn.history(key) };
+    const self = { memberId: 1n, peerUrl: '' };
+    const fault = world.cluster.addFault({ method: 'KvPrewrite', on: 'request', action: 'drop' });
+    await expect(takeOver(deps, undefined, self)).rejects.toThrow(TikvError);
+    fault.remove();
+    const terms = await Promise.all([takeOver(deps, undefined, self), takeOver(deps, undefined, self)]);
+    expect(terms.filter((term) => term !== undefined)).toHaveLength(1);
   }));

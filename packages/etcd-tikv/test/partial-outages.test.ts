@@ -204,6 +204,25 @@ describe('a partition between front ends', () => {
       expect(nodes.filter(({ isSequencer }) => isSequencer).map(({ frontEnd }) => frontEnd.status.term)).toEqual([3n]);
     }));
 
+  test.each([
+    [5000, true],
+    [35_000, false],
+  ])('that ended %i ms ago delays a takeover by the outnumbered front end: %s', (followedMs, isDelayed) =>
+    World.run(async (world) => {
+      const [a, b, c] = (await startAll(world, 'abc')) as [Node, Node, Node];
+      // The time that it has followed counts, not the time since it started.
+      await world.clock.sleep(10_000);
+      const heal = partition(world, 'a', 'bc');
+      await world.until(() => b.isSequencer || c.isSequencer);
+      heal();
+      await world.clock.sleep(followedMs);
+      await Promise.all([b.frontEnd.kill(), c.frontEnd.kill()]);
+      await world.clock.sleep(4000);
+      expect(a.isSequencer).toBe(!isDelayed);
+      await world.until(() => a.isSequencer, 4000);
+    }),
+  );
+
   test('does not count a restarted front end twice, and leaves no complaint rows behind', () =>
     World.run(async (world) => {
       const [a, b] = await startAll(world, 'ab');

@@ -9,7 +9,7 @@ import { describe, expect, test } from 'vitest';
 import { Layout } from '../src/format/layout.js';
 import type { TikvAccess } from '../src/read/tikv-access.js';
 import { checkSnapshot, restoreStore } from '../src/snapshot/restore-store.js';
-import type { Restored, RestoreOptions } from '../src/snapshot/restore-store.js';
+import type { Restored, RestoreOptions, RestoreProgress } from '../src/snapshot/restore-store.js';
 import type { SnapshotPairs } from '../src/snapshot/restored-rows.js';
 import { bytes, everything, isPd, text, under, World } from './world.js';
 import type { Node } from './world.js';
@@ -126,7 +126,8 @@ test('a restored snapshot has the keys, revisions, leases, users and alarms, and
 
 test('an empty store is saved and restored', () =>
   World.run(async (world) => {
-    await restore(world, (await world.tikv()).txn, await save(world, await world.start('a')));
+    const { head } = await restore(world, (await world.tikv()).txn, await save(world, await world.start('a')));
+    expect(head).toMatchObject({ revision: 1, compactRevision: -1, bytes: 0 });
     const copy = await world.start('copy', { store: 'copy', mustExist: true });
     expect([await keysOf(copy), (await copy.put('k', 'v')).header?.revision]).toEqual([[], 2n]);
   }));
@@ -165,12 +166,75 @@ test('a restore names the oversized keys and leases and writes nothing', () =>
     await expect(checkSnapshot(local, pairs, { maxCommandBytes: 1024 })).rejects.toThrow(/8000.*\n.*large.*\n.*lease/);
   }));
 
+test('a check accepts what is exactly at the limits, and names at most ten problems', async () => {
+  const layout = new Layout('copy', 7275);
+  const check = (pairs: SnapshotPairs, bump = 0): Promise<unknown> =>
+    checkSnapshot({ layout, openScratchFile: () => expect.unreachable() }, pairs, { maxCommandBytes: 1026, bump });
+  const longest = 'k'.repeat(layout.maxKeyBytes);
+  const largest = snapshotOf([longest, 'v'], ['large', 'v'.repeat(5 * 2 ** 20)], ['a', 'v', 1n], ['b', 'v', 1n]);
+  expect(await check(largest)).toMatchObject({ keyCount: 4, leaseCount: 1, orphanCount: 0, alarmCount: 0 });
+  expect(await check(snapshotOf(), 2 ** 52 - 1)).toMatchObject({ revision: 2 ** 52 });
+  await expect(check(snapshotOf(), 2 ** 52)).rejects.toThrow('the limit is 2^52');
+  const tooLong = (length: number): SnapshotPairs =>
+    snapshotOf(...Array.from({ length }, (_, at) => [longest + at, 'v'] as const));
+  await expect(check(tooLong(10))).rejects.toThrow(/written:(\n {2}the key "k{80}"\.{3} .*){10}$/);
+  await expect(check(tooLong(12))).rejects.toThrow(/written:(\n {2}the key .*){10}\n {2}and 2 more$/);
+});
+
 test('a key whose lease is not in the snapshot is restored without one', () =>
   World.run(async (world) => {
     const restored = await restore(world, (await world.tikv()).txn, snapshotOf(['k', 'v', 2n]));
     const { kvs } = await (await world.start('a', { store: 'copy' })).call(kvMethods.Range, everything);
     expect([restored.orphanCount, text(kvs[0]?.value), kvs[0]?.lease]).toEqual([1, 'v', 0n]);
   }));
+
+test('a restore reports its steps, and stops when it is aborted', () =>
+  World.run(async (world) => {
+    const { txn } = await world.tikv();
+    const pairs = snapshotOf(['a', 'v'], ['a', 'v'], ['b', 'v']);
+    const stopping = new AbortController();
+    const abort = ({ step }: RestoreProgress): void => {
+      if (step === 'write') stopping.abort(new Error('aborted'));
+    };
+    await expect(restore(world, txn, pairs, { signal: stopping.signal, onProgress: abort })).rejects.toThrow('aborted');
+    await (await world.tikv()).runTransaction(async (write) => write.put('etcd/copy/kleft', 'over'));
+    const last = new Map<string, RestoreProgress>();
+    const { head } = await restore(world, txn, pairs, { onProgress: (progress) => last.set(progress.step, progress) });
+    expect([...last.values()]).toStrictEqual([
+      { step: 'read', count: 3 },
+      { step: 'check', count: 2 },
+      { step: 'clear', count: 1 },
+      { step: 'write', count: 2, total: 2 },
+    ]);
+    expect(head).toMatchObject({ revision: 4, compactRevision: 4, epoch: 0n });
+  }));
+
+test.each([
+  ['4,096 rows', 4100, 1, [4096, 5]],
+  ['2 MiB', 5, 900_000, [2, 2, 2]],
+  ['one larger row', 2, 2_200_000, [1, 1, 1]],
+])('a transaction of a restore has at most %s', (_, length, valueBytes, expected) =>
+  World.run(async (world) => {
+    const { txn } = await world.tikv();
+    const counts: number[] = [];
+    const counting: TikvAccess = {
+      snapshot: (options) => txn.snapshot(options),
+      async begin(options) {
+        const opened = await txn.begin(options);
+        const [put, at] = [opened.put.bind(opened), counts.push(0) - 1];
+        opened.put = (...args) => {
+          counts[at]! += 1;
+          return put(...args);
+        };
+        return opened;
+      },
+    };
+    const value = 'v'.repeat(valueBytes);
+    await restore(world, counting, snapshotOf(...Array.from({ length }, (_key, at) => [`k${at}`, value] as const)));
+    // These transactions write the keys and the lease. Each also writes the restore's marker.
+    expect(counts.slice(3, -2).map((count) => count - 1)).toEqual(expected);
+  }),
+);
 
 test('a restore leaves an existing store alone', () =>
   World.run(async (world) => {
@@ -275,6 +339,19 @@ test('a store that has lost a row is not saved as if it were whole', () =>
     await a.fill('k/', 2);
     await (await world.tikv()).runTransaction(async (txn) => txn.delete('etcd/default/kk/000000'));
     expect(await refusal(world, a)).toContain('the store is damaged');
+  }));
+
+test('a store that was deleted is not saved', () =>
+  World.run(async (world) => {
+    const [, b, tikv] = [await world.start('a'), await world.start('b'), await world.tikv()];
+    // The follower notices nothing until its stream has been silent for some seconds.
+    world.stall((from, to) => from === 'a' || (from === 'b' && to === 'a:2380'));
+    await tikv.runTransaction(async (txn) => {
+      for (const { key } of await txn.scan({ prefix: 'etcd/' })) txn.delete(key);
+    });
+    expect(await refusal(world, b)).toContain('"default" was deleted or restored');
+    await restore(world, tikv.txn, snapshotOf(['k', 'v']), { store: 'default' });
+    expect(await refusal(world, b)).toContain('"default" was deleted or restored');
   }));
 
 test('a collector that ignores the hold of a save is named, and the store is not called damaged', () =>

@@ -17,11 +17,16 @@ export interface LogRow extends BatchBase {
   readonly changes: readonly Change[];
 }
 
+/** The part of a `LogRow` that is stored. The other fields of a change are read from its record. */
+interface StoredLogRow extends BatchBase {
+  readonly changes: readonly Pick<Change, 'main' | 'record' | 'sub'>[];
+}
+
 /** The limit on the total size of a row's records. A single larger change gets a row to itself. */
 const maxRowBytes = 64 * 1024;
 
 /** Encodes the changes of a batch as rows, each named after its last change. */
-export function* encodeLogRows(batch: LogRow): Generator<readonly [name: KeyString, value: Uint8Array]> {
+export function* encodeLogRows(batch: StoredLogRow): Generator<readonly [name: KeyString, value: Uint8Array]> {
   const { changes } = batch;
   for (let start = 0; start < changes.length;) {
     let end = start + 1;
@@ -33,7 +38,7 @@ export function* encodeLogRows(batch: LogRow): Generator<readonly [name: KeyStri
   }
 }
 
-export function encodeLogRow({ baseTs, baseRevision, changes }: LogRow): Uint8Array {
+export function encodeLogRow({ baseTs, baseRevision, changes }: StoredLogRow): Uint8Array {
   const writer = new BinaryWriter().fixed64(baseTs).uint64(BigInt(baseRevision));
   for (const { main, sub, record } of changes)
     writer

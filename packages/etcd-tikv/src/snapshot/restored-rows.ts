@@ -8,7 +8,7 @@ import {
   readRecordHead,
   readRecordValue,
 } from '@tikv-client/etcd-server/internal/state';
-import type { Change, KeyString } from '@tikv-client/etcd-server/internal/state';
+import type { KeyString } from '@tikv-client/etcd-server/internal/state';
 import { largestRequestBytes, leaseName } from '../format/layout.js';
 import type { Layout } from '../format/layout.js';
 import { encodeAttachment, encodeLeaseRow } from '../format/lease-row.js';
@@ -140,10 +140,7 @@ export class RestoredRows {
     if (revision === 1) return;
     let sub = 0;
     const rowsOf = (records: readonly Uint8Array[]): TikvRow[] => {
-      const changes = records.map((record): Change => {
-        const { key, created } = readRecordHead(record);
-        return { key: keyToString(key), main: revision, sub: sub++, deleted: created === 0, created, record };
-      });
+      const changes = records.map((record) => ({ main: revision, sub: sub++, record }));
       // The revision before this one is compacted, so nothing reads at the base timestamp.
       const rows = encodeLogRows({ baseTs: 0n, baseRevision: revision - 1, changes });
       return Array.from(rows, ([name, value]) => [this.#layout.log.keyOf(name), value]);
