@@ -115,13 +115,16 @@ test.each([
 );
 
 test.each([
-  ['expire', 0],
-  ['are deleted before they expire', 1],
-])('raw keys that %s during a restore give exit code %d', (_fate, code) =>
+  ['expire', 0, undefined],
+  ['are deleted before they expire', 1, 'k/00007'],
+  ['are deleted at the end of a block', 1, 'k/01023'],
+])('raw keys that %s during a restore give exit code %d', (_fate, code, key) =>
   onSimulatedTime({ apiVersion: 'v1ttl' }, async (setup) => {
     const { client, clock, tikv } = setup;
     const dump = await dumpAndDelete(setup, ' --raw', 60);
-    const action = (): Promise<void> => (code === 0 ? clock.sleep(70_000) : client.raw.delete('k/00007'));
+    const action = (): Promise<void> => (key === undefined ? clock.sleep(70_000) : client.raw.delete(key));
     expect((await tikv('restore -', suspendedAfter(dump, 1, action))).code).toBe(code);
+    // The loss of a block's last key stops the restore before the next block.
+    if (key === 'k/01023') expect(await client.raw.get('k/01024')).toBeUndefined();
   }),
 );

@@ -1,5 +1,5 @@
 // The command running concurrently with garbage collection.
-import type { TikvClient } from 'tikv-client';
+import type { RpcInterceptor, TikvClient } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import { afterRequest, brokenPipe, fill, interruptedAfter, jsonLines, scratchFile, setUp } from './run-command.js';
 import { onSimulatedTime } from './simulated-command.js';
@@ -62,6 +62,23 @@ describe('a read', () => {
       const deps = afterRequest('KvScan', 1, async () => dropHistory(client, 600));
       expect((await tikv('delete --prefix k/ --yes', { deps })).stdout).toBe('Deleted 600 keys\n');
     }));
+
+  test.each([
+    [2, 0],
+    [3, 1],
+  ])('for a range delete that loses %i snapshots in a row gives exit code %i', (losses, code) =>
+    onSimulatedTime({ version: '8.5' }, async ({ client, tikv }) => {
+      await fill(client, 'k/', 3);
+      let scans = 0;
+      const intercept: RpcInterceptor['intercept'] = async (call, next) => {
+        const response = await next(call);
+        if (call.command.name === 'KvScan' && (scans += 1) <= losses) await collectIgnoringHolds(client);
+        return response;
+      };
+      const deps = { interceptors: [{ name: 'collect', intercept }] };
+      expect((await tikv('delete --prefix k/ --yes', { deps })).code).toBe(code);
+    }),
+  );
 });
 
 test('gc announces its safe point to readers 100 seconds before the stores get it', () =>

@@ -1,4 +1,5 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { concatBytes, encodeBytes } from '@tikv-client/codec';
 import type { RawPutPair, RpcInterceptor } from 'tikv-client';
 import { expect, test } from 'vitest';
 import { afterRequest, fill, jsonLines, scratchFile, setUp } from './run-command.js';
@@ -27,6 +28,23 @@ test.each([
   await tikv(`put c 1 --force${other}`);
   expect((await tikv(`dump -${other}`)).stderr).toMatch(/^warning: the range also holds .*\nDumped 1 /);
 });
+
+test.each(['v1', 'v2'] as const)('under API %s, a raw key that resembles a long value is dumped', (apiVersion) =>
+  onSimulatedTime({ apiVersion }, async ({ client, tikv }) => {
+    await client.raw.put(concatBytes(encodeBytes(Buffer.from('k')), new Uint8Array(8)), 'v');
+    // Under API v1 it can be told from a transaction's value only as long as there are no transactions.
+    if (apiVersion === 'v2') await tikv('put a 1');
+    expect((await tikv('dump - --raw')).stderr).toMatch(/^Dumped 1 raw key/m);
+  }),
+);
+
+test('under API v1, raw keys are found behind the long values of transactions, which are not dumped', () =>
+  onSimulatedTime({}, async ({ client, tikv }) => {
+    await fill(client, 'a', 20, 'x'.repeat(300));
+    await client.raw.put('z', 'v');
+    expect((await tikv('dump -')).stderr).toMatch(/^warning: the range also holds .*\nDumped 20 keys/);
+    expect((await tikv('dump - --raw')).stderr).toMatch(/^Dumped 1 raw key/m);
+  }));
 
 test('a restored key expires when the original would have, and an expired one is skipped', () =>
   onSimulatedTime({ apiVersion: 'v2' }, async ({ client, clock, tikv }) => {
