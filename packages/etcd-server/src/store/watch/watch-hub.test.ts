@@ -14,16 +14,19 @@ import type { Watcher, WatchTarget } from './watcher.js';
 const revisions = 8;
 const keys = 22;
 
-/** Returns a hub on a store with several transactions of 2.2 MB each, and a function that watches all of them. */
-async function watchLargeHistory(): Promise<{
+/** Returns a hub on a store with several transactions, by default of 2.2 MB each, and a function that watches all of them. */
+async function watchLargeHistory(
+  keyCount = keys,
+  valueBytes = 100_000,
+): Promise<{
   readonly hub: WatchHub;
   readonly watch: (target: WatchTarget) => Watcher;
 }> {
   const driver = await StoreDriver.open();
   const { store } = driver;
-  const value = new Uint8Array(100_000);
+  const value = new Uint8Array(valueBytes);
   for (let round = 0; round < revisions; round += 1) {
-    const success = Array.from({ length: keys }, (_, place) => ({
+    const success = Array.from({ length: keyCount }, (_, place) => ({
       request: { $case: 'requestPut', requestPut: { key: Buffer.from(`k${place}`), value } } as const,
     }));
     await driver.apply('txn', rpc.TxnRequest.fromPartial({ success }));
@@ -57,6 +60,21 @@ test('history with large values is sent a few megabytes at a time, in whole revi
     });
   });
   expect(batches).toEqual(whole);
+});
+
+test('history with small values is sent 4,000 changes at a time', async () => {
+  const { watch } = await watchLargeHistory(1000, 1);
+  const sizes: number[] = [];
+  await new Promise<void>((resolve) => {
+    watch({
+      isBlocked: false,
+      sendEvents: (_watcher, changes) => void sizes.push(changes.length),
+      sendCompacted: () => expect.unreachable(),
+      sendFailure: () => expect.unreachable(),
+      caughtUp: () => resolve(),
+    });
+  });
+  expect(sizes).toEqual([4000, 4000]);
 });
 
 test('a watcher that is slightly behind does not wait for an older one', async () => {
