@@ -2,6 +2,7 @@ import { StatusCode } from '@tikv-client/transport';
 import { createEtcdClient } from '@tikv-client/etcd-client';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { brokenPipe, commandFor, fill, jsonLines, setUp } from './run-command.js';
+import { onSimulatedTime } from './simulated-command.js';
 
 describe('locks and health', () => {
   test('locks lists held locks with exact timestamps, and reports when there are more', async () => {
@@ -13,7 +14,16 @@ describe('locks and health', () => {
     const { stdout, stderr } = await tikv('locks --limit 1 --json');
     expect(jsonLines(stdout)).toMatchObject([{ key: 'a', primary: 'a', startTs: String(txn.startTs) }]);
     expect(stderr).toContain('stopped after 1 lock');
+    expect((await tikv('locks --limit 2')).stderr).toBe('');
   });
+
+  test('locks shows the age of a lock in seconds', () =>
+    onSimulatedTime({}, async ({ client, clock, tikv }) => {
+      await using txn = await client.begin({ mode: 'pessimistic' });
+      await txn.lockKeys(['a']);
+      await clock.sleep(2000);
+      expect((await tikv('locks')).stdout).toMatch(new RegExp(`${txn.startTs} +2\\.\\ds +\\d\\d?\\.\\ds +a\n$`));
+    }));
 
   test('health fails when a store is down, and when PD cannot be reached', async () => {
     const { cluster, url, tikv } = await setUp({ stores: 3, clusterId: 2n ** 63n + 1n });
@@ -44,6 +54,19 @@ describe('gc', () => {
     await client.pd.updateServiceGcSafePoint({ serviceId: 'backup', safePoint: inForce + 1n, ttlSeconds: 60n });
     expect((await tikv('gc --grace 0s --keep 1s --force')).stdout).toMatch(/Held back by .*backup/);
   });
+
+  test.each([
+    ['--keep 10m --grace 0s', 0, /^Resolving locks older than [^,]*\)\n$/],
+    ['--keep 10m --grace 5s', 0, /, after 5s for readers/],
+    ['--keep 9m59s', 5, /less than 10m/],
+    ['--keep 99999d', 2, /before 1970/],
+  ])('with %s it gives exit code %i', (flags, code, message) =>
+    onSimulatedTime({}, async ({ tikv }) => {
+      const result = await tikv(`gc ${flags}`);
+      expect([result.code, result.stderr]).toEqual([code, expect.stringMatching(message)]);
+      expect(result.stdout).not.toContain('Held back');
+    }),
+  );
 
   test('it leaves garbage collection to TiDB, and no flag overrides that while a TiDB is running', async () => {
     const { cluster, client, tikv } = await setUp();

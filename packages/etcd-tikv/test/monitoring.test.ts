@@ -1,3 +1,4 @@
+import { maintenanceMethods } from '@tikv-client/etcd-proto';
 import { Registry } from 'prom-client';
 import { expect, test } from 'vitest';
 import { World } from './world.js';
@@ -19,6 +20,27 @@ test.each([
     expect(await valueOf(metrics, 'etcd_server_has_leader')).toBe(1);
   }),
 );
+
+test('the metrics of the sequencer are in seconds, and only a running sequencer reports a barrier', () =>
+  World.run(async (world) => {
+    const [metrics, ofFollower] = [new Registry(), new Registry()];
+    const a = await world.start('a', {}, { metrics });
+    const b = await world.start('b', {}, { metrics: ofFollower });
+    await a.put('k', 'v');
+    const samplesOf = async (registry: Registry, name: string): Promise<number[]> =>
+      Array.from((await registry.metrics()).matchAll(new RegExp(`^etcd_tikv_${name} (.*)`, 'gm')), ([, n]) =>
+        Number(n),
+      );
+    const barrier = 'gc_barrier_timestamp_seconds';
+    await world.until(async () => (await samplesOf(metrics, barrier)).length > 0);
+    expect(Math.abs((await samplesOf(metrics, barrier))[0]! - world.clock.now() / 1000)).toBeLessThan(120);
+    expect(await samplesOf(metrics, 'batch_commands_sum')).toEqual([1]);
+    const [seconds] = await samplesOf(metrics, 'batch_duration_seconds_sum');
+    expect([seconds! > 0, seconds! < world.clock.monotonic() / 1000]).toEqual([true, true]);
+    expect(await samplesOf(ofFollower, barrier)).toEqual([]);
+    await a.call(maintenanceMethods.MoveLeader, { targetID: b.frontEnd.status.memberId });
+    expect(await samplesOf(metrics, barrier)).toEqual([]);
+  }));
 
 test('a new connection to the same sequencer is not a leader change', () =>
   World.run(async (world) => {

@@ -5,7 +5,16 @@ import { describe, expect, test } from 'vitest';
 import { escapeBytes, escapeMessage, toJson } from './escape.js';
 import { Formats, keyFormats, valueFormats } from './formats.js';
 import { joinFields, pieceBytes, toLongJson } from './long-text.js';
-import { formatDuration, formatSize, parseDuration, parseSize, parseTimestamp } from './quantities.js';
+import {
+  formatDuration,
+  formatSize,
+  parseCount,
+  parseDuration,
+  parseFeedStart,
+  parseSize,
+  parseTimestamp,
+} from './quantities.js';
+import { formatTable } from './table.js';
 
 const pieces = [
   '\\',
@@ -137,13 +146,26 @@ describe('quantities', () => {
   test('durations need a unit', () => {
     expect(['250ms', '1h30m', '7d'].map(parseDuration)).toEqual([250, 5_400_000, 604_800_000]);
     expect([0, 250, 5_400_000, 90_061_000].map(formatDuration)).toEqual(['0s', '250ms', '1h30m', '1d1h1m1s']);
-    for (const text of ['', '10', '0s', '-1h', '1.5h', '1w']) expect(() => parseDuration(text)).toThrow('duration');
+    for (const text of ['', '10', '0s', '-1h', '1.5h', '1w', '1h5', '1234567890s'])
+      expect(() => parseDuration(text)).toThrow('duration');
   });
 
   test('times are exact and unambiguous', () => {
     expect(parseTimestamp('463856467968000001')).toBe(463_856_467_968_000_001n);
     expect(parseTimestamp('2026-01-31T13:00+01:00')).toBe(BigInt(Date.UTC(2026, 0, 31, 12)) << 18n);
-    for (const text of ['1769860800000', '2026-01-31', '2026-01-31T12:00:00', '2026-02-30T12:00Z', '9'.repeat(19)]) {
+    const bounds = [10n ** 16n, 2n ** 63n - 1n];
+    expect(bounds.map(String).map(parseTimestamp)).toEqual(bounds);
+    expect(parseTimestamp('1970-01-01T00:00:01.250Z')).toBe(1250n << 18n);
+    expect(['p1', '1970-01-01T00:00:01Z'].map(parseFeedStart)).toEqual(['p1', 1000n << 18n]);
+    const nearly = [String(2n ** 63n), `x${bounds[0]}`, `${bounds[0]}x`, '1970-01-01T00:00Z', '+002026-01-31T12:00Z'];
+    for (const text of [
+      ...nearly,
+      '1769860800000',
+      '2026-01-31',
+      '2026-01-31T12:00:00',
+      '2026-02-30T12:00Z',
+      '9'.repeat(19),
+    ]) {
       expect(() => parseTimestamp(text)).toThrow('PD timestamp');
     }
   });
@@ -151,5 +173,21 @@ describe('quantities', () => {
   test('sizes use binary units', () => {
     expect([0, 1023, 1536, 2 ** 50].map(formatSize)).toEqual(['0 bytes', '1,023 bytes', '1.5 KiB', '1024.0 TiB']);
     expect(['1KiB', '256MiB', '2GiB'].map(parseSize)).toEqual([2 ** 10, 2 ** 28, 2 ** 31]);
+    for (const text of ['5', '0KiB', '1.5GiB', '1KiBs']) expect(() => parseSize(text)).toThrow('Expected a size');
   });
+
+  test('counts are positive integers up to their limit', () => {
+    expect([parseCount('12'), parseCount('12', 12)]).toEqual([12, 12]);
+    expect(() => parseCount('13', 12)).toThrow('at most 12');
+    for (const text of ['', '0', '-1', '1e3', '1'.repeat(16)]) expect(() => parseCount(text)).toThrow('positive');
+  });
+});
+
+test('a table aligns its columns, except after a very long cell', () => {
+  const long = 'k'.repeat(50);
+  const rows = [
+    ['a', 'bb', 'c'],
+    [long, 'b', ''],
+  ];
+  expect(formatTable(rows)).toEqual([`${'a'.padEnd(48)}  bb  c`, `${long}  b`]);
 });
