@@ -6,6 +6,7 @@ allowBuilds: { bcrypt: false, '@parcel/watcher': false, esbuild: true, protobufj
 publicHoistPattern:
   - '@arethetypeswrong/core'
   - '@changesets/cli'
+  - fast-check
   - knip
   - oxfmt
   - oxlint

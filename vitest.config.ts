@@ -34,7 +34,7 @@ function project(test: NonNullable<TestProjectInlineConfiguration['test']>): Tes
     test: {
       testTimeout: 60_000,
       hookTimeout: 60_000,
-      // Files share the modules of their worker, because loading takes longer than most tests. No package has module state.
+      // Files share the modules of their worker, because loading takes longer than most tests.
       isolate: false,
       setupFiles: ['./tools/vitest-setup.ts'],
       // Clear this variable, because it makes every child process parse a CA bundle at startup. Tests trust only

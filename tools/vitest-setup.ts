@@ -1,9 +1,13 @@
 // Runs before each test file.
 import { statSync } from 'node:fs';
+import { configureGlobal } from 'fast-check';
 import { disableAsyncStorages } from './vitest-async-storage.js';
 import './vitest-equal-bytes.js';
 
 disableAsyncStorages();
+
+// Property tests use the same inputs on every run, so that a result depends only on the commit.
+configureGlobal({ seed: Number(process.env.PROPERTY_SEED ?? 1) });
 
 // Test files share a process, and Node's `realpath` reads the result of the latest `stat`. If an earlier file last looked at
 // a pipe or socket, for example while removing its folder, module lookups would stop following pnpm's symbolic links.

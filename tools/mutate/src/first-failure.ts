@@ -1,4 +1,4 @@
-import { configureGlobal } from 'fast-check';
+import { configureGlobal, readConfigureGlobal } from 'fast-check';
 
 // Only whether a property fails matters here, so skip shrinking.
-configureGlobal({ endOnFailure: true });
+configureGlobal({ ...readConfigureGlobal(), endOnFailure: true });

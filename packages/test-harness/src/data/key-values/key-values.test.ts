@@ -99,7 +99,10 @@ describe('files of keys and values', () => {
     await fc.assert(
       fc.asyncProperty(pairs, fc.integer({ min: 1, max: 20 }), async (records, size) => {
         const lines = records.map(([key, value]) => `${escape(key)}\t${escape(value)}\n`);
-        const found = await recordsOf('a.tsv', Buffer.from(lines.join(''), 'latin1'), size);
+        // A zero byte beside a separator can make the file look like UTF-16, which is a documented limit.
+        const content = Buffer.from(lines.join(''), 'latin1');
+        fc.pre([...'\t\n",;'].every((mark) => !content.includes(`\0${mark}`) && !content.includes(`${mark}\0`)));
+        const found = await recordsOf('a.tsv', content, size);
         expect(found).toEqual(records.map(([key, value]) => `${key}=${value}`));
       }),
     );
