@@ -101,7 +101,9 @@ describe('files of keys and values', () => {
         const lines = records.map(([key, value]) => `${escape(key)}\t${escape(value)}\n`);
         // A zero byte beside a separator can make the file look like UTF-16, which is a documented limit.
         const content = Buffer.from(lines.join(''), 'latin1');
-        fc.pre([...'\t\n",;'].every((mark) => !content.includes(`\0${mark}`) && !content.includes(`${mark}\0`)));
+        fc.pre(
+          ['\t', '\n', '"', ',', ';'].every((mark) => !content.includes(`\0${mark}`) && !content.includes(`${mark}\0`)),
+        );
         const found = await recordsOf('a.tsv', content, size);
         expect(found).toEqual(records.map(([key, value]) => `${key}=${value}`));
       }),
