@@ -59,7 +59,7 @@ export async function openSnapshotFile(
     const hasChecksum = size % sectorBytes !== 0;
     if (!hasChecksum && !isTrusted) {
       throw new SnapshotFileError(
-        'the file has no checksum. If it is the member/snap/db of a stopped etcd, pass --skip-hash-check',
+        'the file has no checksum, so it may be truncated. If it is the member/snap/db of a stopped etcd, pass --skip-hash-check',
       );
     }
     if (!isTrusted) await checkDigest(file, path, size);

@@ -29,7 +29,9 @@ export async function runSnapshot(io: CommandProcess): Promise<number> {
   let config: RestoreConfig;
   try {
     if (action !== 'restore') {
-      throw new UsageError(`expected restore, got ${JSON.stringify(action)}. etcdctl saves snapshots`);
+      throw new UsageError(
+        `expected restore, got ${JSON.stringify(action)}. To save a snapshot, run etcdctl snapshot save or etcd-raft snapshot save`,
+      );
     }
     config = restoreConfig(args, io.environment);
   } catch (error) {

@@ -21,7 +21,10 @@ export async function restoreMember(
   const directory = await openDataDirectory(deps.disk, deps.logDisk);
   try {
     if (directory.identity !== undefined) {
-      throw new StorageError('in-use', 'the data directory holds a member already: restore into an empty one');
+      throw new StorageError(
+        'in-use',
+        'the data directory holds a member already: restore into an empty one, or pass --replace',
+      );
     }
     const plan = { kind: 'restore', ...identify(initial), chunks, term } as const;
     await withRestoreMarker(deps.disk, () => bootstrapMember(plan, directory, deps));
