@@ -14,6 +14,8 @@ export interface ReplaceMemberDeps {
   readonly openDisk: (path: string) => Disk;
   /** The suffix for the names of the old data. */
   readonly stamp: string;
+  /** Keeps the old member in place, unless its files have begun to move. */
+  readonly signal?: AbortSignal;
 }
 
 /** The folder in which the new member is written, in each of the two directories. */
@@ -37,7 +39,7 @@ const memberFiles = [logFolder, 'snapshots', 'engine', identityFile];
 export async function replaceMember(
   { dataDir, walDir }: MemberFolders,
   write: (folders: MemberFolders) => Promise<void>,
-  { openDisk, stamp }: ReplaceMemberDeps,
+  { openDisk, stamp, signal }: ReplaceMemberDeps,
 ): Promise<string[]> {
   const data = openDisk(dataDir);
   const wal = walDir === undefined ? undefined : openDisk(walDir);
@@ -51,12 +53,19 @@ export async function replaceMember(
       throw new Error('--replace does not replace the files of etcd: restore into an empty directory');
     }
     try {
-      for (const disk of disks) {
-        await disk.remove(incoming);
-        await disk.makeFolder(incoming);
-      }
-      await write({ dataDir: join(dataDir, incoming), walDir: walDir && join(walDir, incoming) });
+      const writeIncoming = async (): Promise<void> => {
+        for (const disk of disks) {
+          await disk.remove(incoming);
+          await disk.makeFolder(incoming);
+        }
+        await write({ dataDir: join(dataDir, incoming), walDir: walDir && join(walDir, incoming) });
+        signal?.throwIfAborted();
+      };
+      // Without an old member, the marker must also cover the writing, or a start after a failure would have no data.
+      const hasMember = (await data.list('')).includes(identityFile);
+      if (hasMember) await writeIncoming();
       await withRestoreMarker(data, async () => {
+        if (!hasMember) await writeIncoming();
         if (wal !== undefined && (await wal.list('')).includes(logFolder)) {
           kept.push(join(walDir!, await move(wal, logFolder, `${logFolder}.${stamp}`)));
         }

@@ -39,8 +39,10 @@ export async function runSnapshot(io: CommandProcess): Promise<number> {
     io.writeError(`Error: ${(error as Error).message}\n${snapshotUsageLine}`);
     return 2;
   }
+  const stopping = new AbortController();
+  void io.stopped.then(() => stopping.abort(new Error('interrupted; run the command again')));
   try {
-    await run(flags, io);
+    await run(flags, io, stopping.signal);
     return 0;
   } catch (error) {
     io.writeError(`Error: ${withFlagNames(directoryProblem(error), clientTlsFlags)}\n`);
@@ -48,7 +50,7 @@ export async function runSnapshot(io: CommandProcess): Promise<number> {
   }
 }
 
-async function save({ file, options }: SnapshotFlags, io: CommandProcess): Promise<void> {
+async function save({ file, options }: SnapshotFlags, io: CommandProcess, signal: AbortSignal): Promise<void> {
   const channel = await openChannel(options.endpoints.split(',', 1)[0]!, 'endpoints', options);
   const unfinished = `${file}.part`;
   const out = await open(unfinished, 'w', 0o600);
@@ -56,6 +58,8 @@ async function save({ file, options }: SnapshotFlags, io: CommandProcess): Promi
     const metadata = options.user === '' ? [] : [await tokenOf(options.user, channel)];
     let written = Promise.resolve();
     await new Promise<void>((resolve, reject) => {
+      signal.throwIfAborted();
+      signal.addEventListener('abort', () => reject(signal.reason as Error));
       const { path, request, response } = maintenanceMethods.Snapshot;
       const stream = channel.stream(
         path,
@@ -94,14 +98,15 @@ async function tokenOf(user: string, channel: Channel): Promise<readonly [string
   return ['token', token];
 }
 
-async function restore({ file, options, given, bump, isTrusted }: SnapshotFlags, io: CommandProcess): Promise<void> {
+async function restore(flags: SnapshotFlags, io: CommandProcess, signal: AbortSignal): Promise<void> {
+  const { file, options, given, bump, isTrusted } = flags;
   const state = await openSnapshotFile(file, { isTrusted });
   // Without a checksum, loading the file is the only way to detect corruption before a member starts on it.
   if (isTrusted) await (await EtcdStore.open({ clock: systemClock })).restore(1n, state.chunks());
   const initial = initialClusterOf(options, given);
   if (options.check === 'true') {
     // The checksum does not show that the database can be converted.
-    for await (const _ of state.pairs());
+    for await (const _ of state.pairs()) signal.throwIfAborted();
     return io.writeOut(`Checked ${file}. Nothing was written\n`);
   }
   const dataDir = options['data-dir'] === '' ? `${options.name}.etcd` : options['data-dir'];
@@ -113,17 +118,24 @@ async function restore({ file, options, given, bump, isTrusted }: SnapshotFlags,
     const logDisk = folders.walDir === undefined ? undefined : createSystemDisk(folders.walDir);
     const addressOf = (host: string): Promise<string> => systemResolver.address(host);
     const deps = { disk, logDisk, random: systemRandom, logger: silentLogger, addressOf };
-    const chunks = bump === 0 ? state.chunks() : bumpRevision(state.chunks(), bump);
+    const chunks = abortable(bump === 0 ? state.chunks() : bumpRevision(state.chunks(), bump), signal);
     return restoreMember(initial, { chunks, term: restoredTerm(state.term, bump) }, deps);
   };
   if (options.replace === 'true') {
     const stamp = String(Math.floor(systemClock.now() / 1000));
-    const kept = await replaceMember({ dataDir, walDir }, write, { openDisk: createSystemDisk, stamp });
+    const kept = await replaceMember({ dataDir, walDir }, write, { openDisk: createSystemDisk, stamp, signal });
     for (const path of kept) io.writeOut(`Kept the old data in ${path}\n`);
   } else {
     await write({ dataDir, walDir });
   }
   io.writeOut(`Restored ${file} into ${dataDir}\n`);
+}
+
+async function* abortable(chunks: AsyncIterable<Uint8Array>, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+  for await (const chunk of chunks) {
+    signal.throwIfAborted();
+    yield chunk;
+  }
 }
 
 async function status({ file, options, isTrusted }: SnapshotFlags, io: CommandProcess): Promise<void> {

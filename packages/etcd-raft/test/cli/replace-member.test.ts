@@ -2,7 +2,10 @@ import { etcdserverpb, kvMethods } from '@tikv-client/etcd-proto';
 import { createSystemDisk } from '@tikv-client/runtime';
 import type { Disk } from '@tikv-client/runtime';
 import { callMethod, createGrpcTransport } from '@tikv-client/transport';
+import { once } from 'node:events';
 import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -111,6 +114,59 @@ test('--replace leaves the member as it was if the new one cannot be written', a
   expect(await restore(folders, '--replace', '--initial-cluster=other=http://127.0.0.1:1').exitCode).toBe(1);
   expect(await readdir(folders.dataDir)).toEqual(before);
   expect(await valueIn(folders)).toBe('current');
+});
+
+test('no member starts in an empty directory in which --replace has failed', async () => {
+  await stop(await startWithBackup(foldersOf('one', false)));
+  const folders = foldersOf('empty', false);
+  await mkdir(folders.dataDir, { recursive: true });
+  const replacing = replaceMember(folders, () => Promise.reject(new Error('full')), {
+    openDisk: createSystemDisk,
+    stamp: '1',
+  });
+  await expect(replacing).rejects.toThrow('full');
+  expect(await valueIn(folders)).toBe('no start');
+  expect(await restore(folders, '--replace').exitCode).toBe(0);
+  expect(await valueIn(folders)).toBe('saved');
+});
+
+test.for([
+  ['one', ['--replace'], 'current'],
+  ['one', ['--check'], 'current'],
+  ['empty', [], 'no start'],
+] as const)('a signal ends a restore into %s with %j', async ([name, flags, value]) => {
+  await stop(await startWithBackup(foldersOf('one', false)));
+  const command = restore(foldersOf(name, false), ...flags);
+  command.stop();
+  expect([await command.exitCode, command.lines]).toEqual([1, ['Error: interrupted; run the command again']]);
+  expect(await valueIn(foldersOf(name, false))).toBe(value);
+});
+
+test('a signal that arrives once the new member is written keeps the old one in place', async () => {
+  const folders = foldersOf('one', false);
+  await stop(await startWithBackup(folders));
+  const stopping = new AbortController();
+  const write = async (incoming: MemberFolders) => {
+    await restore(incoming).exitCode;
+    stopping.abort(new Error('interrupted'));
+  };
+  const deps = { openDisk: createSystemDisk, stamp: '1', signal: stopping.signal };
+  await expect(replaceMember(folders, write, deps)).rejects.toThrow('interrupted');
+  expect(await valueIn(folders)).toBe('current');
+});
+
+test('a signal ends a save that waits for its server, and keeps the earlier backup', async () => {
+  await writeFile(backup, 'earlier');
+  await using silent = createServer().listen(0, '127.0.0.1');
+  await once(silent, 'listening');
+  const endpoint = `127.0.0.1:${(silent.address() as AddressInfo).port}`;
+  const command = new Command(runSnapshot, 'snapshot', 'save', backup, '--endpoints', endpoint);
+  const [socket] = (await once(silent, 'connection')) as [Socket];
+  command.stop();
+  const exitCode = await command.exitCode;
+  socket.destroy();
+  expect([exitCode, command.lines]).toEqual([1, ['Error: interrupted; run the command again']]);
+  expect([await readdir(root), await readFile(backup, 'utf8')]).toEqual([['backup.db'], 'earlier']);
 });
 
 test('--replace accepts missing directories, and rejects those of etcd', async () => {
