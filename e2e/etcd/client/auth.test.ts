@@ -38,6 +38,18 @@ describe('an invalid token', () => {
     app = server.connect('app');
   });
 
+  test('of a new watch does not end an idle watch whose revision is compacted (etcd-io/etcd#16112)', async () => {
+    const first = await app.watch('k1');
+    await root.put('elsewhere', '1');
+    await root.compact((await root.put('elsewhere', '2')).revision);
+    await root.auth.changePassword('app', 'secret');
+    const second = await app.watch('k2');
+    await root.put('k1', '1');
+    await root.put('k2', '2');
+    const batches = await Promise.all([first.next(), second.next()]);
+    expect(batches.map(({ value }) => value?.events[0]?.kv.text)).toEqual(['1', '2']);
+  });
+
   test('is replaced by one login, and the watch continues (milvus-io/milvus#50614)', async () => {
     const watch = await app.watch('k');
     await app.put('k', '1');

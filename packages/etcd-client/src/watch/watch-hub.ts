@@ -1,27 +1,19 @@
-import { watchMethods } from '@tikv-client/etcd-proto';
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
-import type { Clock, Logger, Timer } from '@tikv-client/runtime';
-import type { ClientStream, Status } from '@tikv-client/http2';
-import type { Endpoints } from '@tikv-client/http2/building-blocks';
+import type { Logger, Timer } from '@tikv-client/runtime';
+import type { Status } from '@tikv-client/http2';
 import type { WireRange } from '../arguments/key-range.js';
-import type { EtcdCaller } from '../call/etcd-caller.js';
 import { EtcdError, kindOfText } from '../call/etcd-error.js';
-import { connectTimeoutMs } from '../call/options.js';
 import type { KeyPrefix } from '../kv/key-prefix.js';
-import { Fifo } from './fifo.js';
 import { HistoryCheck } from './history-check.js';
 import type { Suspect } from './history-check.js';
 import { WatchPosition } from './watch-position.js';
+import { WatchStream } from './watch-stream.js';
+import type { WatchStreamDeps } from './watch-stream.js';
 import { WatchQueue } from './watch.js';
 
-export interface WatchHubDeps {
-  readonly caller: EtcdCaller;
-  readonly endpoints: Endpoints;
-  readonly clock: Clock;
+export interface WatchHubDeps extends WatchStreamDeps {
   readonly logger: Logger;
   readonly bufferBytes: number;
-  /** The wait for a member to create a watch before trying the next member. It doubles after each failure. */
-  readonly answerMs: number;
 }
 
 /** The parameters of a watch, apart from its start revision. */
@@ -40,7 +32,7 @@ export interface WatchSubject {
 }
 
 /**
- * The state of a watch on the stream.
+ * The state of a watch.
  *
  * - `idle`: not requested, because there is no stream or the consumer's buffer is full.
  * - `asked`: the create request has been sent and not yet acknowledged.
@@ -48,8 +40,9 @@ export interface WatchSubject {
  * - `over`: closed or failed.
  */
 type WatchState =
-  | { readonly kind: 'idle' | 'asked' | 'over' }
-  | { readonly kind: 'live'; readonly id: bigint; readonly isForeign: boolean };
+  | { readonly kind: 'idle' | 'over'; readonly stream?: undefined }
+  | { readonly kind: 'asked'; readonly stream: Stream }
+  | { readonly kind: 'live'; readonly stream: Stream; readonly id: bigint; readonly isForeign: boolean };
 
 interface Watched {
   readonly subject: WatchSubject;
@@ -59,16 +52,7 @@ interface Watched {
   state: WatchState;
 }
 
-interface OpenStream {
-  readonly endpoint: string;
-  readonly token: string | undefined;
-  readonly call: ClientStream;
-  /** The pending create requests. The server acknowledges them in order. */
-  readonly pending: Fifo<Watched>;
-  readonly live: Map<bigint, Watched>;
-  /** The timer that abandons an unresponsive member. It is cancelled when a watch has been created. */
-  timeout: Timer | undefined;
-}
+type Stream = WatchStream<Watched>;
 
 export interface Opened {
   readonly watch: WatchQueue;
@@ -83,17 +67,26 @@ const firstPauseMs = 50;
 const maxPauseMs = 1_000;
 /** How many times the timeouts for an unresponsive member can double. */
 const maxDoublings = 6;
+/** The most streams that stay open with a rejected token. Beyond it, the watches of the smallest one move. */
+const maxRetiredStreams = 16;
 
 /**
  * Multiplexes all watches of a client on one stream. If the stream breaks, each watch resumes on the next member, from
  * its first undelivered revision. A watch with a slow consumer is cancelled on the server, and later recreated in the
  * same way.
+ *
+ * A stream cannot change its token. Once a member rejects that token for a new watch, the stream is retired: it keeps
+ * serving its watches, and new watches use a new stream.
  */
 export class WatchHub {
   readonly #deps: WatchHubDeps;
   readonly #watched = new Set<Watched>();
   readonly #history: HistoryCheck;
-  #stream: OpenStream | undefined;
+  /** The stream for new watches. */
+  #stream: Stream | undefined;
+  readonly #retired = new Set<Stream>();
+  /** The stream whose token must be replaced before the next one opens. */
+  #rejected: Pick<Stream, 'token'> | undefined;
   #retry: Timer | undefined;
   /** A token is being fetched for the next stream. */
   #opening = false;
@@ -138,120 +131,89 @@ export class WatchHub {
   close(reason: Error): void {
     this.#closed = true;
     for (const watched of this.#watched) this.#fail(watched, reason);
-    this.#closeStream();
   }
 
   #request(watched: Watched): void {
     if (watched.state.kind !== 'idle' || this.#closed) return;
     const stream = this.#stream;
     if (stream === undefined) return this.#connect();
-    watched.state = { kind: 'asked' };
+    watched.state = { kind: 'asked', stream };
     watched.position.restart();
-    stream.pending.push(watched);
     const { range, prevKv, filters } = watched.subject;
-    const createRequest = {
+    stream.create(watched, {
       ...range,
       prevKv,
       filters,
       startRevision: watched.position.next,
       watchId: 0n,
       fragment: true,
-      // Always set. Otherwise a watch of idle keys would stay at a revision that is compacted by the time it has to
-      // resume.
+      // These periodic notifications are in order with the events on every etcd release. They are the only ones from a
+      // member that the stream cannot request progress from.
       progressNotify: true,
-    };
-    this.#send(stream, { requestUnion: { $case: 'createRequest', createRequest } });
+    });
   }
 
-  /** Schedules the opening of the stream, unless it is open or already being opened. */
+  /** Schedules the requests of the idle watches, and the opening of a stream if there is none. */
   #connect(): void {
-    if (this.#retry !== undefined || this.#opening || this.#stream !== undefined) return;
+    if (this.#retry !== undefined || this.#opening) return;
     this.#retry = this.#deps.clock.setTimer(this.#pauseMs, () => void this.#open());
   }
 
   async #open(): Promise<void> {
-    const { caller, endpoints } = this.#deps;
+    const { tokens } = this.#deps.caller;
     this.#retry = undefined;
     this.#opening = true;
     try {
-      if (caller.tokens.missing) await caller.tokens.renew(undefined);
+      if (tokens.missing || this.#rejected !== undefined) await tokens.renew(this.#rejected?.token);
     } catch (error) {
       this.#opening = false;
       return this.#withoutToken(error);
     }
     this.#opening = false;
-    if (this.#closed || this.#watched.size === 0) return;
-    const [endpoint] = endpoints.inOrder() as [string];
-    const options = { deadline: Infinity, metadata: caller.metadata() };
-    const pending = new Fifo<Watched>();
-    const live = new Map<bigint, Watched>();
-    const call = endpoints.channel(endpoint).stream(watchMethods.Watch.path, options, {
-      onMessage: (bytes) => this.#take(stream, bytes),
+    this.#rejected = undefined;
+    const idle = this.#idle();
+    if (this.#closed || idle.length === 0) return;
+    this.#stream ??= this.#newStream();
+    for (const watched of idle) if (watched.queue.bytes === 0) this.#request(watched);
+  }
+
+  #idle(): Watched[] {
+    return [...this.#watched].filter(({ state }) => state.kind === 'idle');
+  }
+
+  #newStream(): Stream {
+    const stream: Stream = new WatchStream(this.#deps, 2 ** Math.min(this.#failures, maxDoublings), {
+      onCreated: (watched, response) => this.#created(stream, watched, response),
+      onCanceled: (watched, response) => {
+        if (watched.state.kind !== 'over') this.#canceled(stream, watched, response);
+        this.#closeIfUnused(stream);
+      },
+      onResponse: (watched, response) => this.#take(watched, response),
       onEnd: (status) => this.#ended(stream, status),
+      onBroken: (why) => this.#abandon(stream, why),
     });
-    const stream: OpenStream = { endpoint, token: caller.tokens.current, call, pending, live, timeout: undefined };
-    this.#stream = stream;
-    this.#startTimeout(stream);
-    for (const watched of this.#watched) if (watched.queue.bytes === 0) this.#request(watched);
+    return stream;
   }
 
-  /** Starts the timer that switches to the next member if this one is slow to connect or respond. */
-  #startTimeout(stream: OpenStream): void {
-    const { clock, endpoints, answerMs } = this.#deps;
-    if (endpoints.addresses.length < 2) return;
-    const factor = 2 ** Math.min(this.#failures, maxDoublings);
-    const giveUp = (why: string): void => {
-      stream.timeout = undefined;
-      if (stream !== this.#stream) return;
-      endpoints.noteUnable(stream.endpoint);
-      this.#abandon(stream, `${stream.endpoint} ${why}`);
-    };
-    stream.timeout = clock.setTimer(connectTimeoutMs * factor, () => {
-      if (endpoints.channel(stream.endpoint).state !== 'ready') return giveUp('cannot connect');
-      stream.timeout = clock.setTimer(answerMs * factor, () => {
-        if (stream.pending.length > 0) giveUp('no response');
-      });
-    });
-  }
-
-  #take(stream: OpenStream, bytes: Uint8Array): void {
-    if (stream !== this.#stream) return;
-    let response: etcdserverpb.WatchResponse;
-    try {
-      response = watchMethods.Watch.response.decode(bytes);
-    } catch (error) {
-      return this.#abandon(stream, `malformed response: ${String(error)}`);
-    }
-    this.#deps.endpoints.noteSuccess(stream.endpoint);
-    if (response.created) return this.#created(stream, response);
-    const watched = stream.live.get(response.watchId);
-    if (watched === undefined) return;
-    if (response.canceled) {
-      stream.live.delete(response.watchId);
-      return this.#onCanceled(stream, watched, response);
-    }
+  #take(watched: Watched, response: etcdserverpb.WatchResponse): void {
     if (this.#isForeign(watched, response)) return;
     for (const { kv, prevKv } of response.events) watched.subject.prefix.strip([kv, prevKv]);
     const batch = watched.position.take(response);
     if (batch === undefined || (batch.events.length === 0 && !watched.subject.progress)) return;
     watched.queue.push(batch);
-    if (watched.queue.bytes > this.#deps.bufferBytes) this.#pause(stream, watched, response.watchId);
+    if (watched.queue.bytes > this.#deps.bufferBytes) this.#release(watched, 'idle');
   }
 
-  #created(stream: OpenStream, response: etcdserverpb.WatchResponse): void {
-    const watched = stream.pending.shift();
-    if (watched === undefined) return;
-    if (watched.state.kind === 'over') return this.#cancel(stream, response.watchId);
-    if (response.canceled) return this.#onCanceled(stream, watched, response);
+  #created(stream: Stream, watched: Watched, response: etcdserverpb.WatchResponse): void {
+    const isOver = watched.state.kind === 'over';
+    watched.state = { kind: 'live', stream, id: response.watchId, isForeign: false };
+    if (isOver) return this.#release(watched, 'over');
     // Reset the backoff only on success. Otherwise a member that rejects every watch would be retried in a tight loop.
     this.#pauseMs = 0;
     this.#failures = 0;
     this.#trouble = undefined;
-    stream.timeout?.cancel();
     const { position, queue } = watched;
     const revision = response.header?.revision ?? 0n;
-    watched.state = { kind: 'live', id: response.watchId, isForeign: false };
-    stream.live.set(response.watchId, watched);
     position.created(revision);
     const isForeign = this.#isForeign(watched, response);
     if (!isForeign && revision + 1n < position.next) this.#checkHistory(watched, undefined);
@@ -283,7 +245,7 @@ export class WatchHub {
   }
 
   /** Handles the server's cancellation of one watch. */
-  #onCanceled(stream: OpenStream, watched: Watched, response: etcdserverpb.WatchResponse): void {
+  #canceled(stream: Stream, watched: Watched, response: etcdserverpb.WatchResponse): void {
     watched.state = { kind: 'idle' };
     const { compactRevision } = response;
     const cancelReason = response.cancelReason.replace(goStatus, '');
@@ -292,46 +254,42 @@ export class WatchHub {
       return this.#fail(watched, new EtcdError({ kind: 'compacted', message, compactRevision }));
     }
     const { kind } = this.#deps.caller.judge({ code: 2, message: cancelReason }, stream.endpoint);
-    if (kind === 'authenticate') return this.#renewToken(stream);
+    if (kind === 'authenticate') return this.#retire(stream);
     if (kind === 'again' || cancelReason === '') return this.#abandon(stream, cancelReason);
     const { endpoint } = stream;
     this.#fail(watched, new EtcdError({ kind: kindOfText(cancelReason), message: cancelReason, endpoint }));
   }
 
-  #pause(stream: OpenStream, watched: Watched, id: bigint): void {
-    watched.state = { kind: 'idle' };
-    stream.live.delete(id);
-    this.#cancel(stream, id);
-  }
-
-  #cancel(stream: OpenStream, watchId: bigint): void {
-    this.#send(stream, { requestUnion: { $case: 'cancelRequest', cancelRequest: { watchId } } });
+  /** Takes a watch off its stream. */
+  #release(watched: Watched, kind: 'idle' | 'over'): void {
+    const { state } = watched;
+    watched.state = { kind };
+    if (state.kind !== 'live') return;
+    state.stream.cancel(state.id);
+    this.#closeIfUnused(state.stream);
   }
 
   #drop(watched: Watched): void {
-    const { state } = watched;
-    watched.state = { kind: 'over' };
-    this.#watched.delete(watched);
-    const stream = this.#stream;
-    if (stream !== undefined && state.kind === 'live') {
-      stream.live.delete(state.id);
-      this.#cancel(stream, state.id);
-    }
     // The next watch should not wait for the same unresponsive member.
-    if (stream !== undefined && state.kind === 'asked') this.#deps.endpoints.noteUnable(stream.endpoint);
-    if (this.#watched.size === 0) this.#closeStream();
+    if (watched.state.kind === 'asked') this.#deps.endpoints.noteUnable(watched.state.stream.endpoint);
+    this.#release(watched, 'over');
+    this.#watched.delete(watched);
+    if (this.#watched.size === 0) this.#closeStreams();
   }
 
-  /** Closes the stream. Without watches it would needlessly keep the process alive and occupy the member. */
-  #closeStream(): void {
+  /** Closes all streams. Without watches they would needlessly keep the process alive and occupy the member. */
+  #closeStreams(): void {
     this.#retry?.cancel();
     this.#retry = undefined;
     this.#pauseMs = 0;
     this.#trouble = undefined;
-    const stream = this.#stream;
+    for (const stream of [this.#stream, ...this.#retired]) stream?.close('no watches are left');
     this.#stream = undefined;
-    stream?.timeout?.cancel();
-    stream?.call.cancel('no watches are left');
+    this.#retired.clear();
+  }
+
+  #closeIfUnused(stream: Stream): void {
+    if (stream.size === 0 && this.#retired.delete(stream)) stream.close('no watches are left');
   }
 
   #fail(watched: Watched, reason: unknown): void {
@@ -339,61 +297,65 @@ export class WatchHub {
     watched.queue.fail(reason);
   }
 
-  #ended(stream: OpenStream, status: Status): void {
-    if (stream !== this.#stream) return;
+  #ended(stream: Stream, status: Status): void {
     const { caller } = this.#deps;
     const verdict = caller.judge(status, stream.endpoint);
-    if (verdict.kind === 'authenticate') return this.#renewToken(stream);
-    caller.noteFailure(stream.endpoint, verdict);
+    if (verdict.kind !== 'authenticate') caller.noteFailure(stream.endpoint, verdict);
+    else if (stream === this.#stream) this.#rejected = stream;
     this.#abandon(stream, verdict.reason.message);
   }
 
-  #renewToken(stream: OpenStream): void {
-    void this.#deps.caller.tokens.renew(stream.token).then(
-      () => this.#abandon(stream, 'the auth token has expired'),
-      (error: unknown) => {
-        if (stream !== this.#stream) return;
-        this.#leave(stream);
-        this.#withoutToken(error);
-      },
-    );
+  /** Stops using a stream for new watches, and requests the rejected watch again with a new token. */
+  #retire(stream: Stream): void {
+    const isCurrent = stream === this.#stream;
+    if (isCurrent) {
+      this.#stream = undefined;
+      this.#rejected = stream;
+      this.#retired.add(stream);
+      this.#closeIfUnused(stream);
+    }
+    this.#connect();
+    if (isCurrent) this.#backOff();
+    if (this.#retired.size <= maxRetiredStreams) return;
+    const smallest = [...this.#retired].reduce((least, other) => (other.size <= least.size ? other : least));
+    this.#abandon(smallest, 'too many streams have an expired auth token');
   }
 
   /**
-   * Handles a failed token fetch. A rejection by etcd is permanent, so it fails the watches. Other errors may be
-   * transient.
+   * Handles a failed token fetch. A rejection by etcd is permanent, so it fails the watches that wait for the token.
+   * Other errors may be transient.
    */
   #withoutToken(error: unknown): void {
-    if (error instanceof EtcdError) for (const watched of this.#watched) this.#fail(watched, error);
+    if (error instanceof EtcdError) for (const watched of this.#idle()) this.#fail(watched, error);
     this.#reopen(error instanceof Error ? error.message : String(error));
   }
 
-  /** Closes a stream, and resumes its watches on a new one. */
-  #abandon(stream: OpenStream, why: string): void {
-    if (stream !== this.#stream) return;
-    this.#leave(stream);
+  /** Closes a stream, and resumes its watches on another one. */
+  #abandon(stream: Stream, why: string): void {
+    if (stream === this.#stream) this.#stream = undefined;
+    this.#retired.delete(stream);
+    this.#failures += 1;
+    stream.close('the watches are moving to another stream');
+    for (const watched of this.#watched) if (watched.state.stream === stream) watched.state = { kind: 'idle' };
     this.#reopen(why);
   }
 
-  #leave(stream: OpenStream): void {
-    this.#stream = undefined;
-    this.#failures += 1;
-    stream.timeout?.cancel();
-    stream.call.cancel('the watches are moving to another stream');
-    for (const watched of this.#watched) watched.state = { kind: 'idle' };
-  }
-
   #reopen(why: string): void {
-    if (this.#closed || this.#watched.size === 0) return;
+    const idle = this.#idle();
+    if (this.#closed || idle.length === 0) return;
     this.#trouble = why;
-    this.#deps.logger.warn('watches are interrupted', { why, watches: this.#watched.size });
+    this.#deps.logger.warn('watches are interrupted', { why, watches: idle.length });
     this.#connect();
-    this.#pauseMs = Math.min(maxPauseMs, Math.max(firstPauseMs, this.#pauseMs * 2));
+    this.#backOff();
     const outage = new EtcdError(
       { kind: 'unavailable', message: `the watch is interrupted: ${why}` },
       { trace: false },
     );
-    for (const watched of this.#watched) this.#noteConnection(watched, outage);
+    for (const watched of idle) this.#noteConnection(watched, outage);
+  }
+
+  #backOff(): void {
+    this.#pauseMs = Math.min(maxPauseMs, Math.max(firstPauseMs, this.#pauseMs * 2));
   }
 
   #noteConnection({ queue, subject }: Watched, outage: EtcdError | undefined): void {
@@ -401,9 +363,5 @@ export class WatchHub {
     if (queue.connected === connected) return;
     queue.noteConnected(connected);
     subject.onConnectionChange(outage);
-  }
-
-  #send(stream: OpenStream, request: etcdserverpb.WatchRequest): void {
-    stream.call.send(watchMethods.Watch.request.encode(request));
   }
 }

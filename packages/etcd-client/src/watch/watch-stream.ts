@@ -1,0 +1,204 @@
+import { etcdserverpb, watchMethods } from '@tikv-client/etcd-proto';
+import type { Clock, Timer } from '@tikv-client/runtime';
+import type { Channel, ClientStream, Status } from '@tikv-client/http2';
+import type { Endpoints } from '@tikv-client/http2/building-blocks';
+import type { EtcdCaller } from '../call/etcd-caller.js';
+import { connectTimeoutMs } from '../call/options.js';
+import { Fifo } from './fifo.js';
+import { supportsProgress } from './progress-support.js';
+
+type Response = etcdserverpb.WatchResponse;
+
+export interface WatchStreamDeps {
+  readonly caller: EtcdCaller;
+  readonly endpoints: Endpoints;
+  readonly clock: Clock;
+  /** The wait for a member to create a watch before trying the next member. It doubles after each failure. */
+  readonly answerMs: number;
+}
+
+/** The callbacks of a stream. None is called after `close`. */
+export interface WatchStreamEvents<W> {
+  onCreated(watch: W, response: Response): void;
+  /** The member rejected the watch, or cancelled it later. */
+  onCanceled(watch: W, response: Response): void;
+  /** Events or a progress notification. */
+  onResponse(watch: W, response: Response): void;
+  onEnd(status: Status): void;
+  /** The stream is still open, but cannot be used. */
+  onBroken(why: string): void;
+}
+
+interface Live<W> {
+  readonly watch: W;
+  /** The member's revision when it acknowledged the watch. */
+  readonly createdAt: bigint;
+  /** The number of progress requests that had been sent by then. */
+  readonly requestsBefore: number;
+}
+
+/** The watch ID of a response to a progress request. */
+const allWatches = -1n;
+/** The interval of progress requests. A watch of idle keys resumes from a revision that is at most about this old. */
+const progressIntervalMs = 5_000;
+/** A request that every server rejects, because its range is empty. Only a member puts its ID in the rejection. */
+const emptyRange = etcdserverpb.WatchCreateRequest.fromPartial({ key: Uint8Array.of(2), rangeEnd: Uint8Array.of(1) });
+
+/**
+ * One watch stream to the preferred member. It routes responses to their watches, and requests progress so that watches
+ * of idle keys keep ahead of compaction.
+ */
+export class WatchStream<W> {
+  readonly endpoint: string;
+  /** The token that the stream was opened with. The member checks it again for each new watch. */
+  readonly token: string | undefined;
+  readonly #deps: WatchStreamDeps;
+  readonly #events: WatchStreamEvents<W>;
+  readonly #channel: Channel;
+  readonly #call: ClientStream;
+  /** The handlers of the pending create requests. The server acknowledges them in order. */
+  readonly #pending = new Fifo<(response: Response) => void>();
+  readonly #live = new Map<bigint, Live<W>>();
+  /** The timer that abandons an unresponsive member. It is cancelled when a watch has been created. */
+  #timeout: Timer | undefined;
+  #progressTimer: Timer | undefined;
+  #supportsProgress: boolean | undefined;
+  #progressRequests = 0;
+  #progressResponses = 0;
+  #isClosed = false;
+
+  /** `patience` multiplies the timeouts for an unresponsive member. */
+  constructor(deps: WatchStreamDeps, patience: number, events: WatchStreamEvents<W>) {
+    const { caller, endpoints } = deps;
+    this.#deps = deps;
+    this.#events = events;
+    this.endpoint = endpoints.inOrder()[0] as string;
+    this.token = caller.tokens.current;
+    this.#channel = endpoints.channel(this.endpoint);
+    const options = { deadline: Infinity, metadata: caller.metadata() };
+    this.#call = this.#channel.stream(watchMethods.Watch.path, options, {
+      onMessage: (bytes) => this.#take(bytes),
+      onEnd: (status) => {
+        if (!this.#isClosed) events.onEnd(status);
+      },
+    });
+    if (endpoints.addresses.length > 1) this.#startTimeout(patience);
+    this.#scheduleProgress();
+  }
+
+  /** The number of live watches and pending create requests. */
+  get size(): number {
+    return this.#live.size + this.#pending.length;
+  }
+
+  create(watch: W, createRequest: etcdserverpb.WatchCreateRequest): void {
+    this.#pending.push((response) => this.#acknowledged(watch, response));
+    this.#send({ $case: 'createRequest', createRequest });
+  }
+
+  cancel(watchId: bigint): void {
+    this.#live.delete(watchId);
+    this.#send({ $case: 'cancelRequest', cancelRequest: { watchId } });
+  }
+
+  close(why: string): void {
+    this.#isClosed = true;
+    this.#timeout?.cancel();
+    this.#progressTimer?.cancel();
+    this.#live.clear();
+    this.#call.cancel(why);
+  }
+
+  #startTimeout(patience: number): void {
+    const { clock, endpoints, answerMs } = this.#deps;
+    const giveUp = (why: string): void => {
+      endpoints.noteUnable(this.endpoint);
+      this.#events.onBroken(`${this.endpoint} ${why}`);
+    };
+    this.#timeout = clock.setTimer(connectTimeoutMs * patience, () => {
+      if (this.#channel.state !== 'ready') return giveUp('cannot connect');
+      this.#timeout = clock.setTimer(answerMs * patience, () => {
+        if (this.#pending.length > 0) giveUp('no response');
+      });
+    });
+  }
+
+  #take(bytes: Uint8Array): void {
+    if (this.#isClosed) return;
+    let response: Response;
+    try {
+      response = watchMethods.Watch.response.decode(bytes);
+    } catch (error) {
+      return this.#events.onBroken(`malformed response: ${String(error)}`);
+    }
+    this.#deps.endpoints.noteSuccess(this.endpoint);
+    if (response.created) return this.#pending.shift()?.(response);
+    if (response.watchId === allWatches) return this.#progressed(response);
+    const live = this.#live.get(response.watchId);
+    if (live === undefined) return;
+    if (!response.canceled) return this.#events.onResponse(live.watch, response);
+    // etcd keeps a compacted watch until the client cancels it, and ignores the stream's progress requests meanwhile.
+    this.cancel(response.watchId);
+    this.#events.onCanceled(live.watch, response);
+  }
+
+  #acknowledged(watch: W, response: Response): void {
+    if (response.canceled) {
+      // Before 3.4.22 and 3.5.6, etcd's rejection has the ID 0, and silences the watch with that ID (etcd-io/etcd#14563).
+      const hasSilenced = this.#live.has(response.watchId);
+      this.#events.onCanceled(watch, response);
+      if (hasSilenced && !this.#isClosed) this.#events.onBroken('the member dropped a watch when it rejected another');
+      return;
+    }
+    this.#timeout?.cancel();
+    const createdAt = response.header?.revision ?? 0n;
+    this.#live.set(response.watchId, { watch, createdAt, requestsBefore: this.#progressRequests });
+    this.#events.onCreated(watch, response);
+  }
+
+  #scheduleProgress(): void {
+    this.#progressTimer = this.#deps.clock.setTimer(progressIntervalMs, () => void this.#requestProgress());
+    this.#progressTimer.unref();
+  }
+
+  async #requestProgress(): Promise<void> {
+    if (this.#live.size > 0) {
+      const target = { ...this.#deps, endpoint: this.endpoint, channel: this.#channel };
+      this.#supportsProgress ??= await supportsProgress({ ...target, identify: () => this.#identify() });
+      if (this.#isClosed || this.#supportsProgress === false) return;
+      if (this.#supportsProgress === true) {
+        this.#progressRequests += 1;
+        this.#send({ $case: 'progressRequest', progressRequest: {} });
+      }
+    }
+    this.#scheduleProgress();
+  }
+
+  #identify(): Promise<bigint> {
+    return new Promise((resolve) => {
+      this.#pending.push(({ header }) => resolve(header?.memberId ?? 0n));
+      this.#send({ $case: 'createRequest', createRequest: emptyRange });
+    });
+  }
+
+  /**
+   * Passes the response to a progress request on to the watches that it covers.
+   *
+   * etcd queues acknowledgements separately, so a new watch's acknowledgement can overtake a response that was produced
+   * before the watch existed. A response covers a watch if its revision is later than the watch's creation, or if there
+   * have been more responses than earlier requests. Counting alone is not enough, because etcd ignores a request while
+   * any watch is catching up.
+   */
+  #progressed(response: Response): void {
+    if (this.#progressResponses >= this.#progressRequests) return;
+    this.#progressResponses += 1;
+    const revision = response.header?.revision ?? 0n;
+    for (const { watch, createdAt, requestsBefore } of this.#live.values()) {
+      if (revision > createdAt || this.#progressResponses > requestsBefore) this.#events.onResponse(watch, response);
+    }
+  }
+
+  #send(requestUnion: etcdserverpb.WatchRequest['requestUnion']): void {
+    if (!this.#isClosed) this.#call.send(watchMethods.Watch.request.encode({ requestUnion }));
+  }
+}
