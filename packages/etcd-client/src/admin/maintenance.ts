@@ -1,13 +1,13 @@
 import { copyBytes } from '@tikv-client/codec';
 import { etcdserverpb, maintenanceMethods } from '@tikv-client/etcd-proto';
-import { DeadlineExceededError } from '@tikv-client/errors';
+import { DeadlineExceededError, InvalidArgumentError } from '@tikv-client/errors';
 import { jsonReady } from '@tikv-client/runtime';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/http2';
 import { parseEndpoint } from '@tikv-client/http2/building-blocks';
 import type { Status } from '@tikv-client/http2';
 import type { Endpoints } from '@tikv-client/http2/building-blocks';
-import { checkCallOptions, checkInt64 } from '../arguments/check-options.js';
+import { OptionWarnings, checkCallOptions, checkInt64 } from '../arguments/check-options.js';
 import type { EtcdCaller } from '../call/etcd-caller.js';
 import { EtcdError } from '../call/etcd-error.js';
 import { serverStream } from '../call/streams.js';
@@ -59,6 +59,7 @@ const { GET, DEACTIVATE } = etcdserverpb.AlarmRequest_AlarmAction;
 /** The API for member status, alarms, defragmentation and backups, available as `client.maintenance`. */
 export class Maintenance {
   readonly #caller: EtcdCaller;
+  readonly #options = new OptionWarnings();
   readonly #endpoints: Endpoints;
 
   constructor(caller: EtcdCaller, endpoints: Endpoints) {
@@ -88,6 +89,7 @@ export class Maintenance {
 
   /** Returns the cluster's active alarms. */
   async alarms(options?: CallOptions): Promise<Alarm[]> {
+    this.#options.check('maintenance.alarms', options);
     const fields = { action: GET, memberID: 0n, alarm: etcdserverpb.AlarmType.NONE };
     const manner = { operation: 'alarm list', repeatable: true };
     const { alarms } = await this.#caller.call(maintenanceMethods.Alarm, fields, options, manner);
@@ -98,6 +100,9 @@ export class Maintenance {
 
   /** Clears an alarm, so that writes are accepted again. */
   async disarm({ memberId, alarm }: Alarm, options?: CallOptions): Promise<void> {
+    if (!Object.hasOwn(alarmTypes, alarm)) throw InvalidArgumentError.of('alarm', "'noSpace' or 'corrupt'", alarm);
+    if (typeof memberId !== 'bigint') throw InvalidArgumentError.of('memberId', 'a bigint', memberId);
+    this.#options.check('maintenance.disarm', options);
     const fields = { action: DEACTIVATE, memberID: memberId, alarm: alarmTypes[alarm] };
     await this.#caller.call(maintenanceMethods.Alarm, fields, options, { operation: 'alarm disarm', repeatable: true });
   }

@@ -3,7 +3,7 @@ import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import { InvalidArgumentError } from '@tikv-client/errors';
 import { jsonReady } from '@tikv-client/runtime';
 import type { CallOptions } from '@tikv-client/runtime';
-import { checkCallOptions, checkInt64 } from '../arguments/check-options.js';
+import { OptionWarnings, checkCallOptions, checkInt64 } from '../arguments/check-options.js';
 import type { EtcdCaller } from '../call/etcd-caller.js';
 
 /** A member of the cluster. */
@@ -25,6 +25,7 @@ const nonIdempotent = (operation: string) => ({ operation, repeatable: false });
 /** The API for cluster membership, available as `client.members`. */
 export class Members {
   readonly #caller: EtcdCaller;
+  readonly #options = new OptionWarnings();
 
   constructor(caller: EtcdCaller) {
     this.#caller = caller;
@@ -50,6 +51,7 @@ export class Members {
 
   /** Removes a member and returns the remaining ones. */
   async remove(id: bigint, options?: CallOptions): Promise<Member[]> {
+    this.#options.check('members.remove', options);
     const fields = { ID: checkInt64Like(id) };
     return membersOf(
       await this.#caller.call(clusterMethods.MemberRemove, fields, options, nonIdempotent('member remove')),
@@ -58,6 +60,7 @@ export class Members {
 
   /** Changes a member's peer URLs and returns all members. */
   async update(id: bigint, peerUrls: readonly string[], options?: CallOptions): Promise<Member[]> {
+    this.#options.check('members.update', options);
     const fields = { ID: checkInt64Like(id), peerURLs: urls(peerUrls) };
     return membersOf(
       await this.#caller.call(clusterMethods.MemberUpdate, fields, options, nonIdempotent('member update')),
@@ -66,6 +69,7 @@ export class Members {
 
   /** Promotes a learner that has caught up to a voter, and returns all members. */
   async promote(id: bigint, options?: CallOptions): Promise<Member[]> {
+    this.#options.check('members.promote', options);
     const fields = { ID: checkInt64Like(id) };
     return membersOf(
       await this.#caller.call(clusterMethods.MemberPromote, fields, options, nonIdempotent('member promote')),

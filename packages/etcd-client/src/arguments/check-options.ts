@@ -30,3 +30,40 @@ export function checkInt64(value: unknown, field: string, from = 0n): bigint {
 export function checkCallOptions(options: unknown, names: readonly string[]): void {
   checkOptions(options, [...names, 'signal', 'timeoutMs']);
 }
+
+/** Validates a lease ID. It may be negative, because other clients can choose any int64 except 0, which means "none". */
+export function checkLeaseId(value: unknown, field: string, { allowNone = false } = {}): bigint {
+  if (typeof value === 'bigint' && BigInt.asIntN(64, value) === value && (allowNone || value !== 0n)) return value;
+  throw InvalidArgumentError.of(field, `a signed 64-bit bigint${allowNone ? '' : ' other than 0'}`, value);
+}
+
+/** Rejects options that a call does not have, and without which it would do something else than the caller meant. */
+export function rejectOptions(options: unknown, names: readonly string[], advice: string): void {
+  for (const [name, value] of isRecord(options) ? Object.entries(options) : []) {
+    if (names.includes(name) && value !== undefined && value !== false)
+      throw new InvalidArgumentError(`options.${name}`, `omitted: ${advice}`);
+  }
+}
+
+/** The most warnings that one `OptionWarnings` emits and remembers. */
+const maxWarnings = 100;
+
+/**
+ * Checks the options of calls that have always accepted unknown names. It emits one process warning for each call and
+ * name, because an error would break programs that work.
+ */
+export class OptionWarnings {
+  readonly #emitted = new Set<string>();
+
+  check(call: string, options: unknown, names: readonly string[] = []): void {
+    if (options === undefined || options === null) return;
+    const known = [...names, 'signal', 'timeoutMs'];
+    const unknown = isRecord(options) ? Object.keys(options).filter((name) => !known.includes(name)) : undefined;
+    for (const what of unknown?.map((name) => `has no option ${name}`) ?? ['takes its options as an object']) {
+      const message = `The etcd client's ${call} ${what}. The known options are ${known.join(', ')}.`;
+      if (this.#emitted.has(message) || this.#emitted.size >= maxWarnings) continue;
+      this.#emitted.add(message);
+      process.emitWarning(message, { code: 'ETCD_UNKNOWN_OPTION' });
+    }
+  }
+}

@@ -2,7 +2,7 @@ import { etcdserverpb } from '@tikv-client/etcd-proto';
 import { InvalidArgumentError } from '@tikv-client/errors';
 import type { Bytes } from '../arguments/bytes.js';
 import { toBytes } from '../arguments/bytes.js';
-import { checkInt64 } from '../arguments/check-options.js';
+import { checkInt64, checkLeaseId } from '../arguments/check-options.js';
 import type { KeyOrRange } from '../arguments/key-range.js';
 import { toRange } from '../arguments/key-range.js';
 
@@ -55,7 +55,7 @@ export const compare = {
     condition(range, comparison, { $case: 'modRevision', modRevision: checkInt64(modRevision, 'modRevision') }),
   /** Compares the ID of the key's lease. */
   lease: (range: KeyOrRange, comparison: Comparison, lease: bigint): Condition =>
-    condition(range, comparison, { $case: 'lease', lease: checkInt64(lease, 'lease') }),
+    condition(range, comparison, { $case: 'lease', lease: checkLeaseId(lease, 'lease', { allowNone: true }) }),
   /** Holds if the key exists. */
   exists: (key: Bytes): Condition => condition(key, '>', { $case: 'createRevision', createRevision: 0n }),
   /** Holds if the key does not exist. */

@@ -1,7 +1,7 @@
 import { etcdserverpb } from '@tikv-client/etcd-proto';
 import type { Bytes } from '../arguments/bytes.js';
 import { toBytes } from '../arguments/bytes.js';
-import { checkInt64 } from '../arguments/check-options.js';
+import { checkInt64, checkLeaseId } from '../arguments/check-options.js';
 import type { KeyOrRange } from '../arguments/key-range.js';
 import { toRange } from '../arguments/key-range.js';
 import { InvalidArgumentError } from '@tikv-client/errors';
@@ -138,7 +138,7 @@ export function putRequest(key: Bytes, value: Bytes, options: PutOptions = {}): 
   return {
     key: toRange(toBytes(key, 'key'), 'key').key,
     value: toBytes(value, 'value'),
-    lease: checkInt64(options.lease ?? 0n, 'lease'),
+    lease: checkLeaseId(options.lease ?? 0n, 'lease', { allowNone: true }),
     prevKv: options.previous ?? false,
     ignoreValue: false,
     ignoreLease: options.keepLease ?? false,

@@ -4,7 +4,7 @@ import { InvalidArgumentError } from '@tikv-client/errors';
 import { jsonReady } from '@tikv-client/runtime';
 import type { CallOptions, Clock } from '@tikv-client/runtime';
 import type { Endpoints } from '@tikv-client/http2/building-blocks';
-import { checkCallOptions, checkInt64 } from '../arguments/check-options.js';
+import { OptionWarnings, checkCallOptions, checkInt64, checkLeaseId } from '../arguments/check-options.js';
 import type { EtcdCaller } from '../call/etcd-caller.js';
 import { EtcdError } from '../call/etcd-error.js';
 import { KeepAlive } from './keep-alive.js';
@@ -44,6 +44,7 @@ const maxTtlSeconds = 9_000_000_000;
 /** The API for leases, available as `client.leases`. A lease deletes its keys when it expires. */
 export class Leases {
   readonly #caller: EtcdCaller;
+  readonly #options = new OptionWarnings();
   readonly #clock: Clock;
   readonly #keepAlive: KeepAlive;
   readonly #kept = new Map<bigint, KeptLease>();
@@ -91,7 +92,7 @@ export class Leases {
 
   async #renew(id: bigint, options: CallOptions | undefined): Promise<Grant> {
     checkCallOptions(options, []);
-    const fields = { ID: checkInt64(id, 'id', 1n) };
+    const fields = { ID: checkLeaseId(id, 'id') };
     let grantedAt = this.#clock.monotonic();
     const onAnswered = (startedAt: number): void => {
       grantedAt = startedAt;
@@ -155,9 +156,10 @@ export class Leases {
 
   /** Revokes any lease and deletes its keys. Succeeds also if the lease no longer exists. */
   async revoke(id: bigint, options?: CallOptions): Promise<void> {
+    this.#options.check('leases.revoke', options);
     const manner = { operation: 'lease revoke', repeatable: true };
     try {
-      await this.#caller.call(leaseMethods.LeaseRevoke, { ID: checkInt64(id, 'id', 1n) }, options, manner);
+      await this.#caller.call(leaseMethods.LeaseRevoke, { ID: checkLeaseId(id, 'id') }, options, manner);
     } catch (error) {
       if (!(error instanceof EtcdError) || error.kind !== 'leaseNotFound') throw error;
     }
@@ -168,7 +170,8 @@ export class Leases {
     id: bigint,
     { keys = false, ...options }: CallOptions & { readonly keys?: boolean } = {},
   ): Promise<LeaseInfo> {
-    const fields = { ID: checkInt64(id, 'id', 1n), keys };
+    this.#options.check('leases.timeToLive', options, ['keys']);
+    const fields = { ID: checkLeaseId(id, 'id'), keys };
     const manner = { operation: 'lease time to live', repeatable: true };
     const response = await this.#caller.call(leaseMethods.LeaseTimeToLive, fields, options, manner);
     return jsonReady({
@@ -181,6 +184,7 @@ export class Leases {
 
   /** Returns the IDs of all leases. */
   async list(options?: CallOptions): Promise<bigint[]> {
+    this.#options.check('leases.list', options);
     const manner = { operation: 'lease list', repeatable: true };
     const { leases } = await this.#caller.call(leaseMethods.LeaseLeases, {}, options, manner);
     return leases.map(({ ID }) => ID);

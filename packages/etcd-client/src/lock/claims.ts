@@ -4,7 +4,7 @@ import { followSignals, runWithin } from '@tikv-client/runtime';
 import type { CallOptions } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { toBytes } from '../arguments/bytes.js';
-import { checkCallOptions } from '../arguments/check-options.js';
+import { OptionWarnings, checkCallOptions } from '../arguments/check-options.js';
 import { EtcdError } from '../call/etcd-error.js';
 import type { KeyValue } from '../kv/key-value.js';
 import { compare } from '../kv/compare.js';
@@ -44,6 +44,7 @@ interface Attempt {
 /** Locks and elections. Each is a queue of keys, and each key has a dedicated lease. */
 export class Claims {
   readonly #deps: ClaimsDeps;
+  readonly #options = new OptionWarnings();
 
   constructor(deps: ClaimsDeps) {
     this.#deps = deps;
@@ -92,6 +93,7 @@ export class Claims {
 
   /** Returns the leader's key and value, or `undefined` if there is no leader. */
   async leader(name: Bytes, options?: CallOptions): Promise<KeyValue | undefined> {
+    this.#options.check('leader', options);
     const first = { limit: 1, sortBy: 'createRevision' } as const;
     const prefix = prefixOf(name);
     const [leader] = (await this.#deps.keys.range({ prefix }, { ...first, ...options })).kvs;
