@@ -118,6 +118,37 @@ describe('slow names', () => {
   });
 });
 
+describe('a slow name server', () => {
+  /** Only `a.test` exists, and its answer takes `delayMs`. The clients time out as c-ares does, but take no time. */
+  function createSlow(resolvConf: string, delayMs: number) {
+    const types: string[] = [];
+    const createClient = ({ timeout = 2_000 }): Resolver => {
+      let firstName: string | undefined;
+      const query = (type: string, addresses: string[]) => async (name: string) => {
+        types.push(type);
+        if (name !== (firstName ??= name)) timeout = 250;
+        if (name === 'a.test' && delayMs < timeout) return addresses;
+        throw Object.assign(new Error(name), { code: name === 'a.test' ? 'ETIMEOUT' : 'ENOTFOUND' });
+      };
+      return { resolve4: query('A', ['127.0.0.1']), resolve6: query('AAAA', ['::1']) } as Resolver;
+    };
+    const libc = () => expect.unreachable();
+    const readSettings = async () => ({ ...plain, resolvConf });
+    return { types, resolver: new NameResolver({ readSettings, createClient, getaddrinfo: libc, getnameinfo: libc }) };
+  }
+
+  test.each(['', 'search x y z\noptions ndots:5'])('gets as much time as from libc, with %j', async (resolvConf) => {
+    expect(await createSlow(resolvConf, 4_500).resolver.addressesOf('a.test')).toEqual(['::1', '127.0.0.1']);
+    const tooSlow = createSlow(`${resolvConf}\noptions timeout:4`, 4_500);
+    await expect(tooSlow.resolver.addressesOf('a.test')).rejects.toMatchObject({ code: 'EAI_AGAIN' });
+  });
+
+  test('gets no queries for IPv6 addresses with the option no-aaaa', async () => {
+    const { resolver, types } = createSlow('options no-aaaa', 0);
+    expect([await resolver.addressesOf('a.test'), types]).toEqual([['127.0.0.1'], ['A']]);
+  });
+});
+
 describe("the system's rules", () => {
   test('the hosts file comes first, ignores case and comments, and has all its lines read', async () => {
     const hosts =
@@ -152,7 +183,7 @@ describe("the system's rules", () => {
     const { server, resolver } = await create({ 'a.x': 'silent', 'a.y': ['127.0.0.4'] }, settings);
     await expect(resolver.addressesOf('a')).rejects.toMatchObject({ code: 'EAI_AGAIN' });
     await server.queried('a');
-    expect(server.queries).toEqual(['a.x', 'a']);
+    expect([...new Set(server.queries)]).toEqual(['a.x', 'a']);
   });
 
   test('a missing name fails as with dns.lookup', async () => {

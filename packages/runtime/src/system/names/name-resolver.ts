@@ -1,5 +1,6 @@
 import type { Resolver } from 'node:dns/promises';
 import { isIP } from 'node:net';
+import { shareSignal } from '../../share-signal.js';
 import { isSpecialName, listedAddresses, parseResolverConfig, queryNames } from './resolver-config.js';
 import type { ResolverConfig, ResolverSettings } from './resolver-config.js';
 import { SharedLookups } from './shared-lookups.js';
@@ -46,13 +47,12 @@ export class NameResolver {
     if (listed.length > 0) return interleaved(listed);
     if (isSpecialName(config, host)) return this.#libcAddresses.get(host, signal);
 
-    const client = this.#openClient(config, signal);
     const failures = new Set<string>();
     let searchTimedOut = false;
     for (const name of queryNames(config, host)) {
       // As in glibc, a timeout ends the search. A later domain could give the name to another machine.
       if (searchTimedOut && name !== host) continue;
-      const results = await Promise.allSettled([client.resolve6(name), client.resolve4(name)]);
+      const results = await Promise.allSettled(this.#query(config, name, signal));
       signal.throwIfAborted();
       const found = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
       if (found.length > 0) return interleaved(found);
@@ -72,7 +72,9 @@ export class NameResolver {
     const config = await this.#readConfig();
     const listed = config?.hosts.flatMap(([first, ...names]) => (first === address ? names : [])) ?? [];
     if (listed.length > 0) return listed;
-    const lookups = [this.#openClient(config, signal).reverse(address)];
+    // `reverse` reports a timeout as a missing name, so it cannot begin with a short attempt.
+    const options = config && { timeout: config.timeoutSeconds * 1_000, tries: config.attempts };
+    const lookups = [this.#openClient(options ?? {}, signal).reverse(address)];
     if (config === undefined) lookups.push(this.#libcNames.get(address, signal));
     const results = await Promise.allSettled(lookups);
     return results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
@@ -84,15 +86,31 @@ export class NameResolver {
   }
 
   /**
-   * Each lookup has its own client, because a client can only cancel all its queries. The first retransmission comes
-   * after a second, so that a connection attempt outlasts a lost packet or a dead first server. The interval then
-   * doubles until about libc's timeout.
+   * Queries each address family. The first attempt is short, so that a connection attempt outlasts a lost packet or a
+   * dead first server. A client ignores late responses, so the further attempts wait as long as libc does.
    */
-  #openClient(config: ResolverConfig | undefined, signal: AbortSignal): Resolver {
+  #query(config: ResolverConfig, name: string, signal: AbortSignal): Promise<string[]>[] {
+    const first = this.#openClient({ timeout: 1_000, tries: 1 }, signal);
+    const patient = { timeout: config.timeoutSeconds * 1_000, tries: Math.max(1, config.attempts - 1) };
+    const types = config.queriesIpv6 ? (['resolve6', 'resolve4'] as const) : (['resolve4'] as const);
+    return types.map(async (type) => {
+      try {
+        return await first[type](name);
+      } catch (error) {
+        if (codeOf(error) !== 'ETIMEOUT') throw error;
+        return await this.#openClient(patient, signal)[type](name);
+      }
+    });
+  }
+
+  /**
+   * Each name has its own clients. A client can only cancel all its queries, and it shortens its timeout to 250 ms after
+   * a few quick responses, such as those for the search domains.
+   */
+  #openClient(options: Parameters<NameResolverDeps['createClient']>[0], signal: AbortSignal): Resolver {
     signal.throwIfAborted();
-    const options = config && { timeout: 1_000, tries: Math.round(Math.log2(config.timeoutSeconds + 1)) };
-    const client = this.#deps.createClient(options ?? {});
-    signal.addEventListener('abort', () => client.cancel());
+    const client = this.#deps.createClient(options);
+    shareSignal(signal).addEventListener('abort', () => client.cancel());
     return client;
   }
 }

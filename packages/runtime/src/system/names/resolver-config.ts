@@ -19,8 +19,12 @@ export interface ResolverConfig {
   readonly hosts: readonly (readonly string[])[];
   readonly search: readonly string[];
   readonly ndots: number;
-  /** How long libc would wait for one name server, over all attempts. */
+  /** How long libc would wait for one response. */
   readonly timeoutSeconds: number;
+  /** How often libc would query each name server. */
+  readonly attempts: number;
+  /** False with the option `no-aaaa`. */
+  readonly queriesIpv6: boolean;
   /** The sources in `nsswitch.conf` other than the hosts file and DNS. Only libc can query them. */
   readonly otherSources: readonly string[];
   readonly hostName: string;
@@ -57,7 +61,9 @@ export function parseResolverConfig(settings: ResolverSettings): ResolverConfig 
     search: search.map((domain) => domain.replace(/\.$/, '')).filter((domain) => domain !== ''),
     // The defaults and limits are those of resolv.conf(5).
     ndots: option('ndots', 1, 15),
-    timeoutSeconds: Math.max(1, option('timeout', 5, 30) * option('attempts', 2, 5)),
+    timeoutSeconds: Math.max(1, option('timeout', 5, 30)),
+    attempts: Math.max(1, option('attempts', 2, 5)),
+    queriesIpv6: !options.includes('no-aaaa'),
     otherSources,
     hostName,
   };
