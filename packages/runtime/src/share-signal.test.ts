@@ -1,23 +1,28 @@
-import { getMaxListeners } from 'node:events';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { setMaxListeners } from 'node:events';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { shareSignal } from './share-signal.js';
 import { SimulatedClock } from './simulated/simulated-clock.js';
 
 describe('shareSignal', () => {
   test('any number of sleeps may share one signal, and Node does not warn of it', async () => {
-    const warnings: string[] = [];
-    const note = (warning: Error): void => void warnings.push(warning.name);
-    process.on('warning', note);
-    onTestFinished(() => void process.off('warning', note));
     const clock = new SimulatedClock();
     const shared = new AbortController().signal;
+    // The limit is set, because versions after Node 20 have none on signals.
+    setMaxListeners(10, shared);
+    const warn = vi.spyOn(process, 'emitWarning');
+    onTestFinished(() => warn.mockRestore());
     await clock.runUntil(Promise.all(Array.from({ length: 50 }, () => clock.sleep(10, shared))));
-    expect(warnings).toEqual([]);
-    // Without `shareSignal`, Node 20 warns. Later versions have no listener limit on signals.
-    const plain = new AbortController().signal;
-    for (let i = 0; i < 50; i += 1) plain.addEventListener('abort', () => i);
-    await clock.runUntil(clock.sleep(10));
-    expect(warnings).toEqual(getMaxListeners(plain) === 0 ? [] : ['MaxListenersExceededWarning']);
+    expect(warn).not.toHaveBeenCalled();
+  });
+
+  test('a signal is left unchanged if the global classes are replaced, as by jsdom', () => {
+    class OtherTarget {
+      readonly aborted = false;
+    }
+    const signal = new OtherTarget() as AbortSignal;
+    vi.stubGlobal('EventTarget', OtherTarget);
+    onTestFinished(() => void vi.unstubAllGlobals());
+    expect(shareSignal(signal)).toBe(signal);
   });
 
   test('a non-native signal is left unchanged', () => {

@@ -5,7 +5,10 @@ import { setMaxListeners } from 'node:events';
  * signal.
  */
 export function shareSignal(signal: AbortSignal): AbortSignal {
-  // `setMaxListeners` rejects signals that are not native.
-  if (signal instanceof EventTarget) setMaxListeners(0, signal);
+  try {
+    if (signal instanceof EventTarget) setMaxListeners(0, signal);
+  } catch {
+    // Only native signals have a limit, and `setMaxListeners` rejects others. jsdom replaces `EventTarget` too.
+  }
   return signal;
 }
