@@ -58,6 +58,24 @@ test('only the values that a request loads count', async () => {
   expect(await served.call(kvMethods.DeleteRange, all)).toMatchObject({ deleted: 12n });
 });
 
+test.for(['ASCEND', 'DESCEND'] as const)(
+  'a sort by value with a limit may cover more than --max-read-bytes: %s',
+  async (order) => {
+    // The values are zeros, so they sort by size. Each size occurs three times, far apart.
+    const sizes = Array.from({ length: 300 }, (_, at) => 100_000 + ((at * 37) % 100));
+    const { served } = await start({ maxReadBytes: 12_000_000 }, sizes);
+    const sign = order === 'ASCEND' ? 1 : -1;
+    const expected = [...sizes.keys()].toSorted((a, b) => sign * (sizes[a]! - sizes[b]!)).slice(0, 7);
+    const sorted = { ...all, limit: 7n, sortTarget: 4, sortOrder: rpc.RangeRequest_SortOrder[order] } as const;
+    const response = await served.call(kvMethods.Range, sorted);
+    expect(response.kvs.map(({ key }) => Number(Buffer.from(key).toString().slice(1)))).toEqual(expected);
+    expect(response).toMatchObject({ more: true, count: 300n });
+    const { responses } = await served.call(kvMethods.Txn, { success: [range(sorted), range(sorted)] });
+    expect(responses[1]).toMatchObject({ response: { responseRange: { kvs: { length: 7 }, more: true } } });
+    await expect(served.call(kvMethods.Range, { ...sorted, limit: 200n })).rejects.toThrow('--max-read-bytes');
+  },
+);
+
 test('a store far above its memory budget is read and deleted in parts', async () => {
   const { served } = await start({ heapLimitBytes: 16 * 1024 * 1024 }, times(2_000, 1));
   const noHeap = 'its keys need more heap than is free (--max-old-space-size)';

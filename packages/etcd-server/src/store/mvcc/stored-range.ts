@@ -5,6 +5,7 @@ import { continueWith } from '../continue-with.js';
 import type { KeyString } from '../key-string.js';
 import { mapInTurns, sortInTurns } from '../work-in-turns.js';
 import type { NextTurn } from '../work-in-turns.js';
+import { firstByValue } from './first-by-value.js';
 import type { KeyState } from './key-history.js';
 import { keyRange } from './key-range.js';
 import type { KeyRange } from './key-range.js';
@@ -32,7 +33,7 @@ export interface FoundRange {
   readonly request: etcdserverpb.RangeRequest;
   /** The revision for the response header. */
   readonly revision: number;
-  /** The result's keys, in order. For a sort by value, all candidates. */
+  /** The result's keys, in order. For a sort by value, the candidates. */
   readonly states: readonly KeyState[];
   readonly more: boolean;
   readonly count: number;
@@ -80,8 +81,15 @@ export function findRange(
   const reverse = range.isDescendingByKey(request);
   return continueWith(findKeys(store, keys, at, nextTurn, { limit, countsAll, reverse, meter }), (found) =>
     continueWith(selectKeys(request, revision, found, nextTurn), (selected) => {
-      meter?.charge(0, bytesToLoad(selected));
-      return selected;
+      if (meter === undefined) return selected;
+      return continueWith(
+        firstByValue(selected.states, request, { records: store.records, meter, nextTurn }),
+        (states) => {
+          const narrowed = states === selected.states ? selected : { ...selected, states };
+          meter.charge(0, bytesToLoad(narrowed));
+          return narrowed;
+        },
+      );
     }),
   );
 }
