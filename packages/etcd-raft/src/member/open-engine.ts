@@ -15,6 +15,9 @@ export type EngineName = (typeof engineNames)[number];
  */
 const writeBufferBytes = 16 * 1024 * 1024;
 
+/** RocksDB's messages for a lock that is held by another process, by this one, and on Windows. It has no error code. */
+const heldLock = /While lock file:|lock hold by current process|Failed to create lock file:/;
+
 export function isEngineName(name: string): name is EngineName {
   return (engineNames as readonly string[]).includes(name);
 }
@@ -36,8 +39,7 @@ export async function openEngine(name: EngineName, folder: string): Promise<Orde
     return await rocksdb.openRocksDbEngine({ path: folder, families: engineFamilies, writeBufferBytes });
   } catch (cause) {
     const reason = messageOf(cause);
-    // The binding reports a held lock only through RocksDB's message.
-    if (/\block\b/i.test(reason)) {
+    if (heldLock.test(reason)) {
       throw new StorageError('in-use', 'another process uses the data directory', { cause });
     }
     throw new StorageError('failed', `RocksDB could not be opened: ${reason}`, { file: folder, cause });

@@ -12,6 +12,9 @@ import { SnapshotMetrics } from './snapshot-metrics.js';
 /** The interval between round-trip probes of a connected peer. */
 const probeMs = 3_000;
 
+/** The number of member IDs that get their own series. A peer can claim any ID, so later ones share one label. */
+const maxLabelledIds = 256;
+
 /** Wraps the peer transport and listener to measure connection state, round-trip time and traffic. */
 export function measuredPeers({ transport, listener }: Networking, clock: Clock, registry: Registry): Networking {
   const metrics = new PeerMetrics(clock, registry);
@@ -32,6 +35,7 @@ class PeerMetrics {
   readonly #disconnected: Counter;
   readonly #roundTrips: Histogram;
   readonly #cells = new Map<string, CounterCell>();
+  readonly #ids = new Set<string>();
   readonly #sentSnapshots: SnapshotMetrics;
   readonly #receivedSnapshots: SnapshotMetrics;
 
@@ -91,7 +95,7 @@ class PeerMetrics {
         if (path === peerPaths.messages) {
           const isData = isDataStream(options.metadata ?? []);
           const stream = isData ? inner.stream(path, options, handlers) : this.#control(inner, options, handlers);
-          return this.#counted(stream, idIn(options.metadata, 'to'));
+          return this.#counted(stream, this.#idIn(options.metadata, 'to'));
         }
         return inner.stream(path, options, path === peerPaths.snapshot ? this.#sending(options, handlers) : handlers);
       },
@@ -105,7 +109,6 @@ class PeerMetrics {
     const innerSnapshot = handlers.stream?.[peerPaths.snapshot];
     if (inner === undefined || innerSnapshot === undefined) return handlers;
     const snapshot: typeof inner = (stream, call) => {
-      const finish = this.#receivedSnapshots.begin(idIn(call.metadata, 'from'));
       let hasArrived = false;
       const served = innerSnapshot(
         {
@@ -117,6 +120,8 @@ class PeerMetrics {
         },
         call,
       );
+      // The handler throws if it rejects the call, and `onClose` is then never called.
+      const finish = this.#receivedSnapshots.begin(this.#idIn(call.metadata, 'from'));
       return {
         onMessage: (message) => served.onMessage(message),
         onHalfClose: () => served.onHalfClose?.(),
@@ -129,7 +134,7 @@ class PeerMetrics {
     };
     const messages: typeof inner = (stream, call) => {
       const served = inner(stream, call);
-      const received = this.#cell(this.#received, 'From', idIn(call.metadata, 'from'));
+      const received = this.#cell(this.#received, 'From', this.#idIn(call.metadata, 'from'));
       return {
         onMessage: (message) => {
           received.add(message.length);
@@ -145,7 +150,7 @@ class PeerMetrics {
   }
 
   #sending(options: RpcOptions, handlers: StreamHandlers): StreamHandlers {
-    const finish = this.#sentSnapshots.begin(idIn(options.metadata, 'to'));
+    const finish = this.#sentSnapshots.begin(this.#idIn(options.metadata, 'to'));
     return {
       onMessage: (message) => handlers.onMessage(message),
       onDrain: () => handlers.onDrain?.(),
@@ -161,8 +166,8 @@ class PeerMetrics {
    * peer counts as connected while this stream is open.
    */
   #control(channel: Channel, options: RpcOptions, handlers: StreamHandlers): ClientStream {
-    const To = idIn(options.metadata, 'to');
-    const peers = { Local: idIn(options.metadata, 'from'), Remote: To };
+    const To = this.#idIn(options.metadata, 'to');
+    const peers = { Local: this.#idIn(options.metadata, 'from'), Remote: To };
     let timer: Timer | undefined;
     let isEnded = false;
     let isConnected = false;
@@ -232,9 +237,12 @@ class PeerMetrics {
     this.#cells.set(name, cell);
     return cell;
   }
-}
 
-function idIn(metadata: RpcOptions['metadata'], end: 'from' | 'to'): string {
-  const addressing = decodeAddressing(metadata ?? []);
-  return typeof addressing === 'string' ? '' : addressing[end].toString(16);
+  #idIn(metadata: RpcOptions['metadata'], end: 'from' | 'to'): string {
+    const addressing = decodeAddressing(metadata ?? []);
+    if (typeof addressing === 'string') return '';
+    const id = addressing[end].toString(16);
+    if (this.#ids.size < maxLabelledIds) this.#ids.add(id);
+    return this.#ids.has(id) ? id : 'other';
+  }
 }

@@ -1,0 +1,32 @@
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { needEngine } from '../../../etcd-server/test/engines.js';
+import { openEngine } from './open-engine.js';
+
+/** The folder's name contains the word "lock", and RocksDB's messages contain the path. */
+async function newFolder(): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'lock-service-'));
+  onTestFinished(() => rm(folder, { recursive: true, force: true }));
+  return folder;
+}
+
+test('an open RocksDB directory is reported as in use', async (context) => {
+  needEngine('rocksdb', context);
+  const folder = await newFolder();
+  const engine = await openEngine('rocksdb', folder);
+  const second = await openEngine('rocksdb', folder).catch((error: unknown) => error);
+  await engine.close();
+  expect(second).toMatchObject({ code: 'in-use' });
+});
+
+test.for<[string, (folder: string) => Promise<void>]>([
+  ['a damaged file', (folder) => writeFile(join(folder, 'CURRENT'), 'MANIFEST-000099\n')],
+  ['a lock file that cannot be opened', (folder) => mkdir(join(folder, 'LOCK'))],
+])('%s is reported with the message of RocksDB', async ([, damage], context) => {
+  needEngine('rocksdb', context);
+  const folder = await newFolder();
+  await damage(folder);
+  await expect(openEngine('rocksdb', folder)).rejects.toThrow(/RocksDB could not be opened: .*lock-service/);
+});
