@@ -270,7 +270,7 @@ tests:
         expr: *firing
         exp_samples: []
 
-  - name: a rollout of front ends is quiet, a missing one is not, and a last one alerts for good
+  - name: a rollout of front ends is quiet, a missing one is not, and a last one keeps alerting
     interval: 1m
     input_series:
       - { series: 'up{job="etcd-tikv", instance="a"}', values: 1x120 }
@@ -289,3 +289,12 @@ tests:
         expr: *firing
         exp_samples:
           - { labels: '{alertname="EtcdTikvFrontEndsMissing", job="etcd-tikv"}', value: 1 }
+
+  - name: a front end that has always been alone is quiet
+    interval: 1m
+    input_series:
+      - { series: 'up{job="etcd-tikv", instance="a"}', values: 1x30 }
+    promql_expr_test:
+      - eval_time: 25m
+        expr: *firing
+        exp_samples: []

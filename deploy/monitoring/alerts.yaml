@@ -183,16 +183,17 @@ groups:
       - alert: EtcdTikvFrontEndsMissing
         # A deleted pod leaves service discovery and the member list, so only the earlier count shows that it is missing.
         expr: >-
-          count by (job) (up{job=~"etcd-tikv.*"} == 1)
-          < clamp_min(max_over_time(count by (job) (up{job=~"etcd-tikv.*"} == 1)[1h:1m]), 2)
+          count by (job) (up{job=~"etcd-tikv.*"} == 1) < max_over_time(count by (job) (up{job=~"etcd-tikv.*"} == 1)[1h:1m])
+          or count by (job) (up{job=~"etcd-tikv.*"} == 1) == 1 < max_over_time(count by (job) (up{job=~"etcd-tikv.*"} == 1)[1d:5m])
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: '{{ $labels.job }} has only {{ $value }} front ends: fewer than in the last hour, or fewer than two.'
+          summary: '{{ $labels.job }} has only {{ $value }} front ends, which is fewer than before.'
           description: >-
             The others serve all clients, with less capacity and redundancy. Run "kubectl describe" on the StatefulSet
             and its pods, and look for a pod that cannot be scheduled or cannot pull its image. A front end has no data,
-            so start another anywhere. If you scaled down on purpose, this alert ends after an hour.
+            so start another anywhere. If you scaled down on purpose, this alert ends after an hour, or after a day
+            if only one is left.
 
       - alert: EtcdTikvBatchesFailing
         expr: sum by (job) (rate(etcd_tikv_batch_failures_total{job=~"etcd-tikv.*"}[2m])) > 0
