@@ -27,7 +27,13 @@ describe('a slow read with three endpoints', () => {
   async function slowMembers(respond: (place: number, call: ServerCall, clock: SimulatedClock) => Promise<Uint8Array>) {
     const asked: number[] = [];
     const cluster = await setUp(3, (place, clock) => ({
-      unary: { [kvMethods.Range.path]: (_, call) => (asked.push(place), respond(place, call, clock)) },
+      unary: {
+        [kvMethods.Range.path]: (request, call) => {
+          const isHealthCheck = kvMethods.Range.request.decode(request).countOnly;
+          if (!isHealthCheck) asked.push(place);
+          return respond(place, call, clock);
+        },
+      },
     }));
     return { ...cluster, asked };
   }

@@ -5,6 +5,7 @@ import { StatusCode } from '@tikv-client/http2';
 import type { Channel, Metadata, Status, UnaryDone } from '@tikv-client/http2';
 import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import { EtcdError } from './etcd-error.js';
+import type { FailoverRpcOptions } from './failover-channel.js';
 import type { EtcdClientSettings } from './options.js';
 import { firstResponse } from './streams.js';
 import type { Verdict } from './verdict.js';
@@ -52,7 +53,6 @@ export interface AttemptDeps {
     metadata(leaderless?: boolean): Metadata;
     judge(status: Status, endpoint: string): Verdict;
     noteFailure(endpoint: string, verdict: Verdict, channel: Channel): void;
-    probe(channel: Channel): void;
   };
 }
 
@@ -81,7 +81,6 @@ export class Attempts<Req, Res> {
   #overdue: Map<string, Promise<void>> | undefined;
   #aborted: { readonly reason: unknown } | undefined;
   #controller: AbortController | undefined;
-  #isOver = false;
   /** Receives the response or final rejection of an attempt that `send` has stopped waiting for. */
   onLateOutcome: ((outcome: Outcome<Res>) => void) | undefined;
 
@@ -127,7 +126,6 @@ export class Attempts<Req, Res> {
 
   /** Releases the caller's signal, and stops whatever a hedged call has left running. */
   end(): void {
-    this.#isOver = true;
     this.#call.limits.signal?.removeEventListener('abort', this.#onSignal);
     if (this.#overdue !== undefined) this.abort(new Error('the call has finished'));
   }
@@ -193,8 +191,13 @@ export class Attempts<Req, Res> {
     const startedAt = clock.monotonic();
     const channel = endpoints.channel(endpoint);
     const onMetadata = onHeaders === undefined ? undefined : (): void => onHeaders(channel);
-    const options = { deadline: this.deadline, metadata: caller.metadata(manner.leaderless), onMetadata };
-    const receivedBefore = channel.bytesReceived;
+    const options: FailoverRpcOptions = {
+      deadline: this.deadline,
+      metadata: caller.metadata(manner.leaderless),
+      onMetadata,
+      // A call that names its endpoint, such as a defragmentation, is meant for the member that has received it.
+      movable: manner.repeatable && manner.endpoint === undefined,
+    };
     let isTooSlow = false;
     const [failure, bytes] = await new Promise<[Status | undefined, Uint8Array | undefined]>((resolve) => {
       // A test double of a channel may call `done` before it has returned the real function.
@@ -219,10 +222,6 @@ export class Attempts<Req, Res> {
           : channel.unary(method.path, request, options, done);
       this.#inFlight.add(cancel);
     });
-    // The transport pings a silent connection only when a call on it times out. An attempt that is cancelled because
-    // its call has ended never times out, so send a probe that can.
-    const isOutrun = this.#isOver && this.#overdue?.has(endpoint) === true;
-    if (isOutrun && channel.state === 'ready' && channel.bytesReceived === receivedBefore) caller.probe(channel);
     this.#throwIfAborted();
     if (bytes === undefined) {
       const waitedMs = Math.round(clock.monotonic() - startedAt);

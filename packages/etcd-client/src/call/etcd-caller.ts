@@ -1,7 +1,7 @@
 import { Backoffer } from '@tikv-client/backoff';
 import type { BackoffKind } from '@tikv-client/backoff';
 import { ClosedError, DeadlineExceededError, InvalidArgumentError, UndeterminedError } from '@tikv-client/errors';
-import { authMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
+import { authMethods } from '@tikv-client/etcd-proto';
 import type { DeepPartial, Method } from '@tikv-client/etcd-proto';
 import { followSignals, resolveCall, shareSignal, waitWithin } from '@tikv-client/runtime';
 import type { CallLimits, CallOptions, Clock, Random, Timer } from '@tikv-client/runtime';
@@ -46,7 +46,6 @@ export class EtcdCaller {
   readonly #closing = new AbortController();
   /** The calls that `close` aborts. Adding or removing a listener on `#closing` would take linear time. */
   readonly #running = new Set<{ abort(reason: unknown): void }>();
-  readonly #probed = new Set<Channel>();
   readonly tokens: Tokens;
 
   constructor(deps: CallerDeps) {
@@ -262,23 +261,11 @@ export class EtcdCaller {
   }
 
   /** Makes later calls prefer other members. The connection is replaced unless the error came from etcd itself. */
-  noteFailure(endpoint: string, { reason }: Verdict, channel?: Channel): void {
+  noteFailure(endpoint: string, { reason, isMoved }: Verdict, channel?: Channel): void {
+    if (isMoved === true) return;
     const { endpoints } = this.#deps;
     if (reason.text.startsWith('etcdserver: ')) endpoints.noteUnable(endpoint);
     else endpoints.noteFailure(endpoint, channel);
-  }
-
-  /**
-   * Sends a cheap request whose response is ignored. If it times out and the connection has received nothing, the
-   * transport pings the connection, and replaces it if it is dead.
-   */
-  probe(channel: Channel): void {
-    if (this.#probed.has(channel)) return;
-    this.#probed.add(channel);
-    const { clock, settings } = this.#deps;
-    const { path, request } = maintenanceMethods.Status;
-    const options = { deadline: clock.monotonic() + settings.attemptTimeoutMs, metadata: this.metadata(true) };
-    channel.unary(path, request.encode({}), options, () => void this.#probed.delete(channel));
   }
 
   close(): void {

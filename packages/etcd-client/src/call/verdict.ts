@@ -18,7 +18,15 @@ export interface Verdict {
   readonly isOvertaken?: boolean;
   /** With `again`: the member is a learner, so only another member can serve the request. */
   readonly isLearner?: boolean;
+  /** With `unknown`: the client cancelled the call, because it has found a better connection to the same address. */
+  readonly isMoved?: boolean;
 }
+
+/** The status of a call that should be repeated on the new connection to its address. */
+export const movedStatus: Status = {
+  code: StatusCode.UNAVAILABLE,
+  message: 'the member failed a health check, and the client has moved to a new connection',
+};
 
 /** Transient errors that etcd returns before it proposes anything to Raft. */
 const transientErrors = ['no leader', 'not capable', 'too many requests', 'raft proposal dropped'];
@@ -40,6 +48,7 @@ export function judgeStatus(status: Status, endpoint: string, hasUser: boolean):
     const kind = kindOfText(message);
     return new EtcdError({ kind: kind === 'other' ? fallback : kind, message: text, endpoint }, { trace: false });
   };
+  if (status === movedStatus) return { kind: 'unknown', reason: reason('unavailable'), isMoved: true };
   if (badToken.some((words) => message.includes(words))) {
     return { kind: hasUser ? 'authenticate' : 'refuse', reason: reason('other') };
   }

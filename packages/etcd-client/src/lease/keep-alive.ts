@@ -139,7 +139,8 @@ export class KeepAlive {
     const stream = this.#stream;
     if (stream === undefined) return;
     this.#stream = undefined;
-    this.#deps.endpoints.noteFailure(stream.endpoint);
+    // Keep the connection, which may carry writes. `FailoverChannel` replaces it if a new one works better.
+    this.#deps.endpoints.noteUnable(stream.endpoint);
     stream.call.cancel('a lease renewal timed out');
   }
 }
