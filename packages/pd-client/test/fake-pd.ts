@@ -18,6 +18,8 @@ interface FakeRegion {
 export class FakePd {
   readonly addresses: string[];
   leader: number | undefined = 0;
+  /** What single members return for GetMembers: an error in the header, or the index of an outdated leader. */
+  readonly views = new Map<number, 'error' | number>();
   /** Added to the physical part of every timestamp. */
   tsoOffsetMs = 0n;
   /** Overrides the next responses to Tso. */
@@ -100,7 +102,10 @@ export class FakePd {
         if (failure !== undefined) throw failure;
         const request = method.request.decode(bytes);
         if (name !== 'GetMembers') this.#check(member, request as { header?: pdpb.RequestHeader });
-        const error = this.headerErrors.get(name);
+        const isFailing = name === 'GetMembers' && this.views.get(member) === 'error';
+        const error = isFailing
+          ? { type: pdpb.ErrorType.UNKNOWN, message: 'not started' }
+          : this.headerErrors.get(name);
         const response = answer(request);
         const header =
           error === undefined ? this.#header() : pdpb.ResponseHeader.fromPartial({ clusterId: this.#clusterId, error });
@@ -108,13 +113,14 @@ export class FakePd {
       };
     };
     const header = this.#header();
-    on('GetMembers', pdMethods.GetMembers, () =>
-      pdpb.GetMembersResponse.fromPartial({
+    on('GetMembers', pdMethods.GetMembers, () => {
+      const leader = this.views.get(member) ?? this.leader;
+      return pdpb.GetMembersResponse.fromPartial({
         header,
         members: this.addresses.map((_, i) => this.#member(i)),
-        ...(this.leader === undefined ? {} : { leader: this.#member(this.leader) }),
-      }),
-    );
+        ...(typeof leader === 'number' ? { leader: this.#member(leader) } : {}),
+      });
+    });
     on('GetRegion', pdMethods.GetRegion, ({ regionKey }) => this.#region((r) => within(r, regionKey)));
     on('GetRegionByID', pdMethods.GetRegionByID, ({ regionId }) => this.#region((r) => r.id === regionId));
     on('GetPrevRegion', pdMethods.GetPrevRegion, ({ regionKey }) => {

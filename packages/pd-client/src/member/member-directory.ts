@@ -37,6 +37,11 @@ export interface Detour {
 const restMs = 10_000;
 /** How often an unreachable leader is probed while calls are forwarded. */
 const probeIntervalMs = 1000;
+/** After this many consecutive failures of the leader, one member's word that it still leads is not enough. */
+const doubtLeaderAfter = 3;
+/** The interval at which dead ends count as failures doubles from the first value to the second. */
+const firstDeadEndMs = 250;
+const maxDeadEndMs = 4_000;
 
 /**
  * Tracks PD's members and their leader. Concurrent callers share one refresh (a round of GetMembers requests).
@@ -67,6 +72,8 @@ export class MemberDirectory {
   #probedAt = -Infinity;
   #turn = 0;
   readonly #resting = new Map<string, number>();
+  /** When a dead end last counted as a failure, by address. */
+  readonly #deadEnds = new Map<string, { readonly at: number; readonly intervalMs: number }>();
 
   constructor(deps: DirectoryDeps) {
     this.#deps = deps;
@@ -272,7 +279,7 @@ export class MemberDirectory {
   /** Queries one member. Without a usable response, it resolves to `undefined` and sets `lastFailure`. */
   #queryMembers(address: string, timeoutMs = this.#deps.settings.memberTimeoutMs): Promise<MemberList | undefined> {
     const { clock, logger } = this.#deps;
-    const { path, request, response } = pdMethods.GetMembers;
+    const { path, request } = pdMethods.GetMembers;
     const deadline = clock.monotonic() + timeoutMs;
     return new Promise((resolve) => {
       const fail = (failure: PdError | ClusterMismatchError): void => {
@@ -290,23 +297,63 @@ export class MemberDirectory {
           return fail(reason);
         }
         this.#hasResponded = true;
-        this.noteSuccess(address);
-        try {
-          const list = membersOf(response.decode(bytes), address);
-          if (list instanceof PdError) fail(list);
-          else if (this.#clusterId !== 0n && list.clusterId !== this.#clusterId) {
-            fail(new ClusterMismatchError({ expected: this.#clusterId, actual: list.clusterId, endpoint: address }));
-          } else resolve(list);
-        } catch (cause) {
-          fail(
-            new PdError(
-              { kind: 'malformedResponse', message: 'malformed response to GetMembers', endpoint: address },
-              { cause },
-            ),
-          );
+        const list = this.#readMembers(bytes, address);
+        if (this.#isDeadEnd(address, list)) this.#noteDeadEnd(address, channel);
+        // Make the next refresh start with another member.
+        else if (this.#mayBeOutdated(list)) this.#endpoints.noteUnable(address);
+        else {
+          this.#deadEnds.delete(address);
+          this.noteSuccess(address);
         }
+        if (list instanceof Error) fail(list);
+        else resolve(list);
       });
     });
+  }
+
+  #readMembers(bytes: Uint8Array, endpoint: string): MemberList | PdError | ClusterMismatchError {
+    try {
+      const list = membersOf(pdMethods.GetMembers.response.decode(bytes), endpoint);
+      if (list instanceof PdError || this.#clusterId === 0n || list.clusterId === this.#clusterId) return list;
+      return new ClusterMismatchError({ expected: this.#clusterId, actual: list.clusterId, endpoint });
+    } catch (cause) {
+      const message = 'malformed response to GetMembers';
+      return new PdError({ kind: 'malformedResponse', message, endpoint }, { cause });
+    }
+  }
+
+  /**
+   * Whether a response leads to no usable leader, and came from an address that no member advertises. That address may
+   * be a load balancer's, where a new connection can reach a better member.
+   */
+  #isDeadEnd(address: string, list: MemberList | Error): boolean {
+    const isError = list instanceof Error;
+    const members = isError ? this.#members : list.members;
+    if (members.some((member) => addressesOf(member).includes(address))) return false;
+    return isError || list.leader.length === 0 || this.#mayBeOutdated(list);
+  }
+
+  /**
+   * Whether a list names a leader that keeps failing. A member that is cut off can report its last leader for a minute
+   * (PD: `watchLoopUnhealthyTimeout`). With `forwarding`, an unreachable leader is expected.
+   */
+  #mayBeOutdated(list: MemberList | Error): boolean {
+    if (list instanceof Error || this.#leaderFailures < doubtLeaderAfter || this.#deps.settings.forwarding)
+      return false;
+    return !list.leader.includes(list.from) && list.leader.some((address) => this.#endpoints.isLeader(address));
+  }
+
+  /**
+   * Counts a dead end as a failure of its address, so that other members are queried first and every second failure
+   * replaces the connection. The intervals grow, so that a cluster without a leader gets few new connections.
+   */
+  #noteDeadEnd(address: string, channel: Channel): void {
+    const now = this.#deps.clock.monotonic();
+    const last = this.#deadEnds.get(address);
+    if (last !== undefined && now < last.at + last.intervalMs) return;
+    const intervalMs = last === undefined ? firstDeadEndMs : Math.min(maxDeadEndMs, last.intervalMs * 2);
+    this.#deadEnds.set(address, { at: now, intervalMs });
+    this.#endpoints.noteFailure(address, channel);
   }
 
   #learn(list: MemberList): void {
