@@ -68,7 +68,8 @@ export function readArguments(args: readonly string[]): SimulateArguments {
 
 function versionOf(scenario: ScenarioName, text: string | undefined): TikvVersion | undefined {
   if (text === undefined) return undefined;
-  if (scenario === 'etcd') throw new RangeError('--tikv-version does not apply to the scenario etcd');
+  if (scenario === 'etcd' || scenario === 'etcd-balancer')
+    throw new RangeError(`--tikv-version does not apply to the scenario ${scenario}`);
   const version = tikvVersions.find((name) => name === text);
   if (version === undefined)
     throw new RangeError(`--tikv-version must be one of ${tikvVersions.join(', ')}, got ${text}`);

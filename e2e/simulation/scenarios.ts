@@ -1,4 +1,5 @@
 import type { Scenario } from '@tikv-client/simulator';
+import { balancerFaults, balancerScenario } from './etcd/balancer-scenario.js';
 import { etcdBugNames } from './etcd/etcd-bugs.js';
 import { etcdFaults, etcdScenario } from './etcd/etcd-scenario.js';
 import { etcdTikvFaults, etcdTikvScenario } from './etcd-tikv/etcd-tikv-scenario.js';
@@ -109,6 +110,12 @@ export const scenarios = {
     bugs: etcdBugNames,
     faults: etcdFaults,
     felt: ['failed', 'changes', 'rotFound'],
+  },
+  'etcd-balancer': {
+    make: balancerScenario,
+    bugs: [],
+    faults: balancerFaults,
+    felt: ['failed', 'undetermined', 'changes'],
   },
   'etcd-tikv': {
     make: etcdTikvScenario,

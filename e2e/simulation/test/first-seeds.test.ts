@@ -10,6 +10,7 @@ test.each([
   ['txn', 3],
   ['feed', 1],
   ['feed-v2', 1],
+  ['etcd-balancer', 1],
   ['etcd-tikv', 1],
   ['etcd-tikv-restore', 1],
 ] as const)(
