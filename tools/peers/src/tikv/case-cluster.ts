@@ -26,7 +26,17 @@ interface RegionRow {
 
 export async function startEmbeddedCaseCluster(api: ApiVersion): Promise<CaseCluster> {
   const version = imitatedVersion === undefined ? [] : ['--tikv-version', imitatedVersion];
-  const cluster = await Cluster.start(['--stores', '3', '--regions', '4', ...apiFlags(api), ...version]);
+  // The cases set safe points of their own, up to an hour in the past. PD rejects those once its collector has run.
+  const keepHistory = ['--gc-life-time-ms', String(24 * 60 * 60 * 1000)];
+  const cluster = await Cluster.start([
+    '--stores',
+    '3',
+    '--regions',
+    '4',
+    ...keepHistory,
+    ...apiFlags(api),
+    ...version,
+  ]);
   return {
     pd: cluster.pd,
     async split(key) {
