@@ -69,6 +69,20 @@ test.for(everyEngine)('small keys on %s raise NOSPACE at the heap budget, and it
   expect(hasAlarm()).toBe(false);
 });
 
+test('a store that only the tombstones of its last revision fill takes the write that frees them', async () => {
+  await start({ heapLimitBytes: small });
+  await fill((number) => put(`${number}`.padStart(600, '0')));
+  await served.applyBatch([{ kind: 'put', request: rpc.PutRequest.fromPartial({ key: bytes('x'.repeat(2_000)) }) }]);
+  await deleteAndCompact();
+  await disarm();
+  const { header } = await put('advances');
+  await expect(put('second')).rejects.toThrow(noSpace);
+  await served.call(kvMethods.Compact, { revision: header!.revision, physical: true });
+  await disarm();
+  await put('again');
+  expect(hasAlarm()).toBe(false);
+});
+
 test('revisions of one key count', async () => {
   await start({ heapLimitBytes: small });
   expect(await fill(() => put('key'))).toBeGreaterThan(200);

@@ -66,6 +66,9 @@ export class Quota {
       if (!this.#hasAlarm()) await store.compacted();
       shortage = this.#shortage(store.bytes, cost);
       if (shortage === undefined) return;
+      // A compaction keeps the tombstones of its own revision. Only a write can make the later revision that frees them.
+      const { revision, compactRevision } = store.state.keys;
+      if (shortage.cause !== 'quota' && compactRevision === revision && !this.#hasAlarm()) return;
     }
     await this.#raise(shortage, call);
     throw new Refusal('no-space');
