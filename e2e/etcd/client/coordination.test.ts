@@ -57,7 +57,32 @@ describe('tryLock', () => {
   );
 });
 
+describe('the lease of a lock or leadership', () => {
+  test(
+    'takes further keys, which are deleted on release',
+    inTime(async () => {
+      const lock = await client.lock('owner');
+      const leadership = await client.campaign('chair', 'me');
+      expect((await other.get(leadership.key))?.lease).toBe(leadership.lease);
+      await client.put('owner-address', 'here', { lease: lock.lease });
+      await lock.unlock();
+      expect(await other.get('owner-address')).toBeUndefined();
+      await leadership.resign();
+    }),
+  );
+});
+
 describe('an etcd3-compatible lock', () => {
+  test(
+    'counts any leased key under its name as a holder',
+    inTime(async () => {
+      const lease = await other.leases.grant(30);
+      await other.put('svc/1', 'address', { lease: lease.id });
+      expect(await client.tryLock('svc', { etcd3Compatible })).toBeUndefined();
+      await lease.revoke();
+    }),
+  );
+
   test(
     'names the key that an etcd3 client holds when it times out, and campaign() suggests election/NAME',
     inTime(async () => {
@@ -114,6 +139,32 @@ describe('observeLeader', () => {
       const pending = leaders.next();
       await leaders.return?.();
       expect((await pending).done).toBe(true);
+    }),
+  );
+
+  test(
+    'reports the beginning and the end of an outage once each, and not its own end',
+    inTime(async () => {
+      const changes: unknown[] = [];
+      const leaders = etcd.client({ timeoutMs: 500 }, 'observer').observeLeader('mayor', {
+        onConnectionChange: (connected, cause) => changes.push([connected, cause?.name]),
+      });
+      await leaders.next();
+      etcd.cutOff({ host: 'observer' });
+      etcd.breakConnections('observer');
+      await until(etcd.clock, () => changes.length > 0);
+      const leadership = await other.campaign('mayor', 'new');
+      // Several attempts to reconnect fail in this time.
+      await etcd.clock.sleep(2_000);
+      etcd.heal();
+      expect((await leaders.next()).value?.text).toBe('new');
+      await leaders.return?.();
+      expect(changes).toEqual([
+        [false, 'EtcdError'],
+        [true, undefined],
+      ]);
+      await leadership.resign();
+      expect(() => client.observeLeader('mayor', { onConnectionChange: 1 as never })).toThrow('a function');
     }),
   );
 

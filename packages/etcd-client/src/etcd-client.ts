@@ -1,4 +1,6 @@
-import { ClosedError, checkDeps } from '@tikv-client/errors';
+import { copyBytes } from '@tikv-client/codec';
+import { ClosedError, InvalidArgumentError, checkDeps } from '@tikv-client/errors';
+import type { DeepPartial, Method } from '@tikv-client/etcd-proto';
 import { silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
 import type { CallOptions, Clock, Logger, Random } from '@tikv-client/runtime';
 import { createHttp2Transport } from '@tikv-client/http2';
@@ -8,6 +10,7 @@ import { Auth } from './admin/auth.js';
 import { syncEndpoints } from './admin/endpoint-sync.js';
 import { Maintenance } from './admin/maintenance.js';
 import { Members } from './admin/members.js';
+import { checkCallOptions } from './arguments/check-options.js';
 import { EtcdCaller } from './call/etcd-caller.js';
 import { createFailoverEndpoints } from './call/failover-channel.js';
 import { EtcdNamespace } from './etcd-namespace.js';
@@ -28,6 +31,14 @@ export interface EtcdClientDeps {
   readonly random?: Random | undefined;
   /** The logger for failed connections and interrupted watches. @default silentLogger */
   readonly logger?: Logger | undefined;
+}
+
+/** Options of `EtcdClient.call`. */
+export interface RpcOptions extends CallOptions {
+  /** Whether the request may be sent again when no response arrives. @default false */
+  readonly idempotent?: boolean | undefined;
+  /** Whether a member without a leader may respond. @default false */
+  readonly leaderless?: boolean | undefined;
 }
 
 /**
@@ -102,6 +113,20 @@ export class EtcdClient extends EtcdNamespace implements AsyncDisposable {
    */
   compact(revision: bigint, options?: CallOptions & { readonly physical?: boolean | undefined }): Promise<void> {
     return this.#keys.compact(revision, options);
+  }
+
+  /**
+   * Calls a unary RPC from `@tikv-client/etcd-proto` with the client's authentication, failover and errors, and returns
+   * the protobuf response. Use it for an RPC or a field that has no method here. The request's fields are not validated.
+   */
+  async call<Req, Res>(method: Method<Req, Res>, request: DeepPartial<Req>, options?: RpcOptions): Promise<Res> {
+    if (method?.kind !== 'unary') throw new InvalidArgumentError('method', 'a unary method of @tikv-client/etcd-proto');
+    checkCallOptions(options, ['idempotent', 'leaderless']);
+    // Decode a copy, so that the response's byte fields are not views of the connection's frame.
+    const response = { ...method.response, decode: (bytes: Uint8Array) => method.response.decode(copyBytes(bytes)) };
+    const operation = method.path.slice(method.path.lastIndexOf('/') + 1);
+    const manner = { operation, repeatable: options?.idempotent === true, leaderless: options?.leaderless === true };
+    return this.#caller.call({ ...method, response }, request, options, manner);
   }
 
   /**

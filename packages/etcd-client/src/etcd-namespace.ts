@@ -4,6 +4,7 @@ import type { CallOptions } from '@tikv-client/runtime';
 import type { Bytes } from './arguments/bytes.js';
 import { toBytes } from './arguments/bytes.js';
 import type { KeyOrRange } from './arguments/key-range.js';
+import type { WithHeader } from './call/response-header.js';
 import { EtcdKeys } from './kv/etcd-keys.js';
 import type { ScanOptions } from './kv/etcd-keys.js';
 import { EtcdPrefix } from './kv/etcd-prefix.js';
@@ -14,7 +15,7 @@ import type { DeleteOptions, DeleteResult, PutOptions, PutResult, RangeOptions, 
 import type { Operation, Txn, TxnResult } from './kv/txn.js';
 import { Claims } from './lock/claims.js';
 import type { ClaimsDeps } from './lock/claims.js';
-import type { ClaimOptions, Leadership, Lock, LockOptions } from './lock/lock.js';
+import type { ClaimOptions, Leadership, Lock, LockOptions, ObserveLeaderOptions } from './lock/lock.js';
 import { openMirror } from './mirror/follower.js';
 import type { Mirror, MirrorOptions } from './mirror/mirror.js';
 import type { WatchHub } from './watch/watch-hub.js';
@@ -92,7 +93,7 @@ export class EtcdNamespace {
    * console.log(`${kvs.length} of ${count} keys`);
    * ```
    */
-  range(range: KeyOrRange, options?: RangeOptions & CallOptions): Promise<RangeResult> {
+  range(range: KeyOrRange, options?: RangeOptions & CallOptions): Promise<WithHeader<RangeResult>> {
     return this.#keys.range(range, options);
   }
 
@@ -115,7 +116,7 @@ export class EtcdNamespace {
    * console.log(revision, previous?.text);
    * ```
    */
-  put(key: Bytes, value: Bytes, options?: PutOptions & CallOptions): Promise<PutResult> {
+  put(key: Bytes, value: Bytes, options?: PutOptions & CallOptions): Promise<WithHeader<PutResult>> {
     return this.#keys.put(key, value, options);
   }
 
@@ -127,7 +128,7 @@ export class EtcdNamespace {
    * const { deleted } = await etcd.delete({ prefix: 'sessions/' });
    * ```
    */
-  delete(range: KeyOrRange, options?: DeleteOptions & CallOptions): Promise<DeleteResult> {
+  delete(range: KeyOrRange, options?: DeleteOptions & CallOptions): Promise<WithHeader<DeleteResult>> {
     return this.#keys.delete(range, options);
   }
 
@@ -144,7 +145,7 @@ export class EtcdNamespace {
   txn<const Success extends readonly Operation[] = [], const Failure extends readonly Operation[] = []>(
     txn: Txn<Success, Failure>,
     options?: CallOptions,
-  ): Promise<TxnResult<Success, Failure>> {
+  ): Promise<WithHeader<TxnResult<Success, Failure>>> {
     return this.#keys.txn(txn, options);
   }
 
@@ -240,13 +241,13 @@ export class EtcdNamespace {
 
   /**
    * Yields what `leader` returns, first the current result and then each new one. A slow consumer skips to the latest
-   * leader. It continues across outages, until the loop is left or `signal` aborts.
+   * leader. It continues across outages, which `onConnectionChange` reports, until the loop is left or `signal` aborts.
    * @example
    * ```ts
    * for await (const leader of etcd.observeLeader('scheduler')) console.log(leader?.text ?? 'no leader');
    * ```
    */
-  observeLeader(name: Bytes, options?: CallOptions): AsyncIterableIterator<KeyValue | undefined> {
+  observeLeader(name: Bytes, options?: ObserveLeaderOptions): AsyncIterableIterator<KeyValue | undefined> {
     return this.#claims.observeLeader(name, options);
   }
 }

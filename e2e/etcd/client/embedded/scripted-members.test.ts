@@ -238,3 +238,55 @@ describe('a cluster that is replaced by another one', () => {
     });
   });
 });
+
+describe('a lease that the user may not renew', () => {
+  /** Like etcd, its member ends the stream at the first renewal of a lease in `denied`. */
+  async function denying() {
+    const denied = new Set([1n]);
+    const { LeaseGrant, LeaseKeepAlive } = leaseMethods;
+    const cluster = await setUp(1, () => ({
+      unary: {
+        [LeaseGrant.path]: async (bytes) =>
+          LeaseGrant.response.encode(LeaseGrant.response.fromPartial(LeaseGrant.request.decode(bytes))),
+      },
+      stream: {
+        [LeaseKeepAlive.path]: (stream) => ({
+          onMessage(bytes) {
+            const { ID } = LeaseKeepAlive.request.decode(bytes);
+            if (denied.has(ID))
+              stream.end({ code: StatusCode.PERMISSION_DENIED, message: 'etcdserver: permission denied' });
+            else void stream.send(LeaseKeepAlive.response.encode(LeaseKeepAlive.response.fromPartial({ ID, TTL: 6n })));
+          },
+        }),
+      },
+    }));
+    return { ...cluster, denied };
+  }
+
+  test('is lost with that cause, and does not stop the renewals of other leases', async () => {
+    const { client, clock, run } = await denying();
+    const grants = [2n, 1n, 3n].map((id) => client.leases.grant(id === 1n ? 30 : 6, { id }));
+    const leases = await run(Promise.all(grants));
+    const failed: bigint[] = [];
+    for (const lease of leases) lease.onRenewal(({ type }) => type === 'failed' && failed.push(lease.id));
+    await run(clock.sleep(31_000));
+    expect(leases.map(({ lost }) => lost.aborted)).toEqual([false, true, false]);
+    expect(failed).toEqual([1n, 1n]);
+    expect(leases[1]?.lost.reason).toMatchObject({
+      kind: 'leaseLost',
+      message: 'lease 1 is lost: the server rejected its renewal: etcdserver: permission denied',
+      cause: { kind: 'permissionDenied' },
+    });
+  });
+
+  test('survives if the permission returns within its TTL', async () => {
+    const { client, clock, run, denied } = await denying();
+    const lease = await run(client.leases.grant(6, { id: 1n }));
+    await run(clock.sleep(3_000));
+    denied.clear();
+    await run(clock.sleep(20_000));
+    expect(lease.lost.aborted).toBe(false);
+    lease.release();
+    expect(lease.lost.reason).not.toHaveProperty('cause');
+  });
+});

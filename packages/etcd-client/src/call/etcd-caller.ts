@@ -296,8 +296,8 @@ export class EtcdCaller {
 }
 
 /** Copies an error with a stack trace, which the errors of single attempts lack. */
-function traced({ kind, text, endpoint, compactRevision }: EtcdError): EtcdError {
-  return new EtcdError({ kind, message: text, endpoint, compactRevision });
+function traced({ kind, text, endpoint, compactRevision, grpcCode }: EtcdError): EtcdError {
+  return new EtcdError({ kind, message: text, endpoint, compactRevision, grpcCode });
 }
 
 function late(operation: string, reason: Error, backoffer: Backoffer | undefined, clock: Clock): DeadlineExceededError {

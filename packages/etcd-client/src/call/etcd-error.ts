@@ -45,6 +45,8 @@ export interface EtcdErrorFields {
   readonly endpoint?: string | undefined;
   /** The oldest revision that is still available. Watches set it for the kind `compacted`. */
   readonly compactRevision?: bigint | undefined;
+  /** The gRPC status code of the failed call, if there was one. */
+  readonly grpcCode?: number | undefined;
 }
 
 /** The error for a request that etcd rejected, or for a lost lease or lock. `kind` identifies the cause. */
@@ -64,6 +66,7 @@ export class EtcdError extends TikvError {
   readonly endpoint: string | undefined;
   /** The oldest revision that is still available. Watches set it for the kind `compacted`. */
   readonly compactRevision: bigint | undefined;
+  readonly #grpcCode: number | undefined;
 
   constructor(fields: EtcdErrorFields, options?: TikvErrorOptions) {
     super('ETCD', `${fields.message}${fields.endpoint === undefined ? '' : ` (${fields.endpoint})`}`, options);
@@ -71,6 +74,15 @@ export class EtcdError extends TikvError {
     this.text = fields.message;
     this.endpoint = fields.endpoint;
     this.compactRevision = fields.compactRevision;
+    this.#grpcCode = fields.grpcCode;
+  }
+
+  /**
+   * The gRPC status code of the failed call, such as 7 for `PERMISSION_DENIED`. It is `undefined` for an error that is
+   * not a status, such as a lost lease or a watch that the server cancelled.
+   */
+  get grpcCode(): number | undefined {
+    return this.#grpcCode;
   }
 }
 

@@ -46,7 +46,8 @@ export function judgeStatus(status: Status, endpoint: string, hasUser: boolean):
   const text = message.startsWith('etcdserver: ') ? message : describeStatus(status);
   const reason = (fallback: EtcdError['kind']): EtcdError => {
     const kind = kindOfText(message);
-    return new EtcdError({ kind: kind === 'other' ? fallback : kind, message: text, endpoint }, { trace: false });
+    const fields = { kind: kind === 'other' ? fallback : kind, message: text, endpoint, grpcCode: code };
+    return new EtcdError(fields, { trace: false });
   };
   if (status === movedStatus) return { kind: 'unknown', reason: reason('unavailable'), isMoved: true };
   if (badToken.some((words) => message.includes(words))) {

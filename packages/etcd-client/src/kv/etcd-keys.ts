@@ -6,6 +6,7 @@ import { checkCallOptions, checkInt64 } from '../arguments/check-options.js';
 import type { KeyOrRange } from '../arguments/key-range.js';
 import { toRange } from '../arguments/key-range.js';
 import type { EtcdCaller } from '../call/etcd-caller.js';
+import type { WithHeader } from '../call/response-header.js';
 import type { KeyPrefix } from './key-prefix.js';
 import { KeyValue } from './key-value.js';
 import {
@@ -45,7 +46,7 @@ export class EtcdKeys {
     this.#caller = caller;
   }
 
-  async range(range: KeyOrRange, options?: RangeOptions & CallOptions): Promise<RangeResult> {
+  async range(range: KeyOrRange, options?: RangeOptions & CallOptions): Promise<WithHeader<RangeResult>> {
     checkCallOptions(options, rangeOptionNames);
     const request = this.prefix.addToRange(rangeRequest(range, options));
     const manner = { operation: 'range', repeatable: true, leaderless: request.serializable };
@@ -61,7 +62,7 @@ export class EtcdKeys {
     return new EndableIterator(this.#scan(range, options ?? {}, ended.signal), () => ended.abort());
   }
 
-  async put(key: Bytes, value: Bytes, options?: PutOptions & CallOptions): Promise<PutResult> {
+  async put(key: Bytes, value: Bytes, options?: PutOptions & CallOptions): Promise<WithHeader<PutResult>> {
     checkCallOptions(options, putOptionNames);
     const manner = { operation: 'put', repeatable: false };
     const request = this.prefix.addToKey(putRequest(key, value, options));
@@ -70,7 +71,7 @@ export class EtcdKeys {
     return putResult(response);
   }
 
-  async delete(range: KeyOrRange, options?: DeleteOptions & CallOptions): Promise<DeleteResult> {
+  async delete(range: KeyOrRange, options?: DeleteOptions & CallOptions): Promise<WithHeader<DeleteResult>> {
     checkCallOptions(options, deleteOptionNames);
     const manner = { operation: 'delete', repeatable: false };
     const request = this.prefix.addToRange(deleteRequest(range, options));
@@ -84,7 +85,7 @@ export class EtcdKeys {
     txn: Txn<Success, Failure>,
     options?: CallOptions,
     repeatable = false,
-  ): Promise<TxnResult<Success, Failure>> {
+  ): Promise<WithHeader<TxnResult<Success, Failure>>> {
     checkCallOptions(options, []);
     const { request, writes } = txnRequest(txn);
     const manner = { operation: 'transaction', repeatable: repeatable || !writes };

@@ -22,7 +22,7 @@ export class EtcdPrefix<V, K extends string | TupleKey = string> extends PrefixV
   }
 
   /** Writes the value of a key. */
-  async put(key: K, value: V, options?: Omit<PutOptions, 'previous'> & CallOptions): Promise<void> {
+  async put(key: K, value: V, options?: Omit<PutOptions, 'previous' | 'ignoreValue'> & CallOptions): Promise<void> {
     await this.#keys.put(this.keyOf(key), this.encodeValue(value), options);
   }
 

@@ -44,6 +44,11 @@ export interface PutOptions {
   readonly previous?: boolean | undefined;
   /** Whether to keep the key's current lease. It cannot be combined with `lease`. */
   readonly keepLease?: boolean | undefined;
+  /**
+   * Whether to keep the key's current value, for example to change only its lease. The key must exist, and the `value`
+   * argument must be empty.
+   */
+  readonly ignoreValue?: boolean | undefined;
 }
 
 /** Options of a delete. */
@@ -97,7 +102,9 @@ export const rangeOptionNames = [
   'minCreateRevision',
   'maxCreateRevision',
 ] as const satisfies ReadonlyArray<keyof RangeOptions>;
-export const putOptionNames = ['lease', 'previous', 'keepLease'] as const satisfies ReadonlyArray<keyof PutOptions>;
+export const putOptionNames = ['lease', 'previous', 'keepLease', 'ignoreValue'] as const satisfies ReadonlyArray<
+  keyof PutOptions
+>;
 export const deleteOptionNames = ['previous'] as const satisfies ReadonlyArray<keyof DeleteOptions>;
 
 export function rangeRequest(
@@ -135,14 +142,17 @@ export function rangeRequest(
 }
 
 export function putRequest(key: Bytes, value: Bytes, options: PutOptions = {}): etcdserverpb.PutRequest {
-  return {
+  const request = {
     key: toRange(toBytes(key, 'key'), 'key').key,
     value: toBytes(value, 'value'),
     lease: checkLeaseId(options.lease ?? 0n, 'lease', { allowNone: true }),
     prevKv: options.previous ?? false,
-    ignoreValue: false,
+    ignoreValue: options.ignoreValue ?? false,
     ignoreLease: options.keepLease ?? false,
   };
+  if (request.ignoreValue && request.value.length > 0)
+    throw new InvalidArgumentError('value', 'empty if ignoreValue is set');
+  return request;
 }
 
 export function deleteRequest(range: KeyOrRange, options: DeleteOptions = {}): etcdserverpb.DeleteRangeRequest {

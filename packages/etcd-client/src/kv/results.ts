@@ -1,23 +1,27 @@
-import { jsonReady } from '@tikv-client/runtime';
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
+import { headerOf, withHeader } from '../call/response-header.js';
+import type { WithHeader } from '../call/response-header.js';
 import { KeyValue, keyValueOf } from './key-value.js';
 import type { DeleteResult, PutResult, RangeResult } from './operations.js';
 
-export function rangeResult(response: etcdserverpb.RangeResponse, revision = revisionOf(response)): RangeResult {
+export function rangeResult(
+  response: etcdserverpb.RangeResponse,
+  header = headerOf(response),
+): WithHeader<RangeResult> {
   const kvs = response.kvs.map((kv) => new KeyValue(kv));
-  return jsonReady({ kvs, count: response.count, more: response.more, revision });
+  return withHeader({ kvs, count: response.count, more: response.more, revision: header.revision }, header);
 }
 
-export function putResult(response: etcdserverpb.PutResponse, revision = revisionOf(response)): PutResult {
-  return jsonReady({ revision, previous: keyValueOf(response.prevKv) });
+export function putResult(response: etcdserverpb.PutResponse, header = headerOf(response)): WithHeader<PutResult> {
+  return withHeader({ revision: header.revision, previous: keyValueOf(response.prevKv) }, header);
 }
 
 export function deleteResult(
   response: etcdserverpb.DeleteRangeResponse,
-  revision = revisionOf(response),
-): DeleteResult {
+  header = headerOf(response),
+): WithHeader<DeleteResult> {
   const previous = response.prevKvs.map((kv) => new KeyValue(kv));
-  return jsonReady({ revision, deleted: response.deleted, previous });
+  return withHeader({ revision: header.revision, deleted: response.deleted, previous }, header);
 }
 
 /** Returns the store's revision at the time of a response. */

@@ -1,9 +1,10 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import { InvalidArgumentError } from '@tikv-client/errors';
-import { jsonReady } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { checkOptions } from '../arguments/check-options.js';
 import type { KeyOrRange } from '../arguments/key-range.js';
+import { headerOf, withHeader } from '../call/response-header.js';
+import type { ResponseHeader, WithHeader } from '../call/response-header.js';
 import type { Condition } from './compare.js';
 import {
   deleteOptionNames,
@@ -14,7 +15,7 @@ import {
   rangeRequest,
 } from './operations.js';
 import type { DeleteOptions, DeleteResult, PutOptions, PutResult, RangeOptions, RangeResult } from './operations.js';
-import { deleteResult, putResult, rangeResult, revisionOf } from './results.js';
+import { deleteResult, putResult, rangeResult } from './results.js';
 
 /** An operation of a transaction, created with `operation`. `Result` is the type of its result. */
 export interface Operation<Result = unknown> {
@@ -22,8 +23,8 @@ export interface Operation<Result = unknown> {
   readonly wire: etcdserverpb.RequestOp;
   /** Whether the operation modifies keys. */
   readonly writes: boolean;
-  /** Converts the operation's protobuf response to its result. */
-  read(answer: etcdserverpb.ResponseOp, revision: bigint): Result;
+  /** Converts the operation's protobuf response to its result. `revision` and `header` are the transaction's. */
+  read(answer: etcdserverpb.ResponseOp, revision: bigint, header?: ResponseHeader): Result;
 }
 
 type Operations = readonly Operation[];
@@ -47,43 +48,43 @@ export type TxnResult<Success extends Operations, Failure extends Operations> =
 /** The builders of transaction operations. */
 export const operation = {
   /** Reads a key or range. */
-  range(range: KeyOrRange, options?: RangeOptions): Operation<RangeResult> {
+  range(range: KeyOrRange, options?: RangeOptions): Operation<WithHeader<RangeResult>> {
     checkOptions(options, rangeOptionNames);
     return {
       wire: { request: { $case: 'requestRange', requestRange: rangeRequest(range, options) } },
       writes: false,
-      read: ({ response }, revision) => rangeResult(part(response, 'responseRange').responseRange, revision),
+      read: reader('responseRange', ({ responseRange }, header) => rangeResult(responseRange, header)),
     };
   },
   /** Writes a key. */
-  put(key: Bytes, value: Bytes, options?: PutOptions): Operation<PutResult> {
+  put(key: Bytes, value: Bytes, options?: PutOptions): Operation<WithHeader<PutResult>> {
     checkOptions(options, putOptionNames);
     return {
       wire: { request: { $case: 'requestPut', requestPut: putRequest(key, value, options) } },
       writes: true,
-      read: ({ response }, revision) => putResult(part(response, 'responsePut').responsePut, revision),
+      read: reader('responsePut', ({ responsePut }, header) => putResult(responsePut, header)),
     };
   },
   /** Deletes a key or range. */
-  delete(range: KeyOrRange, options?: DeleteOptions): Operation<DeleteResult> {
+  delete(range: KeyOrRange, options?: DeleteOptions): Operation<WithHeader<DeleteResult>> {
     checkOptions(options, deleteOptionNames);
     return {
       wire: { request: { $case: 'requestDeleteRange', requestDeleteRange: deleteRequest(range, options) } },
       writes: true,
-      read: ({ response }, revision) => {
-        return deleteResult(part(response, 'responseDeleteRange').responseDeleteRange, revision);
-      },
+      read: reader('responseDeleteRange', ({ responseDeleteRange }, header) =>
+        deleteResult(responseDeleteRange, header),
+      ),
     };
   },
   /** Runs a nested transaction. */
   txn<const Success extends Operations = [], const Failure extends Operations = []>(
     txn: Txn<Success, Failure>,
-  ): Operation<TxnResult<Success, Failure>> {
+  ): Operation<WithHeader<TxnResult<Success, Failure>>> {
     const { request, writes } = txnRequest(txn);
     return {
       wire: { request: { $case: 'requestTxn', requestTxn: request } },
       writes,
-      read: ({ response }, revision) => txnResult(txn, part(response, 'responseTxn').responseTxn, revision),
+      read: reader('responseTxn', ({ responseTxn }, header) => txnResult(txn, responseTxn, header)),
     };
   },
 } as const;
@@ -105,12 +106,13 @@ export function txnRequest(txn: Txn): { request: etcdserverpb.TxnRequest; writes
 export function txnResult<Success extends Operations, Failure extends Operations>(
   txn: Txn<Success, Failure>,
   response: etcdserverpb.TxnResponse,
-  revision = revisionOf(response),
-): TxnResult<Success, Failure> {
+  header = headerOf(response),
+): WithHeader<TxnResult<Success, Failure>> {
   const { succeeded, responses } = response;
+  const { revision } = header;
   const steps: Operations = (succeeded ? txn.success : txn.failure) ?? [];
-  const results = steps.map((step, i) => step.read(responses[i] ?? { response: undefined }, revision));
-  return jsonReady({ succeeded, revision, results }) as unknown as TxnResult<Success, Failure>;
+  const results = steps.map((step, i) => step.read(responses[i] ?? { response: undefined }, revision, header));
+  return withHeader({ succeeded, revision, results }, header) as unknown as WithHeader<TxnResult<Success, Failure>>;
 }
 
 /** Checks that each item was built by `compare` or `operation`. The error names the index of an invalid item. */
@@ -127,10 +129,13 @@ function listOf<T extends { readonly wire: unknown }>(list: unknown, field: stri
 
 type OpResponse = Exclude<etcdserverpb.ResponseOp['response'], undefined>;
 
-function part<Case extends OpResponse['$case']>(
-  response: OpResponse | undefined,
+/** Returns the `read` function of an operation whose response must be of the kind `$case`. */
+function reader<Case extends OpResponse['$case'], Result>(
   $case: Case,
-): Extract<OpResponse, { $case: Case }> {
-  if (response?.$case === $case) return response as Extract<OpResponse, { $case: Case }>;
-  throw new TypeError(`expected ${$case} in the response, got ${response?.$case ?? 'nothing'}`);
+  convert: (response: Extract<OpResponse, { $case: Case }>, header: ResponseHeader) => Result,
+): Operation<Result>['read'] {
+  return ({ response }, revision, header = { clusterId: 0n, memberId: 0n, revision, raftTerm: 0n }) => {
+    if (response?.$case === $case) return convert(response as Extract<OpResponse, { $case: Case }>, header);
+    throw new TypeError(`expected ${$case} in the response, got ${response?.$case ?? 'nothing'}`);
+  };
 }

@@ -1,8 +1,11 @@
 import { leaseMethods } from '@tikv-client/etcd-proto';
 import type { Clock, Timer } from '@tikv-client/runtime';
-import type { ClientStream } from '@tikv-client/http2';
+import type { ClientStream, Status } from '@tikv-client/http2';
 import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import type { EtcdCaller } from '../call/etcd-caller.js';
+import { EtcdError } from '../call/etcd-error.js';
+import { headerOf } from '../call/response-header.js';
+import type { ResponseHeader } from '../call/response-header.js';
 
 export interface KeepAliveDeps {
   readonly caller: EtcdCaller;
@@ -10,11 +13,13 @@ export interface KeepAliveDeps {
   readonly clock: Clock;
 }
 
-/**
- * Receives a lease's new TTL in seconds, counted from when the renewal was sent. A TTL of 0 means that the lease is
- * gone.
- */
-type OnRenewed = (ttlSeconds: number, sentAt: number, clusterId: bigint | undefined) => void;
+/** The callbacks of one lease. Each of them may remove leases or close the client. */
+interface RenewalHandlers {
+  onSent(): void;
+  /** Receives the new TTL, counted from when the renewal was sent. A TTL of 0 means that the lease is gone. */
+  onResponse(ttlSeconds: number, sentAt: number, header: ResponseHeader): void;
+  onFailure(error: EtcdError): void;
+}
 
 interface OpenStream {
   readonly endpoint: string;
@@ -22,10 +27,16 @@ interface OpenStream {
   readonly call: ClientStream;
   /** When the last response arrived. */
   lastResponseAt: number;
+  /** The number of renewals sent. */
+  requests: number;
+  /** The number of responses received. */
+  responses: number;
 }
 
 interface Renewed {
-  readonly onRenewed: OnRenewed;
+  readonly handlers: RenewalHandlers;
+  /** The position of the latest renewal among the requests of its stream. */
+  index: number;
   sentAt: number;
   /** While a renewal is pending, the stream counts as alive if it has responded for any lease since this time. */
   checkedAt: number;
@@ -49,8 +60,8 @@ export class KeepAlive {
     this.#deps = deps;
   }
 
-  add(id: bigint, onRenewed: OnRenewed): void {
-    this.#leases.set(id, { onRenewed, sentAt: 0, checkedAt: 0, isOverdue: false, pendingOn: undefined });
+  add(id: bigint, handlers: RenewalHandlers): void {
+    this.#leases.set(id, { handlers, index: 0, sentAt: 0, checkedAt: 0, isOverdue: false, pendingOn: undefined });
   }
 
   /**
@@ -68,16 +79,20 @@ export class KeepAlive {
         lease.isOverdue = true;
         return;
       }
-      this.#leave();
+      this.#leave(this.#stream);
+      if (this.#leases.get(id) !== lease) return;
     }
     const stream = (this.#stream ??= this.#open());
     lease.pendingOn = stream;
+    lease.index = stream.requests;
+    stream.requests += 1;
     lease.sentAt = this.#deps.clock.monotonic();
     // An overdue renewal is sent late, so it has had less than a full interval when `renew` is next called. `-Infinity`
     // stops that call from treating the stream as silent.
     lease.checkedAt = lease.isOverdue ? -Infinity : lease.sentAt;
     lease.isOverdue = false;
     stream.call.send(leaseMethods.LeaseKeepAlive.request.encode({ ID: id }));
+    lease.handlers.onSent();
   }
 
   remove(id: bigint): void {
@@ -104,43 +119,77 @@ export class KeepAlive {
       onMessage: (bytes) => {
         if (stream !== this.#stream) return;
         stream.lastResponseAt = this.#deps.clock.monotonic();
-        const { ID, TTL, header } = leaseMethods.LeaseKeepAlive.response.decode(bytes);
-        const lease = this.#leases.get(ID);
+        stream.responses += 1;
+        const response = leaseMethods.LeaseKeepAlive.response.decode(bytes);
+        const lease = this.#leases.get(response.ID);
         // A lease that was released and adopted again can get the response to its earlier renewal.
         if (lease === undefined || lease.pendingOn !== stream) return;
         lease.pendingOn = undefined;
         endpoints.noteSuccess(endpoint);
-        lease.onRenewed(Number(TTL), lease.sentAt, header?.clusterId);
-        if (lease.isOverdue) this.renew(ID);
+        lease.handlers.onResponse(Number(response.TTL), lease.sentAt, headerOf(response));
+        if (lease.isOverdue) this.renew(response.ID);
       },
       onEnd: (status) => {
-        if (stream !== this.#stream) return;
-        this.#stream = undefined;
-        const verdict = caller.judge(status, endpoint);
-        if (verdict.kind !== 'authenticate') caller.noteFailure(endpoint, verdict);
-        // Without a new token the next renewal would fail in the same way, and the leases would expire.
-        else void caller.tokens.renew(stream.token).catch(() => {});
-        this.#retry ??= this.#deps.clock.setTimer(retryMs, () => this.#renewWaiting());
+        if (stream === this.#stream) this.#ended(stream, status);
       },
     });
-    const stream: OpenStream = { endpoint, token: caller.tokens.current, call, lastResponseAt: -Infinity };
+    const token = caller.tokens.current;
+    const stream: OpenStream = { endpoint, token, call, lastResponseAt: -Infinity, requests: 0, responses: 0 };
     return stream;
+  }
+
+  #ended(stream: OpenStream, status: Status): void {
+    const { caller, clock } = this.#deps;
+    this.#stream = undefined;
+    const verdict = caller.judge(status, stream.endpoint);
+    const pending = this.#pendingOn(stream);
+    // The server handles renewals in order, and ends the stream at the first one that the user has no permission for.
+    const denied =
+      verdict.reason.kind === 'permissionDenied' ? pending.find(({ index }) => index === stream.responses) : undefined;
+    if (denied !== undefined) {
+      // Retry that lease only at its next interval. Otherwise it would end every stream before the other leases' turn.
+      denied.pendingOn = undefined;
+      denied.isOverdue = false;
+      denied.handlers.onFailure(verdict.reason);
+      return this.#renewWaiting();
+    }
+    this.#retry ??= clock.setTimer(retryMs, () => {
+      this.#retry = undefined;
+      this.#renewWaiting();
+    });
+    if (verdict.kind === 'authenticate') {
+      // Without a new token the next renewal would fail in the same way, and the leases would expire.
+      caller.tokens.renew(stream.token).catch((error: unknown) => {
+        if (error instanceof EtcdError) reportFailure(pending, error);
+      });
+    } else {
+      caller.noteFailure(stream.endpoint, verdict);
+      reportFailure(pending, verdict.reason);
+    }
+  }
+
+  #pendingOn(stream: OpenStream): Renewed[] {
+    return [...this.#leases.values()].filter(({ pendingOn }) => pendingOn === stream);
   }
 
   /** Resends the renewals that were pending on a closed stream. */
   #renewWaiting(): void {
-    this.#retry = undefined;
     for (const [id, lease] of this.#leases) {
       if (lease.pendingOn !== undefined && lease.pendingOn !== this.#stream) this.renew(id);
     }
   }
 
-  #leave(): void {
-    const stream = this.#stream;
-    if (stream === undefined) return;
+  #leave(stream: OpenStream): void {
+    const { endpoint } = stream;
     this.#stream = undefined;
     // Keep the connection, which may carry writes. `FailoverChannel` replaces it if a new one works better.
-    this.#deps.endpoints.noteUnable(stream.endpoint);
+    this.#deps.endpoints.noteUnable(endpoint);
     stream.call.cancel('a lease renewal timed out');
+    const error = new EtcdError({ kind: 'unavailable', message: 'a lease renewal timed out', endpoint });
+    reportFailure(this.#pendingOn(stream), error);
   }
+}
+
+function reportFailure(leases: readonly Renewed[], error: EtcdError): void {
+  for (const { handlers } of leases) handlers.onFailure(error);
 }

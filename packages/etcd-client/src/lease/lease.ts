@@ -1,6 +1,22 @@
 import type { CallOptions, Clock, Timer } from '@tikv-client/runtime';
 import { EtcdError } from '../call/etcd-error.js';
+import type { EtcdErrorKind } from '../call/etcd-error.js';
+import { notify, subscribe } from '../call/notify.js';
+import type { ResponseHeader } from '../call/response-header.js';
 import type { KeepAlive } from './keep-alive.js';
+
+/**
+ * An event in the renewal of a lease.
+ *
+ * - `sent`: the client has sent a renewal.
+ * - `renewed`: a member has renewed the lease for `ttlSeconds`.
+ * - `failed`: a renewal was rejected or got no response. The client retries until the lease is lost. The kind
+ *   `leaseNotFound` is final, and `lost` aborts next.
+ */
+export type RenewalEvent =
+  | { readonly type: 'sent' }
+  | { readonly type: 'renewed'; readonly ttlSeconds: number; readonly header: ResponseHeader }
+  | { readonly type: 'failed'; readonly error: EtcdError };
 
 /**
  * A lease that this client renews until it is revoked. Its keys are deleted immediately by `revoke`, or within the TTL
@@ -11,12 +27,16 @@ export interface Lease extends AsyncDisposable {
   readonly id: bigint;
   /** The TTL that the server granted, in seconds. */
   readonly ttlSeconds: number;
+  /** The header of the response with which the lease was granted or adopted. */
+  readonly header: ResponseHeader;
   /**
    * A signal that aborts as soon as the lease may have expired or been revoked elsewhere: the server reports it, or no
-   * renewal succeeded in time. Its reason is an `EtcdError` of kind `leaseLost`. Pass it to work that depends on the
-   * lease.
+   * renewal succeeded in time. Its reason is an `EtcdError` of kind `leaseLost`, whose `cause` is the error of the last
+   * renewal, if that failed. Pass it to work that depends on the lease.
    */
   readonly lost: AbortSignal;
+  /** Calls `listener` for each event until the renewals stop. Returns a function that removes the listener. */
+  onRenewal(listener: (event: RenewalEvent) => void): () => void;
   /**
    * Stops renewing the lease, revokes it and deletes its keys. Does nothing if the lease is known to have ended. Call
    * it also after failed renewals aborted `lost`, because the server may still have the lease.
@@ -46,7 +66,7 @@ export interface Grant {
   readonly ttlSeconds: number;
   /** When the grant was requested, on the monotonic scale. */
   readonly grantedAt: number;
-  readonly clusterId: bigint | undefined;
+  readonly header: ResponseHeader;
 }
 
 /** The number of renewals per TTL. */
@@ -56,6 +76,10 @@ export class KeptLease implements Lease {
   readonly id: bigint;
   readonly ttlSeconds: number;
   readonly #deps: LeaseDeps;
+  readonly #header: ResponseHeader;
+  readonly #listeners = new Set<(event: RenewalEvent) => void>();
+  /** The latest error since the last successful renewal. */
+  #renewalError: EtcdError | undefined;
   readonly #lost = new AbortController();
   #renewal: Timer | undefined;
   #end: Timer | undefined;
@@ -64,23 +88,30 @@ export class KeptLease implements Lease {
   #ended = false;
   #isReleased = false;
 
-  constructor({ id, ttlSeconds, grantedAt, clusterId }: Grant, deps: LeaseDeps) {
+  constructor({ id, ttlSeconds, grantedAt, header }: Grant, deps: LeaseDeps) {
     this.id = id;
     this.ttlSeconds = ttlSeconds;
     this.#deps = deps;
-    deps.keepAlive.add(id, (ttl, sentAt, renewedBy) => {
-      if (ttl <= 0) this.lose('it has expired or was revoked');
-      // Another cluster may have been restored from a backup. It can have this lease but lack the keys that were
-      // attached later, or show an earlier holder of a lock, so the lease counts as lost.
-      else if (renewedBy !== clusterId) this.lose('the endpoints now lead to a different cluster', { mayLive: true });
-      else this.#extend(ttl, sentAt);
+    this.#header = header;
+    deps.keepAlive.add(id, {
+      onSent: () => this.#emit({ type: 'sent' }),
+      onResponse: (...response) => this.#onResponse(...response),
+      onFailure: (error) => this.#onFailure(error),
     });
     this.#extend(ttlSeconds, grantedAt);
     this.#renewLater();
   }
 
+  get header(): ResponseHeader {
+    return this.#header;
+  }
+
   get lost(): AbortSignal {
     return this.#lost.signal;
+  }
+
+  onRenewal(listener: (event: RenewalEvent) => void): () => void {
+    return subscribe(this.#listeners, listener);
   }
 
   revoke(options?: CallOptions): Promise<void> {
@@ -123,26 +154,50 @@ export class KeptLease implements Lease {
     else await this.revoke();
   }
 
+  #onResponse(ttlSeconds: number, sentAt: number, header: ResponseHeader): void {
+    this.#renewalError = undefined;
+    if (ttlSeconds <= 0) {
+      this.#onFailure(leaseNotFound(this.id));
+      this.lose('it has expired or was revoked');
+    } else if (header.clusterId !== this.#header.clusterId) {
+      // Another cluster may have been restored from a backup. It can have this lease but lack the keys that were
+      // attached later, or show an earlier holder of a lock, so the lease counts as lost.
+      this.lose('the endpoints now lead to a different cluster', { mayLive: true });
+    } else {
+      this.#extend(ttlSeconds, sentAt);
+      this.#emit({ type: 'renewed', ttlSeconds, header });
+    }
+  }
+
+  #onFailure(error: EtcdError): void {
+    this.#renewalError = error;
+    this.#emit({ type: 'failed', error });
+  }
+
+  #emit(event: RenewalEvent): void {
+    for (const listener of Array.from(this.#listeners)) if (!this.#over) notify(listener, event);
+  }
+
   #extend(ttlSeconds: number, sentAt: number): void {
     if (this.#over) return;
     const { clock } = this.#deps;
     this.#end?.cancel();
     const leftMs = sentAt + ttlSeconds * 1000 - clock.monotonic();
-    this.#end = clock.setTimer(Math.max(0, leftMs), () =>
-      this.lose('no member renewed it before its TTL expired', { mayLive: true }),
-    );
+    this.#end = clock.setTimer(Math.max(0, leftMs), () => this.lose(whyExpired(this.#renewalError), { mayLive: true }));
   }
 
   #renewLater(): void {
     this.#renewal = this.#deps.clock.setTimer((this.ttlSeconds * 1000) / renewalsPerTtl, () => {
-      this.#deps.keepAlive.renew(this.id);
+      // Set the timer first, so that it is cancelled if a listener stops the renewals.
       this.#renewLater();
+      this.#deps.keepAlive.renew(this.id);
     });
   }
 
   #reportLost(why: string): void {
     const message = `lease ${this.id.toString(16)} is lost: ${why}`;
-    this.#lost.abort(new EtcdError({ kind: 'leaseLost', message }));
+    const cause = this.#renewalError;
+    this.#lost.abort(new EtcdError({ kind: 'leaseLost', message }, cause === undefined ? undefined : { cause }));
   }
 
   #finish(): void {
@@ -154,4 +209,16 @@ export class KeptLease implements Lease {
     this.#deps.keepAlive.remove(this.id);
     this.#deps.onOver();
   }
+}
+
+export function leaseNotFound(id: bigint): EtcdError {
+  return new EtcdError({ kind: 'leaseNotFound', message: `lease ${id.toString(16)} has expired or was revoked` });
+}
+
+const accessErrors: readonly EtcdErrorKind[] = ['permissionDenied', 'unauthenticated', 'authenticationFailed'];
+
+function whyExpired(renewalError: EtcdError | undefined): string {
+  return renewalError !== undefined && accessErrors.includes(renewalError.kind)
+    ? `the server rejected its renewal: ${renewalError.text}`
+    : 'no member renewed it before its TTL expired';
 }

@@ -1,14 +1,15 @@
 import { leaseMethods } from '@tikv-client/etcd-proto';
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import { InvalidArgumentError } from '@tikv-client/errors';
-import { jsonReady } from '@tikv-client/runtime';
 import type { CallOptions, Clock } from '@tikv-client/runtime';
 import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import { OptionWarnings, checkCallOptions, checkInt64, checkLeaseId } from '../arguments/check-options.js';
 import type { EtcdCaller } from '../call/etcd-caller.js';
 import { EtcdError } from '../call/etcd-error.js';
+import { headerOf, withHeader } from '../call/response-header.js';
+import type { WithHeader } from '../call/response-header.js';
 import { KeepAlive } from './keep-alive.js';
-import { KeptLease } from './lease.js';
+import { KeptLease, leaseNotFound } from './lease.js';
 import type { Grant, Lease } from './lease.js';
 
 /** Options of `leases.grant` and `leases.grantExpiring`. */
@@ -71,7 +72,7 @@ export class Leases {
       id: response.ID,
       ttlSeconds: Number(response.TTL),
       grantedAt,
-      clusterId: response.header?.clusterId,
+      header: headerOf(response),
     });
   }
 
@@ -85,9 +86,9 @@ export class Leases {
   }
 
   /** Renews any lease once. Throws an `EtcdError` of kind `leaseNotFound` if it has expired or was revoked. */
-  async renew(id: bigint, options?: CallOptions): Promise<ExpiringLease> {
-    const { ttlSeconds } = await this.#renew(id, options);
-    return jsonReady({ id, ttlSeconds });
+  async renew(id: bigint, options?: CallOptions): Promise<WithHeader<ExpiringLease>> {
+    const { ttlSeconds, header } = await this.#renew(id, options);
+    return withHeader({ id, ttlSeconds }, header);
   }
 
   async #renew(id: bigint, options: CallOptions | undefined): Promise<Grant> {
@@ -98,9 +99,9 @@ export class Leases {
       grantedAt = startedAt;
     };
     const manner = { operation: 'lease renewal', repeatable: true, isStream: true, onAnswered };
-    const { TTL, header } = await this.#caller.call(leaseMethods.LeaseKeepAlive, fields, options, manner);
-    if (TTL > 0n) return { id, ttlSeconds: Number(TTL), grantedAt, clusterId: header?.clusterId };
-    throw new EtcdError({ kind: 'leaseNotFound', message: `lease ${id.toString(16)} has expired or was revoked` });
+    const response = await this.#caller.call(leaseMethods.LeaseKeepAlive, fields, options, manner);
+    if (response.TTL <= 0n) throw leaseNotFound(id);
+    return { id, ttlSeconds: Number(response.TTL), grantedAt, header: headerOf(response) };
   }
 
   #keep(grant: Grant): Lease {
@@ -124,9 +125,9 @@ export class Leases {
    * await etcd.put('sessions/42', 'ada', { lease: id });
    * ```
    */
-  async grantExpiring(ttlSeconds: number, options: GrantOptions = {}): Promise<ExpiringLease> {
+  async grantExpiring(ttlSeconds: number, options: GrantOptions = {}): Promise<WithHeader<ExpiringLease>> {
     const { response } = await this.#grant(ttlSeconds, options);
-    return jsonReady({ id: response.ID, ttlSeconds: Number(response.TTL) });
+    return withHeader({ id: response.ID, ttlSeconds: Number(response.TTL) }, headerOf(response));
   }
 
   async #grant(
@@ -169,17 +170,18 @@ export class Leases {
   async timeToLive(
     id: bigint,
     { keys = false, ...options }: CallOptions & { readonly keys?: boolean } = {},
-  ): Promise<LeaseInfo> {
+  ): Promise<WithHeader<LeaseInfo>> {
     this.#options.check('leases.timeToLive', options, ['keys']);
     const fields = { ID: checkLeaseId(id, 'id'), keys };
     const manner = { operation: 'lease time to live', repeatable: true };
     const response = await this.#caller.call(leaseMethods.LeaseTimeToLive, fields, options, manner);
-    return jsonReady({
+    const info = {
       id: response.ID,
       remainingSeconds: Number(response.TTL),
       grantedSeconds: Number(response.grantedTTL),
       keys: response.keys.map((key) => new Uint8Array(key)),
-    });
+    };
+    return withHeader(info, headerOf(response));
   }
 
   /** Returns the IDs of all leases. */

@@ -14,7 +14,7 @@ import type { Leases } from '../lease/leases.js';
 import type { MirrorDeps } from '../mirror/follower.js';
 import { checkLeased, joinEmptyQueue, joinQueue, takeEtcd3Key, waitForTurn } from './claim.js';
 import type { Claim } from './claim.js';
-import type { ClaimOptions, Held, Leadership, Lock, LockOptions } from './lock.js';
+import type { ClaimOptions, Held, Leadership, Lock, LockOptions, ObserveLeaderOptions } from './lock.js';
 import { observeLeader } from './observe-leader.js';
 
 export interface ClaimsDeps extends MirrorDeps {
@@ -101,8 +101,11 @@ export class Claims {
     return leader;
   }
 
-  observeLeader(name: Bytes, options?: CallOptions): AsyncIterableIterator<KeyValue | undefined> {
-    checkCallOptions(options, []);
+  observeLeader(name: Bytes, options?: ObserveLeaderOptions): AsyncIterableIterator<KeyValue | undefined> {
+    checkCallOptions(options, ['onConnectionChange']);
+    const listener = options?.onConnectionChange;
+    if (listener !== undefined && typeof listener !== 'function')
+      throw InvalidArgumentError.of('onConnectionChange', 'a function', listener);
     return observeLeader(this.#deps, prefixOf(name), { ...options });
   }
 
@@ -156,10 +159,10 @@ export class Claims {
     }
   }
 
-  #heldBy({ key, createRevision }: Claim, { lost }: Lease): HeldFields {
+  #heldBy({ key, createRevision }: Claim, { id, lost }: Lease): HeldFields {
     const held = this.#deps.keys.prefix.bind(compare.createRevision(key, '=', createRevision));
     // A copy, because the caller owns the bytes.
-    return { key: copyBytes(key), token: createRevision, held, lost };
+    return { key: copyBytes(key), lease: id, token: createRevision, held, lost };
   }
 }
 

@@ -17,6 +17,15 @@ export interface LockOptions extends ClaimOptions {
   readonly etcd3Compatible?: boolean | undefined;
 }
 
+/** Options of `observeLeader`. `timeoutMs` limits each request, and `signal` ends the iteration at any time. */
+export interface ObserveLeaderOptions extends CallOptions {
+  /**
+   * Called with `false` and the cause when an outage begins, and with `true` when it is over. In between, the last
+   * leader that was yielded may be out of date. It is not called for the first connection, or when the iteration ends.
+   */
+  readonly onConnectionChange?: ((connected: boolean, cause: Error | undefined) => void) | undefined;
+}
+
 /**
  * A lock or leadership. One client holds it until that client releases it, dies, or is partitioned for longer than the
  * TTL.
@@ -24,6 +33,8 @@ export interface LockOptions extends ClaimOptions {
 export interface Held extends AsyncDisposable {
   /** The etcd key that represents this holder, relative to the lock's namespace. */
   readonly key: Uint8Array;
+  /** The ID of the holder's lease. Keys that are attached to it are deleted when the holder releases it or dies. */
+  readonly lease: bigint;
   /**
    * A fencing token, which is greater for every later holder. Send it with writes to other systems, which should reject
    * a token lower than one they have seen.

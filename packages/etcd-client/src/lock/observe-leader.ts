@@ -1,10 +1,11 @@
+import { ClosedError } from '@tikv-client/errors';
 import { EndableIterator, followSignals } from '@tikv-client/runtime';
-import type { CallOptions } from '@tikv-client/runtime';
 import { KeyValue } from '../kv/key-value.js';
 import { isRejection, openMirror } from '../mirror/follower.js';
 import type { MirrorDeps } from '../mirror/follower.js';
 import type { Mirror } from '../mirror/mirror.js';
 import { checkLeased } from './claim.js';
+import type { ObserveLeaderOptions } from './lock.js';
 
 type Leader = KeyValue | undefined;
 
@@ -15,7 +16,7 @@ type Leader = KeyValue | undefined;
 export function observeLeader(
   deps: MirrorDeps,
   prefix: Uint8Array,
-  options: CallOptions,
+  options: ObserveLeaderOptions,
 ): AsyncIterableIterator<Leader> {
   const ended = new AbortController();
   return new EndableIterator(leaders(deps, prefix, options, ended.signal), () => ended.abort());
@@ -24,7 +25,7 @@ export function observeLeader(
 async function* leaders(
   deps: MirrorDeps,
   prefix: Uint8Array,
-  { timeoutMs, signal: callerSignal }: CallOptions,
+  { timeoutMs, signal: callerSignal, onConnectionChange }: ObserveLeaderOptions,
   ended: AbortSignal,
 ): AsyncGenerator<Leader, void, undefined> {
   const { signal, release } = followSignals(callerSignal, ended);
@@ -34,6 +35,13 @@ async function* leaders(
     let wake = (): void => {};
     candidates.onChange(() => wake());
     candidates.onStatusChange(() => wake());
+    let connected = true;
+    candidates.onStatusChange((isCurrent, error) => {
+      const isEnding = signal.aborted || error instanceof ClosedError || isRejection(error);
+      if (isEnding || isCurrent === connected) return;
+      connected = isCurrent;
+      onConnectionChange?.(connected, error as Error | undefined);
+    });
     let last: { readonly leader: Leader } | undefined;
     for (;;) {
       signal.throwIfAborted();

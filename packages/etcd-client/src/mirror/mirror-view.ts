@@ -1,5 +1,4 @@
-import { InvalidArgumentError } from '@tikv-client/errors';
-import { notify } from '../call/notify.js';
+import { notify, subscribe } from '../call/notify.js';
 import type { Contents } from './contents.js';
 import type { Mirror, MirrorChange } from './mirror.js';
 
@@ -100,10 +99,4 @@ export class MirrorView<V> implements Mirror<V> {
       notify(listener, isCurrent, error);
     }
   }
-}
-
-function subscribe<Listener>(listeners: Set<Listener>, listener: Listener): () => void {
-  if (typeof listener !== 'function') throw InvalidArgumentError.of('listener', 'a function', listener);
-  listeners.add(listener);
-  return () => void listeners.delete(listener);
 }

@@ -3,6 +3,7 @@ import type { Logger, Timer } from '@tikv-client/runtime';
 import type { Status } from '@tikv-client/http2';
 import type { WireRange } from '../arguments/key-range.js';
 import { EtcdError, kindOfText } from '../call/etcd-error.js';
+import { headerOf } from '../call/response-header.js';
 import type { KeyPrefix } from '../kv/key-prefix.js';
 import { HistoryCheck } from './history-check.js';
 import type { Suspect } from './history-check.js';
@@ -217,7 +218,7 @@ export class WatchHub {
     position.created(revision);
     const isForeign = this.#isForeign(watched, response);
     if (!isForeign && revision + 1n < position.next) this.#checkHistory(watched, undefined);
-    queue.begin(position.next);
+    queue.begin(position.next, headerOf(response));
     if (!isForeign) this.#noteConnection(watched, undefined);
     watched.onCreated();
   }

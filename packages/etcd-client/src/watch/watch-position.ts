@@ -1,6 +1,7 @@
 import { mvccpb } from '@tikv-client/etcd-proto';
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
-import { jsonReady } from '@tikv-client/runtime';
+import { headerOf, withHeader } from '../call/response-header.js';
+import type { WithHeader } from '../call/response-header.js';
 import { KeyValue, keyValueOf } from '../kv/key-value.js';
 
 /** A change of one key. */
@@ -49,9 +50,9 @@ export class WatchPosition {
   }
 
   /** Returns the new, complete revisions of a response, or `undefined` if there are none. */
-  take(response: etcdserverpb.WatchResponse): WatchBatch | undefined {
+  take(response: etcdserverpb.WatchResponse): WithHeader<WatchBatch> | undefined {
     if (response.events.length === 0 && this.#fragments.length === 0) {
-      return response.fragment ? undefined : this.#advance(response.header?.revision ?? 0n, []);
+      return response.fragment ? undefined : this.#advance(response.header?.revision ?? 0n, [], response);
     }
     const events = [...this.#fragments, ...response.events];
     // Hold back only the last revision, which may continue in the next fragment.
@@ -60,14 +61,18 @@ export class WatchPosition {
       : events.length;
     this.#fragments = events.slice(whole);
     const fresh = events.slice(0, whole).filter((event) => revisionOf(event) >= this.#next);
-    return this.#advance(revisionOf(fresh.at(-1)), fresh);
+    return this.#advance(revisionOf(fresh.at(-1)), fresh, response);
   }
 
-  #advance(revision: bigint, events: readonly mvccpb.Event[]): WatchBatch | undefined {
+  #advance(
+    revision: bigint,
+    events: readonly mvccpb.Event[],
+    response: etcdserverpb.WatchResponse,
+  ): WithHeader<WatchBatch> | undefined {
     // After a switch to a member that lags behind, a response may report a revision that has already been delivered.
     if (revision < this.#next) return undefined;
     this.#next = revision + 1n;
-    return jsonReady({ revision, events: events.map(eventOf) });
+    return withHeader({ revision, events: events.map(eventOf) }, headerOf(response));
   }
 }
 

@@ -4,15 +4,17 @@ import { KeyValue } from '../kv/key-value.js';
 import { Fifo } from './fifo.js';
 import { WatchQueue } from './watch.js';
 
+const header = { clusterId: 1n, memberId: 1n, revision: 9n, raftTerm: 1n };
+
 function queueFrom(revision: bigint): WatchQueue {
   const queue = new WatchQueue({ onDrained() {}, onClosed() {} });
-  queue.begin(revision);
+  queue.begin(revision, header);
   return queue;
 }
 
 test('resumeFrom moves past a batch only when the consumer has finished it', async () => {
   const queue = queueFrom(5n);
-  for (const revision of [5n, 8n, 9n]) queue.push({ revision, events: [] });
+  for (const revision of [5n, 8n, 9n]) queue.push({ revision, header, events: [] });
   const seen: bigint[] = [];
   for await (const { revision } of queue) {
     seen.push(queue.resumeFrom);
@@ -24,10 +26,14 @@ test('resumeFrom moves past a batch only when the consumer has finished it', asy
 
 test('queue.bytes includes the object overhead of tiny events and progress notifications', async () => {
   const queue = queueFrom(1n);
-  queue.push({ revision: 1n, events: [] });
+  queue.push({ revision: 1n, header, events: [] });
   expect(queue.bytes).toBeGreaterThan(100);
   const kv = new KeyValue(mvccpb.KeyValue.fromPartial({ key: Uint8Array.of(1) }));
-  queue.push({ revision: 2n, events: Array.from({ length: 100 }, () => ({ type: 'put', kv, previous: undefined })) });
+  queue.push({
+    revision: 2n,
+    header,
+    events: Array.from({ length: 100 }, () => ({ type: 'put', kv, previous: undefined })),
+  });
   expect(queue.bytes).toBeGreaterThan(100 * 500);
   await queue.next();
   await queue.next();

@@ -1,16 +1,20 @@
+import { headerOf } from '../call/response-header.js';
+import type { ResponseHeader, WithHeader } from '../call/response-header.js';
 import type { KeyValue } from '../kv/key-value.js';
 import { Fifo } from './fifo.js';
 import type { WatchBatch } from './watch-position.js';
+
+type Batch = WithHeader<WatchBatch>;
 
 /**
  * An established watch, as an async iterator of batches. Every change is delivered once and in order, across
  * reconnections and member failures. It ends with `return`, `close`, its signal or the client's `close`.
  */
-export interface Watch extends AsyncIterableIterator<WatchBatch>, AsyncDisposable {
+export interface Watch extends AsyncIterableIterator<WithHeader<WatchBatch>>, AsyncDisposable {
   /** Waits for the next batch. */
-  next(): Promise<IteratorResult<WatchBatch, undefined>>;
+  next(): Promise<IteratorResult<WithHeader<WatchBatch>, undefined>>;
   /** Ends the watch, as leaving a `for await` loop does. */
-  return(): Promise<IteratorResult<WatchBatch, undefined>>;
+  return(): Promise<IteratorResult<WithHeader<WatchBatch>, undefined>>;
   /** The first revision that has not been delivered yet. */
   readonly position: bigint;
   /**
@@ -23,6 +27,8 @@ export interface Watch extends AsyncIterableIterator<WatchBatch>, AsyncDisposabl
    * you resume.
    */
   readonly clusterId: bigint;
+  /** The header of the response with which a member last created the watch. It changes when the watch resumes. */
+  readonly header: ResponseHeader;
   /** Whether a member is serving the watch. It is false during an outage, and after the watch has ended. */
   readonly connected: boolean;
   /** Ends the watch. Idempotent. */
@@ -30,7 +36,7 @@ export interface Watch extends AsyncIterableIterator<WatchBatch>, AsyncDisposabl
 }
 
 type Waiter = {
-  readonly resolve: (result: IteratorResult<WatchBatch, undefined>) => void;
+  readonly resolve: (result: IteratorResult<Batch, undefined>) => void;
   readonly reject: (reason: unknown) => void;
 };
 
@@ -43,13 +49,14 @@ export interface WatchQueueEvents {
 
 /** The buffer between the stream and the consumer of one watch. */
 export class WatchQueue implements Watch {
-  #batches = new Fifo<WatchBatch>();
+  #batches = new Fifo<Batch>();
   readonly #waiters: Waiter[] = [];
   readonly #events: WatchQueueEvents;
   #bytes = 0;
   #position = 0n;
   #resumeFrom = 0n;
   #clusterId = 0n;
+  #header = headerOf({ header: undefined });
   #connected = false;
   #over: { readonly failure?: { readonly reason: unknown } } | undefined;
   /** Called once, when the watch is closed or fails. */
@@ -71,6 +78,10 @@ export class WatchQueue implements Watch {
     return this.#clusterId;
   }
 
+  get header(): ResponseHeader {
+    return this.#header;
+  }
+
   get connected(): boolean {
     return this.#connected && this.#over === undefined;
   }
@@ -79,8 +90,9 @@ export class WatchQueue implements Watch {
     this.#connected = connected;
   }
 
-  /** Sets the start position. Only the first call has an effect. */
-  begin(position: bigint): void {
+  /** Records that a member has created the watch. Only the first call sets the start position. */
+  begin(position: bigint, header: ResponseHeader): void {
+    this.#header = header;
     if (this.#position !== 0n) return;
     this.#position = position;
     this.#resumeFrom = position;
@@ -96,7 +108,7 @@ export class WatchQueue implements Watch {
     return this.#bytes;
   }
 
-  push(batch: WatchBatch): void {
+  push(batch: Batch): void {
     if (this.#over !== undefined) return;
     const waiter = this.#waiters.shift();
     if (waiter === undefined) {
@@ -119,7 +131,7 @@ export class WatchQueue implements Watch {
     for (const { resolve } of others) resolve({ done: true, value: undefined });
   }
 
-  next(): Promise<IteratorResult<WatchBatch, undefined>> {
+  next(): Promise<IteratorResult<Batch, undefined>> {
     this.#resumeFrom = this.#position;
     const batch = this.#batches.shift();
     if (batch !== undefined) {
@@ -147,7 +159,7 @@ export class WatchQueue implements Watch {
     for (const { resolve } of this.#waiters.splice(0)) resolve({ done: true, value: undefined });
   }
 
-  return(): Promise<IteratorResult<WatchBatch, undefined>> {
+  return(): Promise<IteratorResult<Batch, undefined>> {
     this.close();
     return Promise.resolve({ done: true, value: undefined });
   }
@@ -161,12 +173,12 @@ export class WatchQueue implements Watch {
   }
 }
 
-/** The object overhead of a batch, on 64-bit V8. */
-const batchOverheadBytes = 256;
+/** The object overhead of a batch and its header, on 64-bit V8. */
+const batchOverheadBytes = 448;
 /** The object overhead of a key-value pair on 64-bit V8: two `Uint8Array`s with a buffer each, and four `bigint`s. */
 const pairOverheadBytes = 768;
 
-function sizeOf({ events }: WatchBatch): number {
+function sizeOf({ events }: Batch): number {
   const pairBytes = (pair: KeyValue | undefined): number =>
     pair === undefined ? 0 : pairOverheadBytes + pair.key.length + pair.value.length;
   return events.reduce((bytes, { kv, previous }) => bytes + pairBytes(kv) + pairBytes(previous), batchOverheadBytes);
