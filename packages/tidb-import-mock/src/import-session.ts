@@ -37,6 +37,7 @@ export class ImportSession {
     const done = (affectedRows = 0): Done => ({ affectedRows });
     if (words.skip('SELECT', 'VERSION', '(', ')')) return one('VERSION()', this.#data.version);
     if (words.skip('SELECT', 'CONNECTION_ID', '(', ')')) return one('CONNECTION_ID()', this.#id);
+    if (/^SELECT @@collation_server$/i.test(statement)) return one('@@collation_server', 'utf8mb4_bin');
     if (words.skip('SELECT')) return select(words, (name) => this.#table(name));
     if (words.skip('IMPORT', 'INTO')) {
       const request = parseImport(words);
@@ -54,7 +55,8 @@ export class ImportSession {
     else if (words.skip('CREATE', 'DATABASE')) this.#createSchema(words.name());
     else if (words.skip('DROP', 'DATABASE', 'IF', 'EXISTS')) this.#data.schemas.delete(words.name());
     else if (words.skip('USE')) this.use(words.name());
-    else if (!words.skip('SET')) throw unsupported(`the statement ${statement}`);
+    // Variables and a schema's options are accepted and ignored.
+    else if (!words.skip('SET') && !words.skip('ALTER', 'DATABASE')) throw unsupported(`the statement ${statement}`);
     return done();
   }
 

@@ -6,6 +6,7 @@ import type { SqlServer } from '@tikv-client/sql-session';
 import { checkServer } from '@tikv-client/sql-session/internal';
 import { parseSchedule, ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import type { QueryLine, Schedule } from '../syntax/parse-schedule.js';
+import { implicitCollation, resolveCollation } from '../sandbox/collation.js';
 import { assertAllowed, planSandbox } from '../sandbox/plan-sandbox.js';
 import { dropSchema, Sandbox } from '../sandbox/sandbox.js';
 import type { RunScheduleOptions } from '../run/schedule-run.js';
@@ -64,8 +65,10 @@ export async function findFailingOrder(
   const schedule = typeof text === 'object' ? text : parseSchedule(text);
   const written = orderOf(schedule);
   const database = options.database ?? `orders_${Math.trunc(clock.now())}`;
-  const plan = planSandbox(schedule, options);
-  assertAllowed(plan);
+  const planned = planSandbox(schedule, options);
+  assertAllowed(planned);
+  const collation = await resolveCollation(server, schedule.collation, options.signal);
+  const plan = { ...planned, collation };
   const report = (failures: readonly string[]): void => {
     for (const failure of failures) options.onCleanupFailure?.(failure);
   };
@@ -83,7 +86,10 @@ export async function findFailingOrder(
     { transcript: lines, broken }: OrderResult,
     inTurn: boolean,
   ): FoundOrder['failure'] => ({
-    text: textOf(schedule.title, order, [...lines, `${broken!.rule.text} => ${broken!.expected}`]),
+    text: textOf(schedule.title, collation ?? implicitCollation, order, [
+      ...lines,
+      `${broken!.rule.text} => ${broken!.expected}`,
+    ]),
     rule: broken!.rule.text,
     expected: broken!.expected,
     actual: broken!.actual,
@@ -235,6 +241,12 @@ function changes(lines: readonly StatementLine[]): number {
   return lines.filter(({ session }, at) => at > 0 && lines[at - 1]?.session !== session).length;
 }
 
-function textOf(title: string, { setup }: Order, transcript: readonly string[]): string {
-  return [...(title === '' ? [] : [`# ${title}`]), ...setup.map((line) => line.text), ...transcript, ''].join('\n');
+function textOf(title: string, collation: string, { setup }: Order, transcript: readonly string[]): string {
+  return [
+    ...(title === '' ? [] : [`# ${title}`]),
+    `collation: ${collation}`,
+    ...setup.map((line) => line.text),
+    ...transcript,
+    '',
+  ].join('\n');
 }

@@ -59,6 +59,7 @@ export async function runOrder(
   await observer.query(`CREATE DATABASE ${database} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
   await observer.query(`USE ${database}`);
   await sandbox.open(signal);
+  for (const statement of sandbox.prepare) await observer.query(statement, { signal });
   let nameOf: (serverId: number) => string | undefined = () => undefined;
   const statementOf = (line: QueryLine): string => sandbox.statementOf(line, values, (id) => nameOf(id) !== undefined);
   for (const line of order.setup) await observer.query(statementOf(line), { signal });
@@ -76,6 +77,7 @@ export async function runOrder(
   {
     await using sessions = await openSessions(server, names, {
       database: sandbox.startDatabase,
+      prepare: sandbox.prepare,
       clock,
       signal,
       timeoutMs,

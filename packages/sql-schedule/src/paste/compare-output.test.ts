@@ -16,6 +16,8 @@ test.each([
   ['select 1', 'Empty set (0.00 sec)', ' => no rows'],
   ['delete from t', 'ERROR 1213 (40001): Deadlock', ' => waits\na: => error 1213'],
   ['delete from t', '-- a >> blocked', ' => waits\na: => 1 changed'],
+  ['delete from t', '-- a >> blocked', ' => waits'],
+  ['delete from t', 'ERROR 1205 (HY000): Lock wait timeout exceeded', ' => waits'],
 ])('%s with the output %j is reproduced by%j', (sql, output, recorded) => {
   expect(verdict(sql, output, recorded)).toBe('Reproduced: this server agrees with the report in 1 of 1 result.');
 });
@@ -27,6 +29,8 @@ test.each([
   ['commit', 'Query OK, 0 rows affected', ' => error 1213'],
   ['delete from t', 'Query OK, 2 rows affected', ' => 1 changed'],
   ['delete from t', '-- a >> blocked', ' => 1 changed'],
+  ['drop table t', 'Query OK, 0 rows affected', ' => waits'],
+  ['delete from t', 'ERROR 1213 (40001): Deadlock', ' => waits'],
 ])('%s with the output %j is not reproduced by %j', (sql, output, recorded) => {
   expect(verdict(sql, output, recorded)).toBe('Not reproduced: this server differs from the report in 1 of 1 result.');
 });

@@ -7,6 +7,8 @@ import { isSession } from './model.js';
 import type { Reading, ReportedResult, Step } from './model.js';
 import { isPlainRead } from './sql-shape.js';
 
+const lockWaitTimeout = 1205;
+
 /** Formats a reported result in schedule syntax. */
 export function describeReported(result: ReportedResult): string {
   if (result.type === 'waits') return 'waits';
@@ -35,12 +37,15 @@ export function compareOutput({ steps, uncompared }: Reading, recorded: Schedule
   for (const [at, step] of statements.entries()) {
     const { first, last } = results[at] ?? {};
     for (const reported of step.reported) {
-      const written = reported.type === 'waits' ? first : last;
+      const isLeftWaiting = isComplete && last === undefined && first !== undefined;
+      const written = reported.type === 'waits' || isLeftWaiting ? first : last;
       if (written === undefined && !isComplete) continue;
       // A successful BEGIN or COMMIT has no recorded result, and its success is no evidence of a reproduction.
       if (written === undefined && reported.type === 'changed' && reported.rows === 0) continue;
       compared++;
       const actual = written ?? [{ type: 'done' }];
+      // A statement that still waits at the end would time out, as the reporter's did.
+      if (isLeftWaiting && reported.type === 'error' && reported.code === lockWaitTimeout) continue;
       if (!actual.some((one) => agrees(reported, one, step)))
         differences.push(
           `  line ${step.line} of the report, ${step.session}: ${step.sql}`,

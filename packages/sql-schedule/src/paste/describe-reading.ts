@@ -1,3 +1,4 @@
+import { implicitCollation } from '../sandbox/collation.js';
 import { describeExpectations } from '../syntax/expectation.js';
 import type { Schedule } from '../syntax/parse-schedule.js';
 import { describeReported } from './compare-output.js';
@@ -6,6 +7,7 @@ import type { Reading } from './model.js';
 
 /** Formats a dry run: the statements in execution order, and a pasted report's ignored lines and warnings. */
 export function describeReading(schedule: Schedule, reading: Reading | undefined): string[] {
+  const { collation = implicitCollation } = schedule;
   const steps = reading?.steps.filter(({ session }) => isSession(session)) ?? [];
   const describe = ({ number, text, variants }: Omit<Schedule['setup'][number], 'sql'>): string => {
     const expected = variants.find(({ when }) => when.length === 0)?.expected;
@@ -19,6 +21,7 @@ export function describeReading(schedule: Schedule, reading: Reading | undefined
   ]);
   return [
     `Sessions: ${[...new Set(schedule.lines.map(({ session }) => session))].join(', ')}`,
+    `Collation: ${collation === 'default' ? "the server's default" : collation}`,
     ...part('Setup', schedule.setup.map(describe)),
     ...part('Order', order),
     ...part('Checks', [...schedule.always, ...schedule.finally, ...schedule.exactlyOne].map(describe)),

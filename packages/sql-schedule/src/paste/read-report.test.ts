@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { readReport } from './read-report.js';
+import { readScheduleFile } from './read-report.js';
+
+const readReport = (source: string): string => readScheduleFile(source).text.replace('collation: default\n', '');
 
 const wanted = `setup: create table t (id int primary key, v int)
 setup: insert into t values (1, 1), (2, 2)

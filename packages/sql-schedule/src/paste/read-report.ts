@@ -37,11 +37,6 @@ export function readScheduleFile(source: string): ScheduleFile {
     : { text, parsed: schedule, schedule, lineOf: (line) => line, paste: undefined };
 }
 
-/** The text of a schedule or a pasted bug report in the schedule syntax. Throws ScheduleSyntaxError. */
-export function readReport(source: string): string {
-  return readScheduleFile(source).text;
-}
-
 /** Maps an error's line number to the line in the user's file. */
 export function inFile(error: ScheduleSyntaxError, lineOf: ScheduleFile['lineOf']): ScheduleSyntaxError {
   return new ScheduleSyntaxError(lineOf(error.line), error.message.replace(/^line \d+: /, ''));
@@ -56,7 +51,10 @@ function fromPaste(source: string, ifEmpty: ScheduleSyntaxError): ScheduleFile {
       first.line,
       'no statement has a session; write -- session 1 above the first statement of each session',
     );
-  const lines = toSchedule(paste);
+  const converted = toSchedule(paste);
+  // The reporter's schemas had the server's default collation. The line goes below the comments that form the title.
+  const start = converted.findIndex((line) => !/^(?:--\s|#)/.test(line.text));
+  const lines = converted.toSpliced(start, 0, { line: first.line, text: 'collation: default' });
   const text = lines.map((line) => `${line.text}\n`).join('');
   const lineOf = (line: number): number => lines[line - 1]?.line ?? line;
   try {

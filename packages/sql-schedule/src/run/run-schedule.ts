@@ -2,10 +2,11 @@ import { systemClock } from '@tikv-client/runtime';
 import { CapabilityMissingError } from '@tikv-client/sql-session';
 import type { SqlServer } from '@tikv-client/sql-session';
 import { checkServer } from '@tikv-client/sql-session/internal';
-import { parseSchedule } from '../syntax/parse-schedule.js';
+import { parseSchedule, withCollation } from '../syntax/parse-schedule.js';
 import type { QueryLine, Schedule, ScheduleLine, Variant } from '../syntax/parse-schedule.js';
 import { ScheduleRunner } from './schedule-runner.js';
 import { splitComment } from '../syntax/quoted-text.js';
+import { resolveCollation } from '../sandbox/collation.js';
 import { replayPermissions } from '../sandbox/permissions.js';
 import { assertAllowed, planSandbox } from '../sandbox/plan-sandbox.js';
 import { dropSchema, Sandbox } from '../sandbox/sandbox.js';
@@ -66,17 +67,32 @@ export async function runSchedule(
 
 /**
  * Runs a schedule and returns its text with the server's results filled in, which turns a transcript into a test. Lines
- * that already have an expectation are checked and left unchanged.
+ * that already have an expectation are checked and left unchanged. `collation: default` is replaced with the name of the
+ * server's default collation.
  */
 export async function recordSchedule(
   server: SqlServer,
   schedule: string,
   options: RunScheduleOptions = {},
 ): Promise<string> {
-  return recordParsedSchedule(server, schedule, parseSchedule(schedule), options);
+  checkServer(server);
+  const { text, parsed } = await pinCollation(server, schedule, parseSchedule(schedule), options.signal);
+  return recordParsedSchedule(server, text, parsed, options);
 }
 
-/** As `recordSchedule`, for a caller that has already parsed the text. */
+/** Replaces `collation: default` with the server's default, so that recorded results mean the same on any server. */
+export async function pinCollation(
+  server: SqlServer,
+  text: string,
+  parsed: Schedule,
+  signal: AbortSignal | undefined,
+): Promise<{ readonly text: string; readonly parsed: Schedule }> {
+  const collation = await resolveCollation(server, parsed.collation, signal);
+  if (collation === parsed.collation) return { text, parsed };
+  return { text: withCollation(text, collation), parsed: { ...parsed, collation } };
+}
+
+/** As `recordSchedule`, for a caller that has already called `pinCollation`. */
 export async function recordParsedSchedule(
   server: SqlServer,
   schedule: string,

@@ -3,6 +3,7 @@ import type { Clock } from '@tikv-client/runtime';
 import { openSessions, SqlError } from '@tikv-client/sql-session';
 import type {
   LockWait,
+  Session,
   SessionOptions,
   SqlConnection,
   SqlServer,
@@ -11,6 +12,7 @@ import type {
   StepOutcome,
 } from '@tikv-client/sql-session';
 import { BlockerCheck } from './blocker-check.js';
+import { cancelWaits } from './cancel-waits.js';
 import { describeExpectations, describeOutcome, describeWait, fits, waitFits } from '../syntax/expectation.js';
 import type { Expectation } from '../syntax/expectation.js';
 import type { QueryLine, Schedule, ScheduleLine, Variant } from '../syntax/parse-schedule.js';
@@ -33,6 +35,7 @@ const syntaxErrorAdvice =
 
 interface Waiting {
   readonly step: Step;
+  readonly serverId: number;
   readonly line: ScheduleLine;
   readonly wait: LockWait;
   readonly blockerCheck: BlockerCheck | undefined;
@@ -79,6 +82,7 @@ export class ScheduleRunner {
 
   async run(): Promise<ScheduleRun> {
     const { title, setup, lines, finally: last, always, exactlyOne } = this.#schedule;
+    for (const statement of this.#sandbox.prepare) await this.#observer.query(statement);
     for (const line of setup) {
       await this.#query(line);
       // A setup line counts as a check only if it states an expectation.
@@ -87,7 +91,10 @@ export class ScheduleRunner {
     const names = [...new Set(lines.map(({ session }) => session))];
     const database = this.#sandbox.startDatabase;
     const { isolation, settings = {}, timeoutMs, signal, observe } = this.#options;
-    const prepare = Object.entries(settings).map(([name, value]) => `SET SESSION ${name} = ${value}`);
+    const prepare = [
+      ...this.#sandbox.prepare,
+      ...Object.entries(settings).map(([name, value]) => `SET SESSION ${name} = ${value}`),
+    ];
     const options: SessionOptions = { database, isolation, prepare, timeoutMs, signal, observe };
     {
       await using sessions = await openSessions(this.#server, names, { ...options, clock: this.#clock });
@@ -100,8 +107,7 @@ export class ScheduleRunner {
         else {
           this.#failIfUnblockedEarly(line);
           this.#noteActivity(line);
-          if (line.type === 'statement')
-            await this.#statement(line, expected, (sql) => session.start(sql, { loseResponse: line.loseAnswer }));
+          if (line.type === 'statement') await this.#statement(line, expected, session);
           else {
             if (line.event === 'drop') session.drop();
             else await (line.event === 'release' ? session.reset() : session.reconnect());
@@ -111,8 +117,7 @@ export class ScheduleRunner {
         await this.#recordUnblocked(line);
         for (const rule of always) await this.#check(rule);
       }
-      const [left] = this.#waiting.values();
-      if (left !== undefined) await this.#failStillBlocked(left);
+      await this.#endInWaits();
     }
     for (const line of [...last, ...always]) await this.#check(line);
     for (const { sessions, ...line } of exactlyOne) {
@@ -138,16 +143,17 @@ export class ScheduleRunner {
   async #statement(
     line: ScheduleLine & { readonly type: 'statement' },
     expected: readonly Expectation[],
-    start: (sql: string) => Step,
+    session: Session,
   ): Promise<void> {
     const pending = this.#waiting.get(line.session);
     if (pending !== undefined) await this.#failStillBlocked(pending, line);
     const deadline = this.#clock.monotonic() + (this.#options.timeoutMs ?? 30_000);
     for (;;) {
-      const step = start(this.#statementOf(line, line.session));
+      const step = session.start(this.#statementOf(line, line.session), { loseResponse: line.loseAnswer });
       const wait = await this.#waitOf(step, expected);
       if (wait !== undefined) {
-        if (waitFits(wait, expected, this.#nameOf)) return this.#beginWait(line, step, wait, expected);
+        if (waitFits(wait, expected, this.#nameOf))
+          return this.#beginWait({ line, step, wait, serverId: session.serverId }, expected);
         if (!(await this.#endsWithin(step, transientWaitMs)))
           this.#fail(line, describeExpectations(expected), describeWait(wait, this.#nameOf));
       }
@@ -179,8 +185,9 @@ export class ScheduleRunner {
     return step.ended;
   }
 
-  #beginWait(line: ScheduleLine, step: Step, wait: LockWait, expected: readonly Expectation[]): void {
-    this.#waiting.set(line.session, { step, line, wait, blockerCheck: BlockerCheck.of(wait, expected) });
+  #beginWait(blocked: Omit<Waiting, 'blockerCheck'>, expected: readonly Expectation[]): void {
+    const { line, wait } = blocked;
+    this.#waiting.set(line.session, { ...blocked, blockerCheck: BlockerCheck.of(wait, expected) });
     if (this.#waiting.size > 1) for (const { blockerCheck } of this.#waiting.values()) blockerCheck?.noteDisturbance();
     if (wait.kind === 'unknown')
       this.#warn(
@@ -227,16 +234,43 @@ export class ScheduleRunner {
       );
   }
 
-  /** Fails because a statement is still blocked when its session reaches `next`, or when the schedule ends. */
-  async #failStillBlocked({ step, line, wait }: Waiting, next?: ScheduleLine): Promise<never> {
+  /**
+   * Checks that the statements without a result line are still blocked after the last line, and cancels them. Locks can
+   * outlast the line that releases them, for example after a disconnect, so the waits must last `transientWaitMs` more.
+   */
+  async #endInWaits(): Promise<void> {
+    const deadline = this.#clock.monotonic() + transientWaitMs;
+    for (const { step } of this.#waiting.values()) await this.#endsWithin(step, deadline - this.#clock.monotonic());
+    this.#options.signal?.throwIfAborted();
+    const last = this.#schedule.lines.at(-1);
+    if (last !== undefined) await this.#recordUnblocked(last);
+    const blocked: Waiting[] = [];
+    for (const waiting of this.#waiting.values()) {
+      const { step, line } = waiting;
+      if (!step.ended) blocked.push(waiting);
+      else {
+        const outcome = await step.outcome();
+        // A lock timeout also shows that no line released the lock.
+        if (!outcome.ok && outcome.error instanceof SqlError && outcome.error.class === 'lock-timeout') continue;
+        const result = this.#describe(outcome);
+        this.#fail(line, 'a wait until the end', `${result}; if that is right, add "${line.session}: => ${result}"`);
+      }
+    }
+    for (const { line } of await cancelWaits(this.#server, blocked, this.#clock))
+      this.#warn(line, 'the blocked statement could not be cancelled at the end, so it may have taken effect');
+    for (const waiting of this.#waiting.values()) this.#checkBlocker(waiting, { ok: false, error: undefined });
+  }
+
+  /** Fails because a statement is still blocked when its session reaches `next`. */
+  async #failStillBlocked({ step, line, wait }: Waiting, next: ScheduleLine): Promise<never> {
     // The blocker may have changed since the wait began.
     const now = (await step.waitsFor()) ?? wait;
     const names = now.blockers.map(this.#nameOf).filter((name) => name !== undefined);
     const end = `a line in which ${names.join(' and ') || 'the lock holder'} ends the transaction`;
     return this.#fail(
       line,
-      `a result before ${next === undefined ? 'the end' : `"${next.text}"`}`,
-      `still ${describeWait(now, this.#nameOf)}; ${next === undefined ? `add ${end}` : `move "${next.text}" below ${end}`}`,
+      `a result before "${next.text}"`,
+      `still ${describeWait(now, this.#nameOf)}; move "${next.text}" below ${end}`,
     );
   }
 

@@ -179,10 +179,10 @@ describe('a schedule', () => {
     ['the wrong blocker', 'A: lock\nC: get\nB: lock => waits for C', 'waits for C', 'waits for A (row)'],
     ['an error', 'A: fail => done', 'done', 'error 1213'],
     [
-      'a result that never arrived',
-      'A: lock\nB: lock => waits\nA: get',
-      'a result before the end',
-      'still waits for A (row); add a line in which A ends the transaction',
+      'a result that no line states',
+      'A: lock\nB: lock => waits\nA: COMMIT',
+      'a wait until the end',
+      '1 changed; if that is right, add "B: => 1 changed"',
     ],
     ['a rule that does not hold', 'always: get => 0\nA: lock', '0', '1'],
     [

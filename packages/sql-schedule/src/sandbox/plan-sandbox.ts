@@ -32,6 +32,8 @@ export interface Rejection {
  * The plan that confines a schedule to its own schemas. It depends on the schedule and the options, not on a server.
  */
 export interface SandboxPlan extends SchemaMapping {
+  /** The collation of the schedule's schemas, as in `Schedule`. */
+  readonly collation?: string | undefined;
   /** The global variables to restore, each with the first line that sets it. */
   readonly globals: readonly { readonly name: string; readonly line: number }[];
   /** The ids of the XA transactions that are prepared, as SQL. They outlive their connections. */
@@ -86,6 +88,7 @@ export function planSandbox(schedule: Schedule, options: SandboxOptions = {}): S
   const usesRealSchemas = isAllowed(allow, 'schemas');
   return {
     ...mapSchemas(usesRealSchemas ? [] : lines, options.database),
+    collation: schedule.collation,
     globals: [...globals].map(([name, line]) => ({ name, line })),
     preparedXids: [
       ...new Set(all.flatMap(({ xa }) => xa.filter(({ verb }) => verb === 'PREPARE').map(({ xid }) => xid))),

@@ -4,6 +4,7 @@ import type { SqlConnection, SqlServer, SqlValue } from '@tikv-client/sql-sessio
 import { describeValue, fillIn } from '../syntax/literal.js';
 import type { QueryLine } from '../syntax/parse-schedule.js';
 import { renameSchemas } from './analyze-lines.js';
+import { implicitCollation, queryWithCollation, resolveCollation, sessionStatement } from './collation.js';
 import { savedWith } from './global-variables.js';
 import { rejectionOf, SandboxError } from './plan-sandbox.js';
 import type { SandboxPlan } from './plan-sandbox.js';
@@ -42,6 +43,7 @@ export class Sandbox {
   readonly #realNames = new Map<string, string>();
   readonly #shownNames = new Map<string, string>();
   readonly #undo: string[] = [];
+  #collation: string | undefined;
 
   constructor(parts: SandboxParts) {
     this.#parts = parts;
@@ -56,9 +58,19 @@ export class Sandbox {
     this.startDatabase = this.#realNames.get(plan.startSchema?.toLowerCase() ?? '') ?? database;
   }
 
-  /** Creates the schemas that the schedule expects to exist, and saves the global variables that it sets. */
+  /** The statements to run on each connection that runs the schedule's lines. They are known after `open`. */
+  get prepare(): readonly string[] {
+    return this.#collation === undefined ? [] : [sessionStatement(this.#collation)];
+  }
+
+  /**
+   * Applies the schedule's collation, creates the schemas that it expects to exist, and saves the global variables that
+   * it sets. Rejects with CollationError if the server lacks the collation.
+   */
   async open(signal: AbortSignal | undefined): Promise<void> {
-    const { server, plan } = this.#parts;
+    const { server, plan, database } = this.#parts;
+    const collation = await resolveCollation(server, plan.collation, signal);
+    this.#collation = collation;
     // A recording that was made without the sandbox, or with real schemas, lacks some of these steps.
     const isAvailable = (statement: string): boolean => server.hasRecorded?.(statement, 'sandbox') ?? true;
     const schemas = plan.schemas
@@ -68,12 +80,21 @@ export class Sandbox {
       isAvailable(`SELECT @@GLOBAL.${name}`),
     );
     const xids = plan.preparedXids.filter((xid) => isAvailable(`XA START ${xid}`));
-    if (schemas.length + globals.length + xids.length === 0) return;
+    if (schemas.length + globals.length + xids.length === 0 && collation === undefined) return;
     await using connection = await server.connect({ name: 'sandbox', signal });
+    if (collation !== undefined)
+      await queryWithCollation(
+        server,
+        connection,
+        `ALTER DATABASE ${database} COLLATE ${collation}`,
+        collation,
+        signal,
+      );
+    const options =
+      collation === undefined ? `CHARACTER SET utf8mb4 COLLATE ${implicitCollation}` : `COLLATE ${collation}`;
     for (const { real, role } of schemas) {
       this.#undoWith(`DROP DATABASE IF EXISTS ${real}`);
-      if (role === 'existing')
-        await connection.query(`CREATE DATABASE ${real} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`, { signal });
+      if (role === 'existing') await connection.query(`CREATE DATABASE ${real} ${options}`, { signal });
     }
     for (const name of globals) {
       const value = await readGlobal(connection, name, signal);

@@ -55,6 +55,11 @@ export interface Schedule {
   readonly title: string;
   /** The features that the server must have. */
   readonly needs: readonly Capability[];
+  /**
+   * The collation of the schedule's schemas, or `default` for the server's. If absent, the test's own schema keeps its
+   * collation, which is `utf8mb4_bin` in the harness, and stand-ins for other schemas have `utf8mb4_bin`.
+   */
+  readonly collation?: string | undefined;
   /** The statements that run before the sessions start. */
   readonly setup: readonly QueryLine[];
   /** The sessions' lines, in execution order. */
@@ -150,8 +155,17 @@ function readPart(entry: Entry, number: number, text: string): void {
   }
 }
 
+/** Matches the value of a `collation:` line. With any other text, the line belongs to a session called `collation`. */
+const collationName = /^(?:default|binary|[a-z0-9]+_\w+)$/i;
+
+/** Replaces the value of the line `collation: default`, or blanks it. The lines keep their numbers. */
+export function withCollation(text: string, collation: string | undefined): string {
+  return text.replace(/^([ \t]*collation:\s+)default\b/im, collation === undefined ? '' : `$1${collation}`);
+}
+
 function assemble(title: string, entries: readonly Entry[]): Schedule {
   const needs: Capability[] = [];
+  let collation: string | undefined;
   const setup: QueryLine[] = [];
   const lines: ScheduleLine[] = [];
   const last: QueryLine[] = [];
@@ -165,6 +179,9 @@ function assemble(title: string, entries: readonly Entry[]): Schedule {
     else if (label === 'needs') {
       if (!isCapability(sql)) throw new ScheduleSyntaxError(number, `unknown capability ${sql}`);
       needs.push(sql);
+    } else if (label === 'collation' && collationName.test(sql)) {
+      if (collation !== undefined) throw new ScheduleSyntaxError(number, 'a schedule can have only one collation');
+      collation = sql.toLowerCase();
     } else if (label === 'setup') setup.push({ ...line, sql });
     else if (label === 'finally') last.push({ ...line, sql });
     else if (label === 'always') always.push({ ...line, sql });
@@ -172,7 +189,7 @@ function assemble(title: string, entries: readonly Entry[]): Schedule {
     if (variants.some(({ expected }) => expected.some(({ type }) => type === 'waits'))) waiters.add(label);
   }
   rejectUnknownSessions(lines, exactlyOne);
-  return { title, needs, setup, lines, finally: last, always, exactlyOne };
+  return { title, needs, collation, setup, lines, finally: last, always, exactlyOne };
 }
 
 /** Rejects a reference to a session that has no line. */

@@ -106,6 +106,11 @@ export function recordServer(
   return {
     server: {
       ...server,
+      kill: (serverId, what) => {
+        const pending = pendingOf(sessions, serverId);
+        if (pending !== undefined) pending.killed = true;
+        return inner.kill(serverId, what);
+      },
       lockWaits: async () => {
         const waits = await inner.lockWaits();
         for (const wait of waits ?? []) noteWait(sessions, wait);
@@ -139,7 +144,11 @@ function outcome(result: SqlResult, text: (value: string) => string): Partial<Re
 }
 
 function noteWait(sessions: readonly Listened[], { waiter, kind }: LockWait): void {
-  // A server reuses the id of a closed connection.
-  const pending = sessions.findLast(({ serverId }) => serverId === waiter)?.pending;
+  const pending = pendingOf(sessions, waiter);
   if (pending !== undefined) pending.waits = kind;
+}
+
+function pendingOf(sessions: readonly Listened[], serverId: number): Growing | undefined {
+  // A server reuses the id of a closed connection.
+  return sessions.findLast((session) => session.serverId === serverId)?.pending;
 }

@@ -34,6 +34,8 @@ const responseSchema = z.strictObject({
   after: z.tuple([z.string(), z.number()]).optional(),
   /** The kind of lock that the server reported the statement waiting for. */
   waits: z.enum(['row', 'table', 'metadata', 'global', 'named', 'unknown']).optional(),
+  /** Whether the response arrived only after a call of the server's `kill` for this connection. */
+  killed: z.boolean().optional(),
 });
 
 const headerSchema = z.strictObject({

@@ -34,7 +34,7 @@ export class NotRecordedError extends Error {
  * Creates a server that replays a recording. Each session must send its recorded statements in order.
  *
  * A response that waited for another session waits for that session again. A wait that ended by timeout lasts until
- * `lockWaits` has reported it. Recorded delays are not reproduced.
+ * `lockWaits` has reported it, and a statement that was killed lasts until `kill`. Recorded delays are not reproduced.
  *
  * @example
  * const server = replayServer(parseRecording(await readFile('run.jsonl', 'utf8')));
@@ -74,6 +74,8 @@ class ReplayServer implements SqlServer {
   readonly #secrets = new Map<number, string>();
   readonly #responseCounts = new Map<string, number>();
   readonly #pending = new Set<Pending>();
+  /** The connections that `kill` has named, until their killed statements have responded. */
+  readonly #killed = new Set<number>();
   #pollsSinceAnswer = 0;
   readonly #clock: Pick<Clock, 'nextTurn'>;
 
@@ -125,8 +127,11 @@ class ReplayServer implements SqlServer {
     return waits;
   }
 
-  /** Does nothing, because the recording already contains the effect of a kill. */
-  async kill(): Promise<void> {}
+  /** Releases the response that the recorded kill caused. */
+  async kill(serverId: number): Promise<void> {
+    this.#killed.add(serverId);
+    this.#releaseReady();
+  }
 
   async close(): Promise<void> {}
 
@@ -157,6 +162,7 @@ class ReplayServer implements SqlServer {
       });
     } finally {
       leave();
+      if (answer.killed === true) this.#killed.delete(session.serverId);
       this.#pollsSinceAnswer = 0;
       this.#responseCounts.set(session.session, (this.#responseCounts.get(session.session) ?? 0) + 1);
       this.#releaseReady();
@@ -164,12 +170,12 @@ class ReplayServer implements SqlServer {
   }
 
   #releaseReady(): void {
-    for (const { answer, seenWaiting, release } of this.#pending) {
+    for (const { serverId, answer, seenWaiting, release } of this.#pending) {
       const [session, count] = answer.after ?? ['', 0];
       const isDue = (this.#responseCounts.get(session) ?? 0) >= count;
       // A wait that no other response ended, such as a lock timeout, lasts until `lockWaits` has reported it.
       const hasWaited = answer.waits === undefined || answer.after !== undefined || seenWaiting;
-      if (isDue && hasWaited) release();
+      if (isDue && (answer.killed === true ? this.#killed.has(serverId) : hasWaited)) release();
     }
   }
 }

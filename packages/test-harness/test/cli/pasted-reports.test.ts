@@ -37,6 +37,7 @@ test('a dry run prints how the paste was parsed, and needs no server', async () 
     lines: [
       join(folder, 'dry.md'),
       'Sessions: session1, session2',
+      "Collation: the server's default",
       'Setup:',
       '  line 4       setup: CREATE TABLE t (id INT)',
       'Order:',

@@ -1,6 +1,6 @@
 import { parseSchedule, runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
 import type { RunScheduleOptions, Schedule, ScheduleWarning } from '@tikv-client/sql-schedule';
-import { lineAfterWriting, recordParsedSchedule, writeAnswers } from '@tikv-client/sql-schedule/internal';
+import { lineAfterWriting, pinCollation, recordParsedSchedule, writeAnswers } from '@tikv-client/sql-schedule/internal';
 import { SqlError } from '@tikv-client/sql-session';
 import { defineTest } from '../../suite/test.js';
 import type { Test, TestContext } from '../../suite/test.js';
@@ -84,10 +84,11 @@ function counter(t: TestContext): () => void {
 async function record(
   t: TestContext,
   reporter: ScheduleReporter,
-  text: string,
+  source: string,
   schedule: Schedule,
   rewrite: Rewrite,
 ): Promise<string> {
+  const { text, parsed } = await pinCollation(t.server, source, schedule, t.signal);
   const warnings: ScheduleWarning[] = [];
   const write = (written: string, isComplete: boolean): void => {
     rewrite(written, isComplete);
@@ -95,7 +96,7 @@ async function record(
   };
   try {
     const written = await inNewSchema(t, 'first', (database) =>
-      recordParsedSchedule(t.server, text, schedule, {
+      recordParsedSchedule(t.server, text, parsed, {
         ...reporter.options,
         database,
         onWarning: (warning) => warnings.push(warning),
