@@ -1,4 +1,5 @@
-import { EtcdError, operation } from '@tikv-client/etcd-client';
+import { inspect } from 'node:util';
+import { EtcdError, json, operation } from '@tikv-client/etcd-client';
 import type { EtcdClient, PutResult } from '@tikv-client/etcd-client';
 import { StatusCode } from '@tikv-client/transport';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -81,3 +82,37 @@ test(
     await expect(client.put('missing', '', { ignoreValue: true })).rejects.toThrow('key not found');
   }),
 );
+
+describe('console.log', () => {
+  const shown = (value: unknown, depth = 2): string => inspect(value, { depth, breakLength: Infinity });
+
+  test(
+    'shows the text of a key-value, and bytes that are not UTF-8',
+    inTime(async () => {
+      const { revision } = await client.put('text', 'héllo');
+      const kv = await client.get('text');
+      expect(shown(kv)).toBe(
+        `KeyValue { keyText: 'text', text: 'héllo', createRevision: ${revision}n, modRevision: ${revision}n, version: 1n, lease: 0n }`,
+      );
+      expect(shown([kv], 0)).toBe('[ [KeyValue] ]');
+      await client.put(Uint8Array.of(254), Uint8Array.of(255));
+      expect(shown(await client.range(Uint8Array.of(254)))).toContain(
+        'key: Uint8Array(1) [ 254 ], value: Uint8Array(1) [ 255 ]',
+      );
+    }),
+  );
+
+  test(
+    'shows the status and entries of a mirror',
+    inTime(async () => {
+      await client.put('flags/bad', '{');
+      const { revision } = await client.put('flags/good', '{"on":true}');
+      const mirror = await client.mirror('flags/', json());
+      expect(shown(mirror).replaceAll(/\s+/g, ' ')).toBe(
+        `Mirror { revision: ${revision}n, isCurrent: true, invalid: [ 'bad' ], entries: Map(1) { 'good' => { on: true } } }`,
+      );
+      mirror.close();
+      expect(shown(mirror)).toContain("isCurrent: false, error: 'the mirror is closed'");
+    }),
+  );
+});

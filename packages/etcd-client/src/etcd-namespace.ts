@@ -18,6 +18,8 @@ import type { ClaimsDeps } from './lock/claims.js';
 import type { ClaimOptions, Leadership, Lock, LockOptions, ObserveLeaderOptions } from './lock/lock.js';
 import { openMirror } from './mirror/follower.js';
 import type { Mirror, MirrorOptions } from './mirror/mirror.js';
+import { runTransaction } from './stm/run-transaction.js';
+import type { RunTransactionOptions, SoftwareTransaction } from './stm/software-transaction.js';
 import type { WatchHub } from './watch/watch-hub.js';
 import type { Watch } from './watch/watch.js';
 import { Watches } from './watch/watches.js';
@@ -70,7 +72,8 @@ export class EtcdNamespace {
   prefix<K extends TupleKey, V = Uint8Array>(prefix: Bytes | TuplePrefix, layout: TupleLayout<K, V>): EtcdPrefix<V, K>;
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): EtcdPrefix<V>;
   prefix(prefix: Bytes | TuplePrefix, codec: ViewCodec<unknown>): unknown {
-    return new EtcdPrefix(this.#keys, Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix'), codec);
+    const stored = Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix');
+    return new EtcdPrefix(this.#keys, stored, codec, (fn, options) => this.runTransaction(fn, options));
   }
 
   /**
@@ -147,6 +150,28 @@ export class EtcdNamespace {
     options?: CallOptions,
   ): Promise<WithHeader<TxnResult<Success, Failure>>> {
     return this.#keys.txn(txn, options);
+  }
+
+  /**
+   * Runs a software transaction, and resolves to the result of `fn`. `fn` reads keys and buffers writes, which are
+   * committed atomically if no key that it read has changed. Otherwise `fn` runs again, so it must have no other effects.
+   * Its `signal` aborts when the call times out or is aborted.
+   *
+   * Rejects with whatever `fn` throws, with an `EtcdError` of kind `conflict` after `maxRetries`, or with
+   * `UndeterminedError` if the commit got no response.
+   * @example
+   * ```ts
+   * await etcd.runTransaction(async (txn) => {
+   *   const visits = Number((await txn.get('visits'))?.text ?? 0);
+   *   txn.put('visits', String(visits + 1));
+   * });
+   * ```
+   */
+  runTransaction<T>(
+    fn: (txn: SoftwareTransaction, signal: AbortSignal) => T | Promise<T>,
+    options?: RunTransactionOptions,
+  ): Promise<T> {
+    return runTransaction(this.#deps, fn, options);
   }
 
   /**

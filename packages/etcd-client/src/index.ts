@@ -13,7 +13,7 @@ export type { ResponseHeader, WithHeader } from './call/response-header.js';
 export { compare } from './kv/compare.js';
 export type { Comparison, Condition } from './kv/compare.js';
 export type { ScanOptions } from './kv/etcd-keys.js';
-export type { EtcdPrefix, ReadOptions } from './kv/etcd-prefix.js';
+export type { EtcdPrefix, ReadOptions, VersionedValue } from './kv/etcd-prefix.js';
 export type { KeyValue } from './kv/key-value.js';
 export type { DeleteOptions, DeleteResult, PutOptions, PutResult, RangeOptions, RangeResult } from './kv/operations.js';
 export { operation } from './kv/txn.js';
@@ -23,6 +23,12 @@ export type { ExpiringLease, GrantOptions, LeaseInfo, Leases } from './lease/lea
 export type { ClaimOptions, Held, Leadership, Lock, LockOptions, ObserveLeaderOptions } from './lock/lock.js';
 export type { Mirror, MirrorChange, MirrorOptions } from './mirror/mirror.js';
 export type { EtcdClientOptions } from './call/options.js';
+export type {
+  Isolation,
+  RunTransactionOptions,
+  SoftwareTransaction,
+  SoftwareTransactionPrefix,
+} from './stm/software-transaction.js';
 export type { WatchBatch, WatchEvent } from './watch/watch-position.js';
 export type { Watch } from './watch/watch.js';
 export type { WatchOptions } from './watch/watches.js';

@@ -10,6 +10,7 @@ export type EtcdErrorKind =
   | 'requestTooLarge'
   | 'tooManyOperations'
   | 'duplicateKey'
+  | 'conflict'
   | 'leaseNotFound'
   | 'leaseExists'
   | 'leaseTtlTooLarge'

@@ -1,9 +1,19 @@
+import { isUtf8 } from 'node:buffer';
 import { copyBytes } from '@tikv-client/codec';
 import type { mvccpb } from '@tikv-client/etcd-proto';
 import { exactText } from './exact-text.js';
+import { inspectAs } from './inspect-as.js';
 
 /** A key with its value and revisions. The caller owns the bytes. */
 export class KeyValue {
+  static {
+    inspectAs(this.prototype, 'KeyValue', (kv) => {
+      const { key, value, createRevision, modRevision, version, lease } = kv;
+      const shownKey = isUtf8(key) ? { keyText: kv.keyText } : { key };
+      const shownValue = isUtf8(value) ? { text: kv.text } : { value };
+      return { ...shownKey, ...shownValue, createRevision, modRevision, version, lease };
+    });
+  }
   /** The key. */
   readonly key: Uint8Array;
   /** The value. */

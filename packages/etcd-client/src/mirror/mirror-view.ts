@@ -1,4 +1,5 @@
 import { notify, subscribe } from '../call/notify.js';
+import { inspectAs } from '../kv/inspect-as.js';
 import type { Contents } from './contents.js';
 import type { Mirror, MirrorChange } from './mirror.js';
 
@@ -9,6 +10,19 @@ type Iterator<V, Method extends 'keys' | 'values' | 'entries'> = ReturnType<Read
  * listeners.
  */
 export class MirrorView<V> implements Mirror<V> {
+  static {
+    inspectAs(this.prototype, 'Mirror', (mirror) => {
+      const { revision, isCurrent, error, invalid } = mirror;
+      return {
+        revision,
+        isCurrent,
+        // Omit the stack traces.
+        ...(error instanceof Error && { error: error.message }),
+        ...(invalid.size > 0 && { invalid: [...invalid.keys()] }),
+        entries: mirror.#contents.values,
+      };
+    });
+  }
   readonly #contents: Contents<V>;
   readonly #close: () => void;
   readonly #changeListeners = new Set<(changes: readonly MirrorChange<V>[]) => void>();
