@@ -56,7 +56,8 @@ export interface SessionOptions {
   readonly timeoutMs?: number | undefined;
   /**
    * The time in milliseconds after which a pending statement counts as blocked even if the server's lock views (its
-   * system tables of lock waits) do not list it. Default: 250 if the lock views cannot be read, otherwise never.
+   * system tables of lock waits) do not list it. Default: 250 if the lock views cannot be read. Otherwise 5,000 on
+   * TiDB, whose views miss some waits, and never on other servers.
    */
   readonly quietMs?: number | undefined;
   /** The maximum number of queued statements. A further one throws SessionError. Default 1,000. */

@@ -59,6 +59,25 @@ describe('sessions', () => {
     expect(await clock.runUntil(step.blocked())).toBe(false);
   });
 
+  it("fall back to a quiet period if TiDB's lock views miss a wait", async () => {
+    const gate = held();
+    const clock = new SimulatedClock();
+    const server = new ScriptedServer((statement) => (statement === 'slow' ? clock.sleep(4900) : gate.wait));
+    Object.assign(server, { product: 'tidb', waits: [] });
+    await using s = await openSessions(server, ['A'], { clock });
+    expect(await clock.runUntil(s.A.start('slow').blocked())).toBe(false);
+    const step = s.A.start('update');
+    void clock.sleep(20_000).then(gate.free);
+    // A schedule checks a blocked statement after every line, so only the first check takes the long period.
+    for (const quietMs of [5000, 250]) {
+      const begin = clock.monotonic();
+      expect(await clock.runUntil(step.waitsFor())).toMatchObject({ kind: 'unknown', blockers: [] });
+      expect(clock.monotonic() - begin).toBe(quietMs);
+    }
+    gate.free();
+    expect(await clock.runUntil(step.blocked())).toBe(false);
+  });
+
   it('return errors as values, and reject a full queue and duplicate names', async () => {
     const server = new ScriptedServer(() => failure(1213));
     await using s = await openSessions(server, ['A'], { maxQueued: 1 });

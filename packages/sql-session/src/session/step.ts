@@ -46,6 +46,13 @@ export interface StepParts {
  * tables of lock waits).
  */
 const promptMs = 5;
+/** The time after which a pending statement counts as blocked if the lock views cannot show its wait. */
+const quietWithoutViewsMs = 250;
+/**
+ * The same for TiDB's readable views, which miss some waits. It is longer, because there an unlisted statement is more
+ * often slow than blocked.
+ */
+const quietOnTidbMs = 5_000;
 
 export class SessionStep implements Step {
   readonly session: string;
@@ -54,6 +61,8 @@ export class SessionStep implements Step {
   readonly #outcome: Promise<StepOutcome>;
   #ended = false;
   #waited = false;
+  /** Whether the statement has counted as blocked although no lock view listed it. */
+  #isUnlisted = false;
 
   constructor(parts: StepParts) {
     this.session = parts.session;
@@ -112,13 +121,21 @@ export class SessionStep implements Step {
       const own = waits?.find(({ waiter }) => waiter === serverId());
       if (own !== undefined) return own;
       hasViews ||= waits !== undefined;
-      // Unless `quietMs` is set, a statement that readable lock views do not list is merely slow, however long it
-      // takes.
-      const quietMs = this.#parts.quietMs ?? (hasViews ? Infinity : 250);
-      const leftMs = since + quietMs - clock.monotonic();
-      if (leftMs <= 0) return { waiter: serverId(), blockers: [], kind: 'unknown', statement };
+      const leftMs = since + this.#quietMs(hasViews) - clock.monotonic();
+      if (leftMs <= 0) {
+        this.#isUnlisted = true;
+        return { waiter: serverId(), blockers: [], kind: 'unknown', statement };
+      }
       if (await this.#endsWithin(hasViews ? Math.min(leftMs, promptMs) : leftMs)) return undefined;
     }
+  }
+
+  #quietMs(hasViews: boolean): number {
+    const { quietMs, server } = this.#parts;
+    if (quietMs !== undefined) return quietMs;
+    // The views of MySQL and MariaDB are reliable: a statement that they do not list is merely slow.
+    if (hasViews && server.product !== 'tidb') return Infinity;
+    return hasViews && !this.#isUnlisted ? quietOnTidbMs : quietWithoutViewsMs;
   }
 
   #endsWithin(ms: number): Promise<boolean> {
