@@ -6,6 +6,8 @@ type Since = string | boolean;
 
 const table = {
   'check-constraints': { tidb: false, mysql: '8.0.16', mariadb: '10.2.1' },
+  /** Several IMPORT INTO jobs at once. Earlier releases of TiDB allow one job per cluster. */
+  'concurrent-imports': { tidb: '8.0.0', mysql: false, mariadb: false },
   'create-table-as-select': { tidb: false, mysql: true, mariadb: true },
   'foreign-keys': { tidb: '6.6.0', mysql: true, mariadb: true },
   /** A range read with FOR UPDATE blocks other sessions' inserts into it. */
@@ -14,9 +16,9 @@ const table = {
   'global-read-lock': { tidb: false, mysql: true, mariadb: true },
   'ignored-indexes': { tidb: false, mysql: false, mariadb: '10.6.0' },
   'import-into': { tidb: '7.2.0', mysql: false, mariadb: false },
-  'invisible-indexes': { tidb: '8.0.0', mysql: '8.0.0', mariadb: false },
+  'invisible-indexes': { tidb: '5.2.0', mysql: '8.0.0', mariadb: false },
   'load-data-local': { tidb: true, mysql: true, mariadb: true },
-  'named-locks': { tidb: '6.2.0', mysql: true, mariadb: true },
+  'named-locks': { tidb: '6.1.0', mysql: true, mariadb: true },
   'optimistic-transactions': { tidb: true, mysql: false, mariadb: false },
   procedures: { tidb: false, mysql: true, mariadb: true },
   'read-uncommitted': { tidb: false, mysql: true, mariadb: true },

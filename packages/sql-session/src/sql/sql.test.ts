@@ -41,6 +41,12 @@ describe('servers', () => {
     ['8.0.11-TiDB-v8.5.1', 'tidb', 'savepoints', true],
     ['8.0.11-TiDB-None', 'tidb', 'savepoints', true],
     ['8.0.11-TiDB-v8.5.1', 'tidb', 'gap-locks', false],
+    ['5.7.25-TiDB-v5.1.4', 'tidb', 'invisible-indexes', false],
+    ['5.7.25-TiDB-v5.2.0', 'tidb', 'invisible-indexes', true],
+    ['5.7.25-TiDB-v6.0.0', 'tidb', 'named-locks', false],
+    ['5.7.25-TiDB-v6.1.0', 'tidb', 'named-locks', true],
+    ['8.0.11-TiDB-v7.6.0', 'tidb', 'concurrent-imports', false],
+    ['8.0.11-TiDB-v8.0.0', 'tidb', 'concurrent-imports', true],
   ] as const)('%s is %s; %s: %s', (version, product, capability, can) => {
     expect(productOf(version)).toBe(product);
     expect(capabilityOf(version, capability)).toBe(can);
