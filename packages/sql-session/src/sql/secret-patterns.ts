@@ -26,7 +26,7 @@ const patterns: readonly RegExp[] = [
   String.raw`(://[^\s:@/]{0,255}:)(?!\d{1,5}(?:[/,]\S{0,500}?)?["'],)(\S{1,500})(?=@)`,
   String.raw`(\b\w{1,64}:)(?!//)(\S{1,500})(?=@(?:tcp|unix)\()`,
   // Credentials in the query of a URL, as in IMPORT INTO and BACKUP.
-  String.raw`([?&](?:password|passwd|pwd|(?:secret[-_])?access[-_]key|session[-_]token|account[-_]key|sas[-_]token|encryption[-_]key)=)([^\s&'"]+)`,
+  String.raw`([?&](?:password|passwd|pwd|(?:secret[-_])?access[-_]key|session[-_]token|account[-_]key|sas[-_]token|external[-_]id|encryption[-_]key)=)([^\s&'"]+)`,
   // A command line, as in --start, and a misspelt flag.
   String.raw`((?<![\w-])--(?:pas{1,2}w(?:or)?d|pass|pwd)=)([^\s'"]+)`,
 ].map((source) => new RegExp(source, 'gi'));

@@ -25,6 +25,7 @@ test.each([
 
 test.each([
   "IMPORT INTO t FROM 's3://bucket/a.csv?access-key=~&secret-access-key=~&region=x'",
+  's3://bucket/a?role-arn=x&external-id=~&session-token=~',
   'there is no suite mysql://root:~@db:4000/shop',
   'root:~@tcp(db:4000)/shop',
   "'CREATE USER a IDENTIFIED BY PASSWORD ''~'' ACCOUNT LOCK'",
