@@ -3,6 +3,7 @@ import { quote } from '../syntax/quoted-text.js';
 import { analyzeSql } from './analyze-sql.js';
 import type { AnalyzeOptions } from './analyze-sql.js';
 import type { Effects, EmbeddedSql } from './effects.js';
+import { isInstanceScoped } from './global-variables.js';
 
 /** The effects of a text, and those of the SQL inside its literals. */
 export interface Analysis {
@@ -30,11 +31,16 @@ export interface AnalyzedLine extends QueryLine {
 const maxEmbedding = 4;
 
 /** Analyzes every statement of a schedule, in the order in which they run. */
-export function analyzeLines({ setup, lines, always, finally: last }: Schedule): AnalyzedLine[] {
+export function analyzeLines(schedule: Schedule): AnalyzedLine[] {
+  const { setup, lines, always, finally: last } = schedule;
   const statements = [
     ...setup.map((line) => ({ ...line, session: undefined, isSetup: true })),
     ...lines.flatMap((line) => (line.type === 'statement' ? [{ ...line, isSetup: false }] : [])),
-    ...[...always, ...last].map((line) => ({ ...line, session: undefined, isSetup: false })),
+    ...[...always, ...last, ...instanceSettings(schedule)].map((line) => ({
+      ...line,
+      session: undefined,
+      isSetup: false,
+    })),
   ];
   const mayDisableEscapes = statements.some(({ sql, variants }) =>
     /no_backslash_escapes/i.test([sql, ...variants.flatMap(({ when }) => when)].join()),
@@ -57,6 +63,19 @@ export function analyzeLines({ setup, lines, always, finally: last }: Schedule):
       for (const name of effects.executedVariables) executedVariables.add(name);
     if (executedVariables.size === known) return analyzed;
   }
+}
+
+/**
+ * The statements with which sessions apply the `name=value` conditions of `when` lines, if those change a whole TiDB
+ * instance.
+ */
+function instanceSettings({ lines, always, finally: last, exactlyOne }: Schedule): QueryLine[] {
+  return [...lines, ...always, ...last, ...exactlyOne].flatMap(({ number, until, text, variants }) =>
+    variants
+      .flatMap(({ when }) => when)
+      .filter((fact) => isInstanceScoped(fact.split('=')[0] ?? ''))
+      .map((fact) => ({ number, until, text, sql: `SET SESSION ${fact}`, variants: [] })),
+  );
 }
 
 function analyze(sql: string, options: AnalyzeOptions, depth: number): Analysis {

@@ -16,11 +16,15 @@ const restorable = keywords(`
   tidb_rc_write_check_ts tidb_retry_limit tidb_row_format_version tidb_skip_isolation_level_check
   tidb_txn_assertion_level tidb_txn_mode`);
 
-/** TiDB changes these for the whole instance even without the keyword GLOBAL. */
+/** At least one release of TiDB changes these for the whole instance even without the keyword GLOBAL. */
 const instanceScoped = keywords(`
-  ddl_slow_threshold tidb_check_mb4_value_in_utf8 tidb_enable_collect_execution_info tidb_enable_ddl tidb_enable_slow_log
-  tidb_expensive_query_time_threshold tidb_expensive_txn_time_threshold tidb_force_priority tidb_general_log
-  tidb_log_file_max_days tidb_pprof_sql_cpu tidb_record_plan_in_slow_log tidb_slow_log_threshold`);
+  ddl_slow_threshold max_connections tidb_check_mb4_value_in_utf8 tidb_enable_collect_execution_info tidb_enable_ddl
+  tidb_enable_slow_log tidb_enable_stats_owner tidb_enable_stmt_summary tidb_expensive_query_time_threshold
+  tidb_expensive_txn_time_threshold tidb_force_priority tidb_general_log tidb_log_file_max_days
+  tidb_memory_usage_alarm_ratio tidb_pprof_sql_cpu tidb_query_log_max_len tidb_rc_read_check_ts
+  tidb_record_plan_in_slow_log tidb_service_scope tidb_slow_log_threshold tidb_stmt_summary_history_size
+  tidb_stmt_summary_internal_query tidb_stmt_summary_max_sql_length tidb_stmt_summary_max_stmt_count
+  tidb_stmt_summary_refresh_interval`);
 
 /** Whether a schedule may set this global variable without a permission. */
 export function isRestorable(name: string): boolean {

@@ -239,3 +239,20 @@ test('a plan lists every rejected line, and describes itself', () => {
     `line 5: rejected: ${server}`,
   ]);
 });
+
+test.each([
+  'A: SET tidb_rc_read_check_ts = ON',
+  'A: SET @a = 1, @@SESSION.TIDB_RC_READ_CHECK_TS = ON',
+  'A: SELECT 1 => 1\n  when tidb_rc_read_check_ts=ON => 2',
+])('a variable of a whole TiDB instance is restored, and its schedule runs alone: %j', (text) => {
+  expect(planSandbox(parseSchedule(text))).toMatchObject({
+    globals: [{ name: 'tidb_rc_read_check_ts', line: 1 }],
+    isExclusive: true,
+    rejections: [],
+  });
+});
+
+test('a condition needs a permission if restoring its instance variable does not undo its effects', () => {
+  const text = 'A: SELECT 1 => waits\nA: => 1\n  when tidb_general_log=1 => 2';
+  expect(planSandbox(parseSchedule(text)).rejections).toMatchObject([{ line: 2, permission: 'globals' }]);
+});
