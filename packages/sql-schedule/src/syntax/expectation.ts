@@ -3,7 +3,7 @@ import type { LockWait, SqlResult, SqlValue, StepOutcome } from '@tikv-client/sq
 import { errorClasses } from '@tikv-client/sql-session/internal';
 import { describeValue, parseRows, sameValue } from './literal.js';
 import type { Literal, ShowText } from './literal.js';
-import { hideQuoted } from './quoted-text.js';
+import { hideQuoted, quote, unquote } from './quoted-text.js';
 
 /** One result that a line accepts. */
 export type Expectation =
@@ -13,7 +13,8 @@ export type Expectation =
   | { readonly type: 'skipped' }
   | { readonly type: 'changed'; readonly rows: number }
   | { readonly type: 'rows'; readonly rows: readonly (readonly Literal[])[] }
-  | { readonly type: 'error'; readonly which: number | string }
+  /** `which` is a number or a class. The server's message must contain `text`. */
+  | { readonly type: 'error'; readonly which: number | string; readonly text?: string | undefined }
   | { readonly type: 'waits'; readonly behind: readonly string[]; readonly kind: string | undefined };
 
 /**
@@ -31,13 +32,23 @@ function parseOne(text: string): Expectation {
   if (text === 'no rows') return { type: 'rows', rows: [] };
   const changed = /^(\d+) changed$/.exec(text);
   if (changed !== null) return { type: 'changed', rows: Number(changed[1]) };
-  const error = /^error (?:(\d+)|([a-z-]+))$/.exec(text);
-  if (error?.[2] !== undefined && !errorClasses.includes(error[2]))
-    throw new SyntaxError(`error ${error[2]}: expected an error number or class (${errorClasses.join(', ')})`);
-  if (error !== null) return { type: 'error', which: error[2] ?? Number(error[1]) };
+  if (text.startsWith('error ')) return parseError(text);
   const waits = /^waits(?: for ([\w, ]+?))?(?: \((row|table|metadata|global|named)\))?$/.exec(text);
   if (waits !== null) return { type: 'waits', behind: waits[1]?.split(/, */) ?? [], kind: waits[2] };
   return { type: 'rows', rows: parseRows(text) };
+}
+
+/** Parses `error 1062`, `error conflict` or `error 1105 'part of the message'`. */
+function parseError(text: string): Expectation {
+  const [, which, quoted] = /^error (\d+|[a-z-]+)(?: +('(?:[^'\\]|\\.|'')+'))?$/.exec(text) ?? [];
+  if (which === undefined)
+    throw new SyntaxError(
+      `${text}: expected an error number or class, optionally with a part of the message, as in error 1062 'Duplicate entry'`,
+    );
+  const isNumber = /^\d/.test(which);
+  if (!isNumber && !errorClasses.includes(which))
+    throw new SyntaxError(`error ${which}: expected an error number or class (${errorClasses.join(', ')})`);
+  return { type: 'error', which: isNumber ? Number(which) : which, ...(quoted && { text: unquote(quoted) }) };
 }
 
 /** Whether an outcome matches one of the expectations. Newly captured placeholders are added to `values`. */
@@ -49,17 +60,21 @@ export function fits(
 ): boolean {
   return expected.some((one) => {
     if (one.type === 'anything') return true;
-    if (one.type === 'error')
-      return (
-        !outcome.ok &&
-        outcome.error instanceof SqlError &&
-        (outcome.error.errno === one.which || outcome.error.class === one.which)
-      );
+    if (one.type === 'error') return !outcome.ok && errorFits(outcome.error, one, shown);
     if (!outcome.ok) return false;
     if (one.type === 'done') return true;
     if (one.type === 'changed') return outcome.result.affectedRows === one.rows;
     return one.type === 'rows' && sameRows(outcome.result, one.rows, values, shown);
   });
+}
+
+function errorFits(
+  error: unknown,
+  { which, text = '' }: Expectation & { readonly type: 'error' },
+  shown?: ShowText,
+): boolean {
+  if (!(error instanceof SqlError) || (error.errno !== which && error.class !== which)) return false;
+  return [error.serverMessage, shown?.(error.serverMessage)].some((message) => message?.includes(text));
 }
 
 /** Whether a lock wait matches one of the expectations. `nameOf` maps a connection to its session. */
@@ -128,7 +143,7 @@ function describeOne(expected: Expectation): string {
     case 'changed':
       return `${expected.rows} changed`;
     case 'error':
-      return `error ${expected.which}`;
+      return `error ${expected.which}${expected.text === undefined ? '' : ` ${quote(expected.text)}`}`;
     case 'waits': {
       const behind = expected.behind.length === 0 ? '' : ` for ${expected.behind.join(', ')}`;
       return `waits${behind}${expected.kind === undefined ? '' : ` (${expected.kind})`}`;
