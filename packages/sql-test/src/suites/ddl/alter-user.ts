@@ -1,5 +1,6 @@
 import type { SqlProduct } from '@tikv-client/sql-session';
 import { defineTest } from '../../suite/test.js';
+import { userNames } from './user-names.js';
 
 /**
  * Clauses of ALTER USER, and what SHOW CREATE USER prints afterwards on each server. A number is the expected error. A
@@ -72,8 +73,10 @@ export const alterUser = [
     tags: ['user', 'exclusive', 'nondeterministic'],
     run: async (t) => {
       const { A } = await t.sessions('A');
-      const user = `'${t.schema}'@'%'`;
-      const friend = `'${t.schema}_b'@'%'`;
+      const names = await userNames(t, A);
+      const user = `'${names.first}'@'%'`;
+      const friend = `'${names.second}'@'%'`;
+      const missing = `'${names.missing}'@'%'`;
       const shown = async (account: string): Promise<string> => {
         const { columns, rows } = await A.query(`SHOW CREATE USER ${account}`);
         return rows.map((row) => String(row[columns[0] ?? ''])).join('\n');
@@ -98,8 +101,8 @@ export const alterUser = [
       await A.query(`ALTER USER ${user} ACCOUNT LOCK`);
       await A.query(`ALTER USER ${user} IDENTIFIED BY 'three', ${friend} IDENTIFIED BY 'three'`);
       t.expect.holds((await shown(user)).includes('ACCOUNT LOCK'), 'a new password leaves the account locked');
-      await t.expect.rejects(A.query("ALTER USER 'nobody_at_all'@'%' ACCOUNT LOCK"), 1396, 'altering a missing user');
-      const { warnings } = await A.query("ALTER USER IF EXISTS 'nobody_at_all'@'%' ACCOUNT LOCK");
+      await t.expect.rejects(A.query(`ALTER USER ${missing} ACCOUNT LOCK`), 1396, 'altering a missing user');
+      const { warnings } = await A.query(`ALTER USER IF EXISTS ${missing} ACCOUNT LOCK`);
       t.expect.holds(warnings > 0, 'ALTER USER IF EXISTS warns about a missing user');
     },
   }),

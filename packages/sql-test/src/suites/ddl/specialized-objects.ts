@@ -1,5 +1,6 @@
 import { defineTest } from '../../suite/test.js';
 import { listedTables } from './table-facts.js';
+import { userNames } from './user-names.js';
 
 const suite = 'ddl';
 
@@ -60,9 +61,9 @@ export const specializedObjects = [
     tags: ['user', 'exclusive'],
     run: async (t) => {
       const { A } = await t.sessions('A');
-      // Users are global, so the name must be as unique as the schema's.
-      const user = `'${t.schema}'@'%'`;
-      const right = `GRANT SELECT ON ${t.schema}.* TO ${t.schema}@%`;
+      const { first } = await userNames(t, A);
+      const user = `'${first}'@'%'`;
+      const right = `GRANT SELECT ON ${t.schema}.* TO ${first}@%`;
       const grants = async (): Promise<string[]> => {
         const { columns, rows } = await A.query(`SHOW GRANTS FOR ${user}`);
         return rows.map((row) => String(row[columns[0] ?? '']).replaceAll(/['`]/g, ''));
