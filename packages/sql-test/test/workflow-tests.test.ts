@@ -61,3 +61,16 @@ test('a failure names the state in which it occurred', async () => {
     failure: { kind: 'assertion', message: 'what Bob sees: expected [[2]], got [[1]]', steps: ['paying'] },
   });
 });
+
+test('a failure is not blamed on an earlier step whose error was caught', async () => {
+  const retried = defineTest({
+    id: 'retried',
+    suite: 'own',
+    title: 'the second step fails the test',
+    run: async (t) => {
+      await t.step('first', () => Promise.reject(new Error('caught'))).catch(() => {});
+      await t.step('second', () => t.step('inner', () => Promise.reject(new Error('not caught'))));
+    },
+  });
+  expect((await runTest(retried, new ScriptedServer())).failure?.steps).toEqual(['second', 'inner']);
+});

@@ -259,7 +259,7 @@ class TestRun {
     if (error instanceof SkippedTest) return { outcome: 'skipped', reason: error.message };
     const isInterrupted = this.#options.signal?.aborted === true && !(error instanceof ExpectationError);
     if (isInterrupted) return { outcome: 'skipped', reason: 'interrupted' };
-    const steps = this.#steps.at;
+    const steps = this.#steps.stepsOf(error);
     if (error instanceof ExpectationError) {
       const { message, expected, actual, stack, origin: { source, sent } = {} } = error;
       const statement = sent && this.#statements.indexOf(sent.statement, `${this.#test.id}/${sent.session}`);

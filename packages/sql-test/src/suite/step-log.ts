@@ -7,16 +7,17 @@ export class StepLog {
   readonly #start: number;
   readonly #steps: (Omit<StepResult, 'outcome'> & { outcome?: StepResult['outcome'] })[] = [];
   readonly #open: string[] = [];
-  #failedIn: readonly string[] | undefined;
+  /** The steps that were in progress when each error first left one of them. */
+  readonly #failedIn = new Map<unknown, readonly string[]>();
 
   constructor(clock: Pick<Clock, 'monotonic'>) {
     this.#clock = clock;
     this.#start = clock.monotonic();
   }
 
-  /** The titles of the steps in which the first error occurred, or otherwise of those in progress. */
-  get at(): readonly string[] {
-    return this.#failedIn ?? [...this.#open];
+  /** The titles of the steps in which an error occurred, or otherwise of those in progress. */
+  stepsOf(error: unknown): readonly string[] {
+    return this.#failedIn.get(error) ?? [...this.#open];
   }
 
   /** The steps in starting order. A step that never finished has failed. */
@@ -34,7 +35,7 @@ export class StepLog {
       outcome = 'passed';
       return value;
     } catch (error) {
-      this.#failedIn ??= [...this.#open];
+      this.#failedIn.set(error, this.stepsOf(error));
       throw error;
     } finally {
       this.#open.splice(this.#open.lastIndexOf(title), 1);

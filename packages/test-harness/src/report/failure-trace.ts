@@ -23,11 +23,16 @@ export function placeOf({ source, place }: TestFailure): string | undefined {
   return source.file === undefined ? `line ${source.line}` : `${source.file}:${source.line}`;
 }
 
-/** Where a test failed, with the source line if the result has it. */
+/** Where a test failed, as far as the result has it: the step or workflow state, the place and the source line. */
 export function sourceLines(failure: TestFailure | undefined): string[] {
-  const place = failure && placeOf(failure);
-  if (place === undefined) return [];
-  return [`at ${place}`, ...(failure?.source === undefined ? [] : [`  ${onOneLine(failure.source.text)}`])];
+  if (failure === undefined) return [];
+  const { steps, source } = failure;
+  const place = placeOf(failure);
+  return [
+    ...(steps.length === 0 ? [] : [`in ${steps.join(' > ')}`]),
+    ...(place === undefined ? [] : [`at ${place}`]),
+    ...(source === undefined ? [] : [`  ${onOneLine(source.text)}`]),
+  ];
 }
 
 export function onOneLine(statement: string): string {

@@ -111,6 +111,12 @@ test('the timeline lists failed tests first, and shows each failure before the t
   expect(sections[0]?.events.map(({ text }) => text)).toEqual(['expected 1 row', 'DROP DATABASE th_1']);
 });
 
+test('the summary and the JUnit file name the step or workflow state that failed', () => {
+  const failure = { kind: 'assertion', message: 'expected 1 row', steps: ['shop', 'counting'] } as const;
+  const result = run([{ ...failed('x-1', []), failure }]);
+  for (const report of [formatTestSummary(result), renderJunit(result)]) expect(report).toContain('in shop > counting');
+});
+
 test("a test's notes are in every report", () => {
   const noted = run([{ ...failed('x-1', []), notes: ['120 transfers'] }]);
   const reports = [formatTestSummary(noted), renderJunit(noted), JSON.stringify(testTimeline(noted))];
