@@ -1,3 +1,4 @@
+import { checkConfigNames } from './check-options.js';
 import { describeValue } from './describe-value.js';
 import { ConfigError } from './usage-errors.js';
 
@@ -22,11 +23,7 @@ export function checkDeps<Deps extends object>(deps: Deps, names: Readonly<Recor
   if (typeof given !== 'object' || given === null) {
     throw new ConfigError('deps', `must be an object, got ${describeValue(given)}`);
   }
-  for (const name of Object.keys(given)) {
-    if (!Object.hasOwn(names, name)) {
-      throw new ConfigError(`deps.${name}`, `is not a known dependency; use one of ${Object.keys(names).join(', ')}`);
-    }
-  }
+  checkConfigNames(given, names, { prefix: 'deps.' });
   for (const [name, wanted] of Object.entries(methods)) {
     const value: unknown = (given as Readonly<Record<string, unknown>>)[name];
     if (value !== undefined && !wanted.every((method) => hasMethod(value, method))) {

@@ -34,6 +34,8 @@ export {
   WriteConflictError,
 } from './key-errors.js';
 export { checkDeps } from './check-deps.js';
+export { OptionWarnings, checkConfigNames, checkNames, checkOptions } from './check-options.js';
+export type { KnownNames } from './check-options.js';
 export { checkTimestamp } from './check-timestamp.js';
 export { describeValue } from './describe-value.js';
 export { isRecord } from './is-record.js';

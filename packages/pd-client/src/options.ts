@@ -1,4 +1,4 @@
-import { ConfigError, describeValue } from '@tikv-client/errors';
+import { ConfigError, checkConfigNames, describeValue } from '@tikv-client/errors';
 import { endpointsOf, parseEndpoint, resolveAddressMap } from '@tikv-client/transport';
 import type { AddressMap, AddressMapper, ChannelOptions, ChannelTls } from '@tikv-client/transport';
 import type { BreakerSettings, RegionBreakerOptions } from './region-breaker.js';
@@ -108,9 +108,7 @@ const known = new Set([...Object.keys(defaults), 'endpoints', 'tls', 'channel', 
 
 /** Fills in the defaults and normalises the endpoints. Throws `ConfigError` that names the field. */
 export function resolvePdClientOptions(options: PdClientOptions): PdClientSettings {
-  for (const field of Object.keys(options)) {
-    if (!known.has(field)) throw ConfigError.unknown(`pd.${field}`, known);
-  }
+  checkConfigNames(options, known, { prefix: 'pd.' });
   const { tls, channel, regionBreaker, addressMap } = options;
   const endpoints = endpointsOf(options.endpoints);
   if (endpoints.length === 0) {

@@ -1,4 +1,4 @@
-import { ConfigError, describeValue } from '@tikv-client/errors';
+import { ConfigError, checkConfigNames, describeValue } from '@tikv-client/errors';
 
 /** Options of the circuit breaker that pauses region lookups so that an overloaded PD can recover. */
 export interface RegionBreakerOptions {
@@ -26,9 +26,7 @@ export function resolveBreaker(field: string, options: unknown): BreakerSettings
   if (typeof options !== 'object' || options === null) {
     throw new ConfigError(field, `must be an object, got ${describeValue(options)}`);
   }
-  for (const name of Object.keys(options)) {
-    if (!(name in minimums)) throw new ConfigError(`${field}.${name}`, 'is not an option');
-  }
+  checkConfigNames(options, minimums, { prefix: `${field}.` });
   const values: Record<string, unknown> = { ...defaults };
   for (const [name, value] of Object.entries(options)) if (value !== undefined) values[name] = value;
   for (const [name, from] of Object.entries(minimums)) {

@@ -1,4 +1,4 @@
-import { ConfigError } from '@tikv-client/errors';
+import { ConfigError, checkConfigNames } from '@tikv-client/errors';
 
 /** Options of a raw client. */
 export interface RawClientOptions {
@@ -73,10 +73,10 @@ const defaults: ResolvedRawClientOptions = {
 
 /** Validates the options and fills in the defaults. @throws ConfigError for an unknown option or an invalid value */
 export function resolveRawClientOptions(options: RawClientOptions = {}): ResolvedRawClientOptions {
+  checkConfigNames(options, defaults, { prefix: 'raw.', allowUndefined: true });
   const resolved: Record<string, unknown> = { ...defaults };
   for (const [name, value] of Object.entries(options) as [string, unknown][]) {
     if (value === undefined) continue;
-    if (!Object.hasOwn(defaults, name)) throw ConfigError.unknown(`raw.${name}`, Object.keys(defaults));
     const wanted = typeof defaults[name as keyof RawClientOptions];
     if (typeof value !== wanted) throw new ConfigError(`raw.${name}`, `must be a ${wanted}`);
     if (typeof value === 'number' && name !== 'timeoutMs' && !Number.isInteger(value)) {

@@ -1,7 +1,7 @@
 import type { ChangeFeed, FeedSource, WatchOptions } from '@tikv-client/change-feed';
 import { bytesAsTheyAre, copyBytes } from '@tikv-client/codec';
 import type { TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
-import { ConfigError, InvalidArgumentError } from '@tikv-client/errors';
+import { ConfigError, InvalidArgumentError, checkNames, checkOptions } from '@tikv-client/errors';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import { commands } from '@tikv-client/kvproto';
 import type { RegionRequester } from '@tikv-client/region-request';
@@ -12,8 +12,6 @@ import { toBytes, toKey, toValue } from './arguments/bytes.js';
 import type { OptionNames } from './arguments/call-options.js';
 import {
   callOptionNames,
-  checkNames,
-  checkOptions,
   putOptionNames,
   rangeOptionNames,
   readOptionNames,
@@ -312,7 +310,7 @@ export class RawClient {
       const { maxKeyBytes, maxEntryBytes, ttl } = this.#options;
       this.#assertAtomic('compareAndSwap');
       const bytes = toKey(key, 'key', maxKeyBytes);
-      checkNames(swap, 'swap', swapNames);
+      checkNames(swap, swapNames, 'swap');
       // Require the field, because omitting it by mistake would mean "must be absent".
       if (!('previous' in swap))
         throw new InvalidArgumentError('swap.previous', 'set, to undefined if the key must be absent');

@@ -1,4 +1,4 @@
-import { ConfigError } from '@tikv-client/errors';
+import { ConfigError, checkConfigNames } from '@tikv-client/errors';
 
 /** Options of a region cache. Times are in milliseconds. */
 export interface RegionCacheOptions {
@@ -59,10 +59,10 @@ const mayBeZero: ReadonlySet<string> = new Set(['collectIntervalMs', 'regionTtlJ
 
 /** Validates the options and fills in the defaults. @throws ConfigError for an invalid value */
 export function resolveRegionCacheOptions(options: RegionCacheOptions = {}): ResolvedRegionCacheOptions {
+  checkConfigNames(options, defaults, { prefix: 'regionCache.', allowUndefined: true });
   const resolved: Record<string, number> = { ...defaults };
   for (const [name, value] of Object.entries(options) as [string, unknown][]) {
     if (value === undefined) continue;
-    if (!Object.hasOwn(defaults, name)) throw ConfigError.unknown(`regionCache.${name}`, Object.keys(defaults));
     const lowest = mayBeZero.has(name) ? 0 : 1;
     if (typeof value !== 'number' || !Number.isFinite(value) || value < lowest) {
       throw new ConfigError(`regionCache.${name}`, `must be a number of at least ${lowest}`);

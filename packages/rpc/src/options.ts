@@ -1,4 +1,4 @@
-import { ConfigError, describeValue } from '@tikv-client/errors';
+import { ConfigError, checkConfigNames, describeValue } from '@tikv-client/errors';
 import { resolveAddressMap } from '@tikv-client/transport';
 import type { AddressMap, ChannelOptions } from '@tikv-client/transport';
 
@@ -98,11 +98,9 @@ const bounds: ReadonlyArray<readonly [field: keyof StoreRpcSettings, from: numbe
 
 /** Validates the options and fills in the defaults. @throws ConfigError for an unknown option or an invalid value */
 export function resolveStoreRpcOptions(options: StoreRpcOptions = {}): StoreRpcSettings {
+  checkConfigNames(options, known, { prefix: 'rpc.' });
   const settings: Record<string, unknown> = { ...defaults };
-  for (const [field, value] of Object.entries(options)) {
-    if (!known.includes(field)) throw ConfigError.unknown(`rpc.${field}`, known);
-    if (value !== undefined) settings[field] = value;
-  }
+  for (const [field, value] of Object.entries(options)) if (value !== undefined) settings[field] = value;
   for (const [field, from, to] of bounds) {
     const value = settings[field];
     if (typeof value !== 'number' || !Number.isInteger(value) || value < from || value > to) {

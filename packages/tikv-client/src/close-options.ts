@@ -1,5 +1,4 @@
-import { InvalidArgumentError } from '@tikv-client/errors';
-import { checkOptionNames } from './option-names.js';
+import { InvalidArgumentError, checkOptions } from '@tikv-client/errors';
 
 /** Options of `client.close`. */
 export interface CloseOptions {
@@ -18,7 +17,7 @@ export interface CloseOptions {
 export function toDrainMs(options: unknown): number {
   if (typeof options !== 'object' || options === null) return 0;
   const drainOptions = Object.entries(options).filter(([name]) => /^drain/i.test(name));
-  checkOptionNames(Object.fromEntries(drainOptions), ['drainMs']);
+  checkOptions(Object.fromEntries(drainOptions), ['drainMs']);
   const drainMs = 'drainMs' in options ? (options.drainMs ?? 0) : 0;
   if (typeof drainMs !== 'number' || !(drainMs >= 0)) {
     throw InvalidArgumentError.of('drainMs', 'a number of at least 0', drainMs);

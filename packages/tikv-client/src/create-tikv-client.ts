@@ -1,5 +1,5 @@
 import { defaultKeyspaceName } from '@tikv-client/codec';
-import { DeadlineExceededError, InvalidArgumentError } from '@tikv-client/errors';
+import { DeadlineExceededError, InvalidArgumentError, checkOptions } from '@tikv-client/errors';
 import { createPdClient } from '@tikv-client/pd-client';
 import { createStoreRpc } from '@tikv-client/rpc';
 import type { CallOptions } from '@tikv-client/runtime';
@@ -8,7 +8,7 @@ import { createGrpcTransport } from '@tikv-client/transport';
 import { checkClientDeps } from './deps.js';
 import type { TikvClientDeps } from './deps.js';
 import { useKeyspace } from './keyspace/use-keyspace.js';
-import { callOptionNames, checkOptionNames } from './option-names.js';
+import { callOptionNames } from './option-names.js';
 import type { ApiVersion, TikvClientOptions } from './options.js';
 import { connectionOptions, resolveTikvClientOptions } from './options.js';
 import { fetchApiVersion, resolveApiVersion } from './server-config/api-version.js';
@@ -37,7 +37,7 @@ export async function createTikvClient(
 ): Promise<TikvClient> {
   const resolved = resolveTikvClientOptions(options);
   checkClientDeps(deps);
-  if (callOptions !== undefined) checkOptionNames(callOptions, callOptionNames);
+  checkOptions(callOptions, callOptionNames);
   const { tls, pdClient, timeoutMs, versionCheckTimeoutMs } = resolved;
   const { clock = systemClock, random = systemRandom, logger = silentLogger } = deps;
   const transport = deps.transport ?? createGrpcTransport({ clock, logger });

@@ -1,5 +1,5 @@
 import { types } from 'node:util';
-import { ConfigError } from '@tikv-client/errors';
+import { ConfigError, checkConfigNames } from '@tikv-client/errors';
 import type { RedactMode } from '@tikv-client/errors';
 import type { PdClientOptions } from '@tikv-client/pd-client';
 import { resolvePdClientOptions } from '@tikv-client/pd-client';
@@ -161,7 +161,7 @@ export function resolveTikvClientOptions(given: TikvClientOptions | string | URL
   const options = expandConnectionUrl(given) as TikvClientOptions;
   if (typeof options !== 'object' || options === null || Array.isArray(options))
     throw new ConfigError('options', "must be an object, as { pd: '127.0.0.1:2379' }, or a tikv:// URL");
-  rejectUnknown(options, known, '');
+  checkConfigNames(options, known, { deps: depNames });
   const resolved: Record<string, unknown> = { ...options };
   for (const [name, [byDefault, lowest]] of Object.entries(numbers)) {
     const value: unknown = resolved[name] === undefined ? byDefault : resolved[name];
@@ -244,7 +244,7 @@ function section<Name extends 'raw' | 'txn' | 'regionCache' | 'rpc' | 'pdClient'
 function checkTls(tls: unknown): void {
   if (tls === undefined) return;
   if (typeof tls !== 'object' || tls === null) throw new ConfigError('tls', 'must be an object');
-  rejectUnknown(tls, tlsFields, 'tls.');
+  checkConfigNames(tls, tlsFields, { prefix: 'tls.' });
   for (const [name, value] of Object.entries(tls) as [string, unknown][]) {
     if (name === 'opensslOnly') {
       if (value !== undefined && typeof value !== 'boolean')
@@ -255,12 +255,6 @@ function checkTls(tls: unknown): void {
   }
   const { cert, key } = tls as ChannelTls;
   if ((cert === undefined) !== (key === undefined)) throw new ConfigError('tls', 'needs cert and key together');
-}
-
-function rejectUnknown(options: object, names: ReadonlySet<string>, prefix: string): void {
-  for (const name of Object.keys(options)) {
-    if (!names.has(name)) throw ConfigError.unknown(`${prefix}${name}`, names, depNames);
-  }
 }
 
 /** The options that every connection to PD or a store shares. */

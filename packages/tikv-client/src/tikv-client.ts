@@ -1,6 +1,6 @@
 import { keyspacePrefixLength } from '@tikv-client/codec';
 import type { KeyMode } from '@tikv-client/codec';
-import { ClosedError, ConfigError, InvalidArgumentError } from '@tikv-client/errors';
+import { ClosedError, ConfigError, InvalidArgumentError, checkOptions } from '@tikv-client/errors';
 import type { Keyspace, PdClient } from '@tikv-client/pd-client';
 import type { RawClient } from '@tikv-client/rawkv';
 import { observeGauges } from '@tikv-client/region-request';
@@ -40,7 +40,7 @@ import { groupSource } from './mode/group-source.js';
 import type { ModeParts, ModeRequester } from './mode/mode-requester.js';
 import { createModeRequester } from './mode/mode-requester.js';
 import type { ApiVersion, ResolvedTikvClientOptions } from './options.js';
-import { callOptionNames, checkOptionNames } from './option-names.js';
+import { callOptionNames } from './option-names.js';
 import { connectionOptions } from './options.js';
 import { scatterRegions, splitRegionsAt } from './regions/split-regions.js';
 import { safeTsSource } from './safe-ts/safe-ts-source.js';
@@ -301,7 +301,7 @@ export class TikvClient {
    * `safeTsIntervalMs`.
    */
   async minSafeTs(options: MinSafeTsOptions = {}): Promise<bigint> {
-    checkOptionNames(options, ['zone', ...callOptionNames]);
+    checkOptions(options, ['zone', ...callOptionNames]);
     const { zone, ...rest } = options;
     if (zone !== undefined && (typeof zone !== 'string' || zone === '')) {
       throw new InvalidArgumentError('zone', 'a name', typeof zone);
@@ -317,7 +317,7 @@ export class TikvClient {
    * @default timeoutMs 5000
    */
   async health(options: CallOptions = {}): Promise<TikvHealth> {
-    checkOptionNames(options, callOptionNames);
+    checkOptions(options, callOptionNames);
     const limits = resolveCall(this.#clock, options, 5000, InvalidArgumentError.of);
     const { requester, loader } = this.#raw;
     return checkHealth({ pd: this.pd, loader, requester, rpc: this.#rpc, clock: this.#clock }, limits);

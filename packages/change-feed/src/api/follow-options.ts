@@ -1,7 +1,6 @@
-import { InvalidArgumentError } from '@tikv-client/errors';
+import { InvalidArgumentError, checkNames } from '@tikv-client/errors';
 import type { Change } from './change-feed.js';
 import type { FeedProtection, WatchOptions } from './watch-options.js';
-import { checkNames } from './watch-options.js';
 
 /**
  * Why `follow` copies its range.
@@ -60,7 +59,7 @@ const names = [...callbackNames, 'after', 'protect', 'previous', 'bufferBytes', 
  * `InvalidArgumentError`.
  */
 export function checkFollowOptions<C>(options: FollowOptions<C>): void {
-  checkNames('options', options, names);
+  checkNames(options, names, 'options');
   for (const name of callbackNames) {
     const callback: unknown = options[name];
     // Test for the property, not its value: `after` is undefined on a first run, and a missing `save` should be noticed
@@ -69,5 +68,5 @@ export function checkFollowOptions<C>(options: FollowOptions<C>): void {
     if (typeof callback === 'function' || (callback === undefined && isOptional)) continue;
     throw InvalidArgumentError.of(`options.${name}`, 'a function', callback);
   }
-  if (options.protect !== undefined) checkNames('options.protect', options.protect, ['id', 'ttlSeconds']);
+  if (options.protect !== undefined) checkNames(options.protect, ['id', 'ttlSeconds'], 'options.protect');
 }

@@ -1,4 +1,4 @@
-import { InvalidArgumentError, isRecord } from '@tikv-client/errors';
+import { InvalidArgumentError, checkNames } from '@tikv-client/errors';
 import type { CallOptions } from '@tikv-client/runtime';
 
 /** A named hold on garbage collection, stored in PD. */
@@ -73,7 +73,7 @@ const watchOptionNames = [
 
 /** Validates the options, except `after`, and fills in defaults. Throws `InvalidArgumentError`. */
 export function resolveWatchOptions(options: WatchOptions = {}): ResolvedWatchOptions {
-  checkNames('options', options, watchOptionNames);
+  checkNames(options, watchOptionNames, 'options');
   const { protect, decodeErrors = 'throw', bufferBytes = defaultBufferBytes } = options;
   if (decodeErrors !== 'throw' && decodeErrors !== 'deliver') {
     throw InvalidArgumentError.of('options.decodeErrors', "'throw' or 'deliver'", decodeErrors);
@@ -97,7 +97,7 @@ function resolveFlag(field: string, given: unknown, fallback: boolean): boolean 
 }
 
 function resolveProtection(protect: FeedProtection): ResolvedProtection {
-  checkNames('options.protect', protect, ['id', 'ttlSeconds', 'autoAcknowledge']);
+  checkNames(protect, ['id', 'ttlSeconds', 'autoAcknowledge'], 'options.protect');
   const { id, ttlSeconds = defaultTtlSeconds } = protect;
   // PD uses the id in a storage path and in URLs.
   if (typeof id !== 'string' || !/^[\w.:-]{1,128}$/.test(id)) {
@@ -107,13 +107,4 @@ function resolveProtection(protect: FeedProtection): ResolvedProtection {
     throw InvalidArgumentError.of('options.protect.ttlSeconds', `a bigint from 1 to ${maxTtlSeconds}`, ttlSeconds);
   }
   return { id, ttlSeconds };
-}
-
-/** Rejects anything but an object with known names. */
-export function checkNames(field: string, value: unknown, names: readonly string[]): void {
-  if (!isRecord(value)) throw InvalidArgumentError.of(field, `an object with ${names.join(', ')}`, value);
-  const unknown = Object.keys(value).find((name) => !names.includes(name));
-  if (unknown !== undefined) {
-    throw new InvalidArgumentError(`${field}.${unknown}`, `left out: only ${names.join(', ')} are known`);
-  }
 }

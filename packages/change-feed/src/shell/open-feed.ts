@@ -1,4 +1,4 @@
-import { DeadlineExceededError, InvalidArgumentError } from '@tikv-client/errors';
+import { DeadlineExceededError, InvalidArgumentError, checkNames } from '@tikv-client/errors';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { EndableIterator, jsonReady, resolveCall, waitWithin } from '@tikv-client/runtime';
 import type { ChangeBatch, ChangeFeed, ChangeFeedSnapshot } from '../api/change-feed.js';
@@ -6,7 +6,7 @@ import type { FeedState } from '../core/feed-state.js';
 import type { Positions } from '../core/position.js';
 import type { StoredChange } from '../core/stored-change.js';
 import type { FeedDeps, FeedLocks } from '../api/feed-deps.js';
-import { callOptionNames, checkNames } from '../api/watch-options.js';
+import { callOptionNames } from '../api/watch-options.js';
 import type { Protection } from './protection.js';
 import { Puller } from './puller.js';
 
@@ -103,7 +103,7 @@ export class OpenFeed<C> implements ChangeFeed<unknown, unknown, C> {
   }
 
   async unprotect(options: CallOptions = {}): Promise<void> {
-    checkNames('options', options, callOptionNames);
+    checkNames(options, callOptionNames, 'options');
     const { clock, timeoutMs } = this.#deps;
     const limits = resolveCall(clock, options, timeoutMs, InvalidArgumentError.of);
     await this.#parts.protection?.remove(limits);

@@ -1,5 +1,5 @@
 import { types } from 'node:util';
-import { ConfigError } from '@tikv-client/errors';
+import { ConfigError, checkConfigNames } from '@tikv-client/errors';
 import type { ServerTls } from '@tikv-client/transport';
 import { isWildcard, outsideAddress } from './advertised-listener.js';
 import type { ReplicationDelay } from '../store/store-links.js';
@@ -228,8 +228,7 @@ export function resolveClusterOptions(
   options: EmbeddedClusterOptions,
   defaultAddressing: 'port' | 'name',
 ): ResolvedClusterOptions {
-  const unknownName = Object.keys(options).find((name) => !Object.hasOwn(optionNames, name));
-  if (unknownName !== undefined) throw ConfigError.unknown(unknownName, Object.keys(optionNames), depNames);
+  checkConfigNames(options, optionNames, { deps: depNames });
   const {
     pds,
     stores,
@@ -346,9 +345,8 @@ function advertised(value: unknown, host: string): string {
 function serverTls(value: unknown): ServerTls | undefined {
   if (value === undefined) return undefined;
   if (typeof value !== 'object' || value === null) throw new ConfigError('tls', 'must be an object with cert and key');
-  const { cert, key, clientCa, ...unknown } = value as Partial<ServerTls>;
-  const [unknownName] = Object.keys(unknown);
-  if (unknownName !== undefined) throw ConfigError.unknown(`tls.${unknownName}`, ['cert', 'key', 'clientCa']);
+  checkConfigNames(value, ['cert', 'key', 'clientCa'], { prefix: 'tls.' });
+  const { cert, key, clientCa } = value as Partial<ServerTls>;
   for (const [name, pem] of Object.entries({ cert, key, clientCa })) {
     const optional = name === 'clientCa' && pem === undefined;
     if (!optional && typeof pem !== 'string' && !types.isUint8Array(pem)) {

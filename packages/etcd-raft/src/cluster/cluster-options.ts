@@ -1,5 +1,5 @@
 import type { OrderedEngine } from '@tikv-client/engine';
-import { ConfigError, describeValue } from '@tikv-client/errors';
+import { ConfigError, checkConfigNames, describeValue } from '@tikv-client/errors';
 import type { EtcdServiceOptions } from '@tikv-client/etcd-server';
 import { resolveServiceOptions } from '@tikv-client/etcd-server/internal';
 import type { RaftNodeOptions } from '@tikv-client/raft-node';
@@ -91,11 +91,7 @@ export function resolveClusterOptions(options: EtcdClusterOptions): ResolvedClus
   if (typeof given !== 'object' || given === null) {
     throw new ConfigError('options', `must be an object, got ${describeValue(given)}`);
   }
-  for (const name of Object.keys(options)) {
-    if (!Object.hasOwn(known, name)) {
-      throw ConfigError.unknown(name, Object.keys(known), depNames);
-    }
-  }
+  checkConfigNames(options, known, { deps: depNames });
   const { members = 1, engine = 'memory', electionMs, heartbeatMs, snapshotCatchUpEntries, snapshotCount } = options;
   if (!Number.isInteger(members) || members < 1 || members > 9) {
     throw new ConfigError('members', `must be an integer from 1 to 9, got ${describeValue(members)}`);

@@ -1,4 +1,4 @@
-import { ConfigError, describeValue } from '@tikv-client/errors';
+import { ConfigError, checkConfigNames, describeValue } from '@tikv-client/errors';
 
 /** Options of a member's etcd services. All members of a cluster should use the same values. */
 export interface EtcdServiceOptions {
@@ -100,9 +100,9 @@ function checkServiceOptions(options: unknown): void {
   if (typeof options !== 'object' || options === null) {
     throw new ConfigError('services', `must be an object, got ${describeValue(options)}`);
   }
+  checkConfigNames(options, allowed, { prefix: 'services.' });
   for (const [name, value] of Object.entries(options)) {
     const field = `services.${name}`;
-    if (!Object.hasOwn(allowed, name)) throw ConfigError.unknown(field, Object.keys(allowed));
     if (value === undefined) continue;
     const range = allowed[name as keyof EtcdServiceOptions];
     if (range === undefined) {

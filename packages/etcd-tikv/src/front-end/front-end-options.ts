@@ -1,4 +1,4 @@
-import { ConfigError, describeValue, isRecord } from '@tikv-client/errors';
+import { ConfigError, checkConfigNames, describeValue, isRecord } from '@tikv-client/errors';
 import type { EtcdServiceOptions, Passwords } from '@tikv-client/etcd-server';
 import { resolveServiceOptions } from '@tikv-client/etcd-server/internal';
 import type { ClientPortOptions, Retention, SignedTokens } from '@tikv-client/etcd-server/internal';
@@ -136,9 +136,7 @@ const optionNames: readonly (keyof EtcdFrontEndOptions)[] = [
 /** @throws ConfigError */
 export function resolveFrontEndOptions(options: EtcdFrontEndOptions): FrontEndSettings {
   if (!isRecord(options as unknown)) throw invalid('options', 'an object with tikv', options);
-  for (const name of Object.keys(options)) {
-    if (!(optionNames as readonly string[]).includes(name)) throw ConfigError.unknown(name, optionNames);
-  }
+  checkConfigNames(options, optionNames);
   const { store = 'default', mustExist = false, name = 'default', peerUrl, garbageCollector = {} } = options;
   const { retention = { mode: 'periodic', ms: 3_600_000 } } = options;
   if (typeof store !== 'string' || !/^[\w.-]{1,128}$/.test(store)) {

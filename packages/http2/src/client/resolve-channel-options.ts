@@ -1,4 +1,4 @@
-import { ConfigError, describeValue } from '@tikv-client/errors';
+import { ConfigError, checkConfigNames, describeValue } from '@tikv-client/errors';
 import { hostOfAuthority } from '../protocol/address.js';
 import { within } from '../protocol/option-bounds.js';
 import type { ChannelOptions } from './channel.js';
@@ -93,7 +93,5 @@ export function verifiedHost({ authority }: ResolvedChannelOptions, dialedHost: 
 function rejectUnknown(options: object, known: ReadonlySet<string>, prefix: string): void {
   if (typeof options !== 'object' || options === null)
     throw new ConfigError(prefix.replace(/\.$/, '') || 'channel', 'must be an object');
-  for (const name of Object.keys(options)) {
-    if (!known.has(name)) throw ConfigError.unknown(`${prefix}${name}`, known);
-  }
+  checkConfigNames(options, known, { prefix });
 }

@@ -1,4 +1,4 @@
-import { ConfigError, describeValue } from '@tikv-client/errors';
+import { ConfigError, checkConfigNames, describeValue } from '@tikv-client/errors';
 import { parseAddress, socketPath } from '../protocol/address.js';
 import type { HostPort } from '../protocol/address.js';
 import type { ServerOptions, ServerTls } from './server.js';
@@ -63,9 +63,7 @@ export function resolveServerOptions(options: ServerOptions): ResolvedServerOpti
   if (typeof given !== 'object' || given === null) {
     throw new ConfigError('options', `must be an object with an address, got ${describeValue(given)}`);
   }
-  for (const name of Object.keys(given)) {
-    if (!Object.hasOwn(known, name)) throw ConfigError.unknown(name, Object.keys(known));
-  }
+  checkConfigNames(given, known);
   const address = socketPath(options.address) ?? parseAddress(options.address);
   if (address === undefined)
     throw new ConfigError('address', `must be host:port or unix:PATH, got ${describeValue(options.address)}`);

@@ -1,5 +1,5 @@
 import { types } from 'node:util';
-import { InvalidArgumentError, checkTimestamp, isRecord } from '@tikv-client/errors';
+import { InvalidArgumentError, checkNames, checkTimestamp } from '@tikv-client/errors';
 import type { BatchScanOptions, PdCallOptions, UpdateServiceGcSafePointArgs } from '../pd-client.js';
 import { checkPathName } from './path-names.js';
 
@@ -48,7 +48,7 @@ export function checkRanges(ranges: unknown): void {
 
 export function checkOptions(options: PdCallOptions | undefined | null): void {
   if (options === undefined) return;
-  checkNames('options', options, callOptions);
+  checkNames(options, callOptions, 'options');
   const signal: unknown = options.signal;
   if (signal !== undefined && !(typeof signal === 'object' && signal !== null && 'throwIfAborted' in signal)) {
     throw InvalidArgumentError.of('signal', 'an AbortSignal', signal);
@@ -57,7 +57,7 @@ export function checkOptions(options: PdCallOptions | undefined | null): void {
 
 /** Validates a service safe point. A misspelt `ttlSeconds` would be sent as zero, which removes the protection. */
 export function checkServicePoint(args: UpdateServiceGcSafePointArgs): void {
-  checkNames('args', args, servicePoint);
+  checkNames(args, servicePoint, 'args');
   if (typeof args.serviceId !== 'string') throw InvalidArgumentError.of('serviceId', 'a string', args.serviceId);
   checkPathName('serviceId', args.serviceId);
   // PD would strip the slashes and overwrite the safe point of `gc_worker`, bypassing the checks for that service.
@@ -67,22 +67,5 @@ export function checkServicePoint(args: UpdateServiceGcSafePointArgs): void {
   const seconds: unknown = args.ttlSeconds;
   if (typeof seconds !== 'bigint' || BigInt.asIntN(64, seconds) !== seconds) {
     throw InvalidArgumentError.of('ttlSeconds', 'a 64-bit bigint', seconds);
-  }
-}
-
-/** Rejects a value that is not an object, and unknown field names. */
-export function checkNames(
-  field: string,
-  value: unknown,
-  names: Readonly<Record<string, true>>,
-): asserts value is object {
-  if (!isRecord(value)) throw InvalidArgumentError.of(field, `an object with ${Object.keys(names).join(', ')}`, value);
-  for (const name of Object.keys(value)) {
-    if (!Object.hasOwn(names, name)) {
-      throw new InvalidArgumentError(
-        `${field}.${name}`,
-        `omitted: the known names are ${Object.keys(names).join(', ')}`,
-      );
-    }
   }
 }

@@ -1,8 +1,7 @@
-import { InvalidArgumentError, checkTimestamp } from '@tikv-client/errors';
+import { InvalidArgumentError, checkNames, checkTimestamp } from '@tikv-client/errors';
 import { pdMethods } from '@tikv-client/kvproto';
 import type { pdpb } from '@tikv-client/kvproto';
 import { jsonReady } from '@tikv-client/runtime';
-import { checkNames } from '../call/check-arguments.js';
 import { checkPathName } from '../call/path-names.js';
 import type { PdCaller } from '../call/pd-caller.js';
 import { scopeOf } from '../keyspace.js';
@@ -24,8 +23,8 @@ export class GcBarrierCalls implements GcBarriers {
 
   async set(barrier: GcBarrier, scope: GcBarrierScope = {}, options?: PdCallOptions): Promise<GcBarrier> {
     // A misspelt `ttlSeconds` would keep all versions forever.
-    checkNames('barrier', barrier, barrierNames);
-    checkNames('scope', scope, scopeNames);
+    checkNames(barrier, barrierNames, 'barrier');
+    checkNames(scope, scopeNames, 'scope');
     const { id: barrierId, timestamp: barrierTs, ttlSeconds = forever } = barrier;
     checkId(barrierId);
     checkTimestamp('barrier.timestamp', barrierTs, 0n);
@@ -41,7 +40,7 @@ export class GcBarrierCalls implements GcBarriers {
 
   async remove(id: string, scope: GcBarrierScope = {}, options?: PdCallOptions): Promise<GcBarrier | undefined> {
     checkId(id);
-    checkNames('scope', scope, scopeNames);
+    checkNames(scope, scopeNames, 'scope');
     const { deletedBarrierInfo } = await (scope.everywhere === true
       ? this.#caller.call(pdMethods.DeleteGlobalGCBarrier, { barrierId: id }, options)
       : this.#caller.call(
@@ -53,7 +52,7 @@ export class GcBarrierCalls implements GcBarriers {
   }
 
   async list(scope: GcBarrierScope = {}, options?: PdCallOptions): Promise<GcBarrier[]> {
-    checkNames('scope', scope, scopeNames);
+    checkNames(scope, scopeNames, 'scope');
     const everywhere = scope.everywhere === true;
     const fields = {
       keyspaceScope: scopeOf(scope.keyspaceId),

@@ -1,7 +1,6 @@
-import { InvalidArgumentError, PdError } from '@tikv-client/errors';
+import { InvalidArgumentError, PdError, checkNames } from '@tikv-client/errors';
 import { metaStorageMethods, resourceManagerMethods as methods, resource_manager } from '@tikv-client/kvproto';
 import type { Method, meta_storagepb } from '@tikv-client/kvproto';
-import { checkNames } from '../call/check-arguments.js';
 import { checkPathName } from '../call/path-names.js';
 import type { PdCaller, PdFields, RunningLimits, WithHeader } from '../call/pd-caller.js';
 import type {
@@ -162,7 +161,7 @@ function keyspaceOf({ keyspaceId = nullKeyspaceId }: ResourceGroupScope): Keyspa
 }
 
 function scopeOf(scope: ResourceGroupScope = {}): KeyspaceValue {
-  checkNames('scope', scope, { keyspaceId: true });
+  checkNames(scope, { keyspaceId: true }, 'scope');
   return keyspaceOf(scope);
 }
 
@@ -174,7 +173,7 @@ function named(name: unknown): string {
 }
 
 function settingsOf(group: ResourceGroup): resource_manager.ResourceGroup {
-  checkNames('group', group, groupNames);
+  checkNames(group, groupNames, 'group');
   const { name, unitsPerSecond, burstable = 'no', priority = highestPriority / 2, backgroundJobs } = group;
   whole('group.unitsPerSecond', unitsPerSecond, maxUnits);
   whole('group.priority', priority, highestPriority);

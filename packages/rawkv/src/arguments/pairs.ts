@@ -1,6 +1,5 @@
-import { InvalidArgumentError } from '@tikv-client/errors';
+import { InvalidArgumentError, checkNames } from '@tikv-client/errors';
 import type { RawPutPair } from './raw-types.js';
-import { checkNames } from './call-options.js';
 
 const pairNames: ReadonlySet<string> = new Set(['key', 'value', 'ttlSeconds'] satisfies (keyof RawPutPair)[]);
 
@@ -13,7 +12,7 @@ export function checkPair(pair: unknown, index: number): asserts pair is object 
       pair === null ? 'null' : typeof pair,
     );
   }
-  for (const name in pair) if (!pairNames.has(name)) checkNames(pair, `pairs[${index}]`, pairNames);
+  for (const name in pair) if (!pairNames.has(name)) checkNames(pair, pairNames, `pairs[${index}]`);
 }
 
 export function toList(items: unknown, field: string): readonly unknown[] {

@@ -1,5 +1,5 @@
 import { prefixNext } from '@tikv-client/codec';
-import { InvalidArgumentError, isRecord } from '@tikv-client/errors';
+import { InvalidArgumentError, checkNames, isRecord } from '@tikv-client/errors';
 import type { Bytes } from './bytes.js';
 import { toBytes } from './bytes.js';
 
@@ -22,15 +22,11 @@ const none = new Uint8Array(0);
 /** Validates a `RawRange` and converts it to byte bounds. Errors name `field`. */
 export function toRange(range: unknown, field = 'range'): KeyBounds {
   if (!isRecord(range)) throw InvalidArgumentError.of(field, 'an object with start and end, or with prefix', range);
-  const names = Object.keys(range);
-  if ('prefix' in range && names.length === 1) {
+  if ('prefix' in range && Object.keys(range).length === 1) {
     const prefix = toBytes(range['prefix'], `${field}.prefix`);
     return { start: prefix, end: prefixNext(prefix) };
   }
-  for (const name of names) {
-    if (name !== 'start' && name !== 'end')
-      throw new InvalidArgumentError(`${field}.${name}`, 'omitted: a range has start and end, or only prefix');
-  }
+  checkNames(range, ['start', 'end'], field, () => 'a range has start and end, or only prefix');
   const given: { readonly start?: unknown; readonly end?: unknown } = range;
   const start = given.start === undefined ? none : toBytes(given.start, `${field}.start`);
   const end = given.end === undefined ? none : toBytes(given.end, `${field}.end`);

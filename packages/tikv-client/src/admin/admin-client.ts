@@ -6,6 +6,7 @@ import {
   InvalidArgumentError,
   PdError,
   ServerError,
+  checkOptions,
   checkTimestamp,
 } from '@tikv-client/errors';
 import { commands, debugCommands } from '@tikv-client/kvproto';
@@ -16,7 +17,7 @@ import { jsonReady, resolveCall, runWithin } from '@tikv-client/runtime';
 import { toKey, toRange } from '@tikv-client/txnkv';
 import type { Bytes, TxnClient, TxnRange } from '@tikv-client/txnkv';
 import type { ModeParts, ModeRequester } from '../mode/mode-requester.js';
-import { callOptionNames, checkOptionNames } from '../option-names.js';
+import { callOptionNames } from '../option-names.js';
 import type { ApiVersion } from '../options.js';
 import { resolveApiVersion } from '../server-config/api-version.js';
 import { probeStore, waitForApiVersion } from '../server-config/api-version-probe.js';
@@ -128,7 +129,7 @@ export class AdminClient {
    * @default timeoutMs 30000
    */
   async detectApiVersion(options: CallOptions = {}): Promise<ApiVersion> {
-    checkOptionNames(options, callOptionNames);
+    checkOptions(options, callOptionNames);
     return this.#counted(async () => waitForApiVersion(this.#parts, this.#limits(options, queryTimeoutMs)));
   }
 
@@ -150,7 +151,7 @@ export class AdminClient {
    * @default timeoutMs 300000
    */
   async unsafeDestroyRange(range: TxnRange, options: AdminRangeOptions = {}): Promise<void> {
-    checkOptionNames(options, ['data', ...callOptionNames]);
+    checkOptions(options, ['data', ...callOptionNames]);
     const { startKey, endKey } = toKeyRange(range);
     if (startKey.length === 0)
       throw new InvalidArgumentError('range.start', 'set: a range to destroy needs both start and end');
@@ -194,7 +195,7 @@ export class AdminClient {
    * @default timeoutMs 3600000 plus `graceMs`
    */
   async collectGarbage(target: bigint, options: CollectGarbageOptions = {}): Promise<ClusterGcResult> {
-    checkOptionNames(options, ['allKeyspaces', 'graceMs', ...callOptionNames]);
+    checkOptions(options, ['allKeyspaces', 'graceMs', ...callOptionNames]);
     const { allKeyspaces = false, graceMs = 0 } = options;
     if (!Number.isSafeInteger(graceMs) || graceMs < 0)
       throw InvalidArgumentError.of('options.graceMs', 'an integer of at least 0', graceMs);
@@ -226,7 +227,7 @@ export class AdminClient {
    * @default timeoutMs 30000
    */
   async protectHistory(protection: HistoryProtection, options: CallOptions = {}): Promise<void> {
-    checkOptionNames(options, callOptionNames);
+    checkOptions(options, callOptionNames);
     checkProtection(protection);
     const { pd, keyspace } = this.#parts;
     return this.#counted(async () => protectHistory(pd, keyspace, protection, this.#limits(options, queryTimeoutMs)));
@@ -234,7 +235,7 @@ export class AdminClient {
 
   /** Removes a protection that `protectHistory` set, if it exists. @default timeoutMs 30000 */
   async unprotectHistory(id: string, options: CallOptions = {}): Promise<void> {
-    checkOptionNames(options, callOptionNames);
+    checkOptions(options, callOptionNames);
     checkProtectionId(id);
     const { pd, keyspace } = this.#parts;
     return this.#counted(async () => unprotectHistory(pd, keyspace, id, this.#limits(options, queryTimeoutMs)));
@@ -245,7 +246,7 @@ export class AdminClient {
    * timestamp, no garbage collection has affected the read. @default timeoutMs 30000
    */
   async checkHistory(timestamp: bigint, options: CallOptions = {}): Promise<void> {
-    checkOptionNames(options, callOptionNames);
+    checkOptions(options, callOptionNames);
     checkTimestamp('timestamp', timestamp);
     const source = gcSafePoint(this.#parts.pd, this.#parts.keyspaceId);
     return this.#counted(async () => checkHistory(source, timestamp, this.#limits(options, queryTimeoutMs)));
@@ -256,7 +257,7 @@ export class AdminClient {
    * @default timeoutMs 30000
    */
   async holds(options: CallOptions = {}): Promise<GcHold[]> {
-    checkOptionNames(options, callOptionNames);
+    checkOptions(options, callOptionNames);
     return this.#counted(async () => listHolds(this.#parts.pd, this.#limits(options, queryTimeoutMs)));
   }
 
@@ -265,7 +266,7 @@ export class AdminClient {
    * sets its hold again at its next renewal, unless the history is gone by then. @default timeoutMs 30000
    */
   async removeHold(id: string, options: CallOptions = {}): Promise<GcHold[]> {
-    checkOptionNames(options, callOptionNames);
+    checkOptions(options, callOptionNames);
     checkHoldId(id);
     return this.#counted(async () => removeHold(this.#parts.pd, id, this.#limits(options, queryTimeoutMs)));
   }
@@ -275,7 +276,7 @@ export class AdminClient {
    * that has its own safe point counts only with `allKeyspaces`. @default timeoutMs 30000
    */
   async findTidb(options: CollectGarbageOptions = {}): Promise<TidbPresence | undefined> {
-    checkOptionNames(options, ['allKeyspaces', 'graceMs', ...callOptionNames]);
+    checkOptions(options, ['allKeyspaces', 'graceMs', ...callOptionNames]);
     const { allKeyspaces = false } = options;
     if (typeof allKeyspaces !== 'boolean')
       throw InvalidArgumentError.of('options.allKeyspaces', 'a boolean', allKeyspaces);
@@ -296,7 +297,7 @@ export class AdminClient {
    * @default timeoutMs 3600000
    */
   async compact(range: TxnRange = {}, options: CompactOptions = {}): Promise<void> {
-    checkOptionNames(options, ['data', 'threads', 'bottommost', ...callOptionNames]);
+    checkOptions(options, ['data', 'threads', 'bottommost', ...callOptionNames]);
     const { threads = 8, bottommost = 'default' } = options;
     if (!Number.isInteger(threads) || threads < 1 || threads > maxThreads) {
       throw InvalidArgumentError.of('options.threads', `an integer from 1 to ${maxThreads}`, threads);
@@ -333,7 +334,7 @@ export class AdminClient {
    * @default timeoutMs 300000
    */
   async splitRegions(keys: readonly Bytes[], options: SplitRegionsOptions = {}): Promise<bigint[]> {
-    checkOptionNames(options, ['data', 'scatter', ...callOptionNames]);
+    checkOptions(options, ['data', 'scatter', ...callOptionNames]);
     if (!Array.isArray(keys)) throw InvalidArgumentError.of('keys', 'an array', keys);
     const splitKeys = keys.map((key: unknown, i) => toKey(key, `keys[${i}]`, Infinity));
     const { scatter = true } = options;
@@ -358,7 +359,7 @@ export class AdminClient {
    * @default timeoutMs 30000
    */
   async regions(range: TxnRange = {}, options: AdminRangeOptions = {}): Promise<RegionPlace[]> {
-    checkOptionNames(options, ['data', ...callOptionNames]);
+    checkOptions(options, ['data', ...callOptionNames]);
     const keys = toKeyRange(range);
     const { mode } = this.#codec(options);
     return this.#counted(async () =>
@@ -385,7 +386,7 @@ export class AdminClient {
    * @default timeoutMs 30000
    */
   async regionProperties(regionId: bigint, options: CallOptions = {}): Promise<Readonly<Record<string, string>>> {
-    checkOptionNames(options, callOptionNames);
+    checkOptions(options, callOptionNames);
     if (typeof regionId !== 'bigint' || regionId < 1n) {
       throw InvalidArgumentError.of('regionId', 'a bigint of at least 1', regionId);
     }
@@ -414,7 +415,7 @@ export class AdminClient {
    * @default timeoutMs 30000
    */
   async lockWaits(options: CallOptions = {}): Promise<LockWait[]> {
-    checkOptionNames(options, callOptionNames);
+    checkOptions(options, callOptionNames);
     const codec = this.#codec({ data: 'txn' });
     const command = commands.GetLockWaitInfo;
     const limits = this.#limits(options, queryTimeoutMs);
@@ -442,7 +443,7 @@ export class AdminClient {
     range: TxnRange = {},
     options: CallOptions = {},
   ): Promise<WrittenKey | undefined> {
-    checkOptionNames(options, callOptionNames);
+    checkOptions(options, callOptionNames);
     checkTimestamp('startTs', startTs);
     const keys = toKeyRange(range);
     return this.#counted(async () => {

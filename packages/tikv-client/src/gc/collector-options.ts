@@ -1,6 +1,5 @@
-import { InvalidArgumentError } from '@tikv-client/errors';
+import { InvalidArgumentError, checkNames } from '@tikv-client/errors';
 import type { ClusterGcResult } from '../admin/collect-cluster-garbage.js';
-import { checkOptionNames } from '../option-names.js';
 
 /** Options of `TikvClient.startGarbageCollector`. Times are in milliseconds. */
 export interface GarbageCollectorOptions {
@@ -74,7 +73,7 @@ export type CollectorSettings = Pick<GarbageCollectorOptions, keyof typeof other
  * etcd whether a round is due.
  */
 export function resolveCollectorOptions(options: GarbageCollectorOptions): CollectorSettings {
-  checkOptionNames(options, [...Object.keys(durations), ...Object.keys(others)]);
+  checkNames(options, { ...durations, ...others }, 'options');
   if (options instanceof AbortSignal)
     throw InvalidArgumentError.of('options', 'an object; close() stops a collector', options);
   const settings: Record<string, unknown> = {};

@@ -1,5 +1,5 @@
 import { compareBytes, prefixNext } from '@tikv-client/codec';
-import { InvalidArgumentError, isRecord } from '@tikv-client/errors';
+import { InvalidArgumentError, checkNames, isRecord } from '@tikv-client/errors';
 import type { KeyBounds } from './key-bounds.js';
 import type { Bytes } from './bytes.js';
 import { toBytes } from './bytes.js';
@@ -17,15 +17,11 @@ const none = new Uint8Array(0);
 /** Validates a `TxnRange` and converts it to byte bounds. @throws InvalidArgumentError for an invalid range */
 export function toRange(range: unknown): KeyBounds {
   if (!isRecord(range)) throw InvalidArgumentError.of('range', 'an object with start and end, or with prefix', range);
-  const names = Object.keys(range);
-  if ('prefix' in range && names.length === 1) {
+  if ('prefix' in range && Object.keys(range).length === 1) {
     const prefix = toBytes(range['prefix'], 'range.prefix');
     return { start: prefix, end: prefixNext(prefix) };
   }
-  for (const name of names) {
-    if (name !== 'start' && name !== 'end')
-      throw new InvalidArgumentError(`range.${name}`, 'omitted: a range has start and end, or only prefix');
-  }
+  checkNames(range, ['start', 'end'], 'range', () => 'a range has start and end, or only prefix');
   const given: { readonly start?: unknown; readonly end?: unknown } = range;
   const start = given.start === undefined ? none : toBytes(given.start, 'range.start');
   const end = given.end === undefined ? none : toBytes(given.end, 'range.end');

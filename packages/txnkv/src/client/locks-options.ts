@@ -1,6 +1,6 @@
-import { InvalidArgumentError, checkTimestamp } from '@tikv-client/errors';
+import { InvalidArgumentError, checkOptions, checkTimestamp } from '@tikv-client/errors';
 import type { CallOptions } from '@tikv-client/runtime';
-import { callOptionNames, checkOptions } from '../arguments/call-options.js';
+import { callOptionNames } from '../arguments/call-options.js';
 
 /** Options of `TxnClient.locks`. */
 export interface LocksOptions extends CallOptions {

@@ -1,4 +1,4 @@
-import { ConfigError } from '@tikv-client/errors';
+import { ConfigError, checkConfigNames } from '@tikv-client/errors';
 import type { RedactMode } from '@tikv-client/errors';
 import type { TxnSettings } from '../request/txn-settings.js';
 import { defaultTxnSettings } from '../request/txn-settings.js';
@@ -139,10 +139,10 @@ const mayBeFraction: ReadonlySet<string> = new Set(['timeoutMs', 'backoffWeight'
 
 /** Validates the options and fills in the defaults. @throws ConfigError for an unknown option or an invalid value */
 export function resolveTxnClientOptions(options: TxnClientOptions = {}): ResolvedTxnClientOptions {
+  checkConfigNames(options, Object.keys(defaults), { prefix: 'txn.', allowUndefined: true });
   const resolved: Record<string, unknown> = { ...defaults };
   for (const [name, value] of Object.entries(options) as [string, unknown][]) {
     if (value === undefined) continue;
-    if (!Object.hasOwn(defaults, name)) throw ConfigError.unknown(`txn.${name}`, Object.keys(defaults));
     const wanted = typeof defaults[name as keyof ResolvedTxnClientOptions];
     if (typeof value !== wanted) throw new ConfigError(`txn.${name}`, `must be a ${wanted}`);
     if (typeof value === 'number') checkNumber(name, value);

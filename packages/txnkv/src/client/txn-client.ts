@@ -1,13 +1,13 @@
 import type { Change, ChangeFeed, FollowOptions, UndecodableChange, WatchOptions } from '@tikv-client/change-feed';
 import type { TupleKey } from '@tikv-client/codec';
-import { ClosedError, InvalidArgumentError, checkTimestamp } from '@tikv-client/errors';
+import { ClosedError, InvalidArgumentError, checkOptions, checkTimestamp } from '@tikv-client/errors';
 import { kvrpcpb } from '@tikv-client/kvproto';
 import { LatchScheduler } from '@tikv-client/latch';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { toKey } from '../arguments/bytes.js';
-import { callOptionNames, checkOptions } from '../arguments/call-options.js';
+import { callOptionNames } from '../arguments/call-options.js';
 import type { TxnRange } from '../arguments/range.js';
 import { toRange } from '../arguments/range.js';
 import type { CommitComponents } from '../commit/committer.js';

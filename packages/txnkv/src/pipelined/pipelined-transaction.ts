@@ -1,9 +1,9 @@
-import { InvalidArgumentError } from '@tikv-client/errors';
+import { InvalidArgumentError, checkOptions } from '@tikv-client/errors';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { jsonReady, resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { copyOf, textOf, toBytes, toKey, toKeys } from '../arguments/bytes.js';
-import { callOptionNames, checkOptions } from '../arguments/call-options.js';
+import { callOptionNames } from '../arguments/call-options.js';
 import type { CommitOptions } from '../commit/commit-options.js';
 import { commitOptionNames, resolveCommitConstraints } from '../commit/commit-options.js';
 import type { TransactionOutcome } from '../commit/outcome.js';

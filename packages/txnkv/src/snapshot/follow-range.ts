@@ -1,7 +1,7 @@
 import type { ChangeDecoder, FeedScan, FollowOptions } from '@tikv-client/change-feed';
 import { PrefixView } from '@tikv-client/codec';
 import type { PairSource, TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
-import { ConfigError, InvalidArgumentError, isRecord } from '@tikv-client/errors';
+import { ConfigError, InvalidArgumentError, checkNames, isRecord } from '@tikv-client/errors';
 import type { Bytes } from '../arguments/bytes.js';
 import { toBytes } from '../arguments/bytes.js';
 import type { KeyBounds } from '../arguments/key-bounds.js';
@@ -49,9 +49,8 @@ export async function followRange(
 
 function toRequest(range: unknown): KeyBounds & { readonly decoder?: ChangeDecoder<unknown, unknown> } {
   if (!isRecord(range) || !('codec' in range)) return toRange(range);
-  const { prefix, codec, ...rest }: Record<string, unknown> = range;
-  const [unknown] = Object.keys(rest);
-  if (unknown !== undefined) throw new InvalidArgumentError(`range.${unknown}`, 'omitted: a codec needs only prefix');
+  checkNames(range, ['prefix', 'codec'], 'range', () => 'a codec needs only prefix');
+  const { prefix, codec }: Record<string, unknown> = range;
   const root = Array.isArray(prefix) ? (prefix as TuplePrefix) : toBytes(prefix, 'range.prefix');
   const layout = new ViewLayout(root, codec as ViewCodec<unknown>);
   return { ...layout.range, decoder: layout.decoder };

@@ -1,7 +1,7 @@
-import { InvalidArgumentError, checkTimestamp } from '@tikv-client/errors';
+import { InvalidArgumentError, checkOptions, checkTimestamp } from '@tikv-client/errors';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { resolveCall } from '@tikv-client/runtime';
-import { callOptionNames, checkOptions } from '../arguments/call-options.js';
+import { callOptionNames } from '../arguments/call-options.js';
 import { maxTs } from '../lock/status-query.js';
 import { checkRequestSettings, requestSettingNames } from '../request/request-settings.js';
 import type { ReadComponents } from './components.js';

@@ -1,9 +1,9 @@
-import { InvalidArgumentError } from '@tikv-client/errors';
+import { InvalidArgumentError, checkOptions } from '@tikv-client/errors';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { EndableIterator, followSignals, resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { copyOf, toKey, toKeys } from '../arguments/bytes.js';
-import { callOptionNames, checkOptions, scanOptionNames } from '../arguments/call-options.js';
+import { callOptionNames, scanOptionNames } from '../arguments/call-options.js';
 import type { TxnRange } from '../arguments/range.js';
 import { toRange } from '../arguments/range.js';
 import { tombstone } from '../state/membuffer/mem-buffer.js';

@@ -1,11 +1,11 @@
 import { bytesAsTheyAre } from '@tikv-client/codec';
 import type { TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
-import { InvalidArgumentError, KeyExistsError } from '@tikv-client/errors';
+import { InvalidArgumentError, KeyExistsError, checkOptions } from '@tikv-client/errors';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { EndableIterator, followSignals, resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { copyOf, toBytes, toKeys, toOwnKey } from '../arguments/bytes.js';
-import { callOptionNames, checkOptions, rejectOptions } from '../arguments/call-options.js';
+import { callOptionNames, rejectOptions } from '../arguments/call-options.js';
 import type { TxnRange } from '../arguments/range.js';
 import type { CommitResult, Committer } from '../commit/committer.js';
 import type { TransactionOutcome } from '../commit/outcome.js';
