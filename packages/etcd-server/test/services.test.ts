@@ -198,6 +198,17 @@ describe.each(everyEngine)('on %s', (engine) => {
     }
   });
 
+  test('an idle watch gets periodic progress notifications only if it has asked for them', async () => {
+    const watch = served.open(watchMethods.Watch);
+    for (const progressNotify of [false, true]) {
+      watch.send({ requestUnion: { $case: 'createRequest', createRequest: { key: bytes('idle'), progressNotify } } });
+      await watch.next();
+    }
+    await served.call(kvMethods.Put, { key: bytes('other') });
+    await served.clock.advance(11 * 60_000);
+    expect(await watch.next()).toMatchObject({ watchId: 1n, events: [], header: { revision: 2n } });
+  });
+
   test('a stream that requires a leader fails when there is none for too long', async () => {
     const patient = served.open(watchMethods.Watch);
     const strict = served.open(watchMethods.Watch, [['hasleader', 'true']]);

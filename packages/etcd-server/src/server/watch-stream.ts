@@ -219,7 +219,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     const watcher = this.#hub.watch(options, this, revision);
     const { fragment, prevKv, progressNotify } = request;
     const compactedAtStart = Math.max(compactRevision, 0);
-    const watch = { id, watcher, fragment, prevKv, progressNotify, isIdle: false, compactedAtStart, hasGap: false };
+    const watch = { id, watcher, fragment, prevKv, progressNotify, isIdle: true, compactedAtStart, hasGap: false };
     this.#watches.set(id, watch);
     this.#byWatcher.set(watcher, watch);
     this.#respond({ watchId: id, created: true });
