@@ -280,6 +280,16 @@ describe('restore', () => {
     expect(await elsewhere.tikv(['restore', file])).toMatchObject({ code: 0, stderr: '' });
   });
 
+  test("a restore to another keyspace of the dump's cluster does not warn about feeds", async () => {
+    const { cluster, url, tikv } = await setUp({ apiVersion: 'v2' });
+    await keyspaceApi(cluster.pdEndpoints[0], 'POST', '', { name: 'shop' });
+    const file = scratchFile();
+    await tikv('put order/1 paid');
+    await tikv(['dump', file]);
+    const restored = await commandFor(`${url}?keyspace=shop`)(['restore', file]);
+    expect(restored).toMatchObject({ code: 0, stderr: expect.not.stringContaining('change feeds') });
+  });
+
   test('a key that another client writes during the restore is kept', async () => {
     const { file } = await dumped(3);
     const { tikv } = await setUp();

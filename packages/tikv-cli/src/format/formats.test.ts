@@ -103,6 +103,7 @@ describe('keys and values', () => {
   test('legible text stays as it is', () => {
     expect(escapeBytes(Buffer.from(String.raw`{"é":"a\nb"}`))).toBe(String.raw`{"é":"a\nb"}`);
     expect(escapeBytes(Buffer.from([0xc3, 0xa9, 0xc3, 0x09]))).toBe(String.raw`é\xc3\x09`);
+    expect(escapeBytes(Buffer.from([...Buffer.from('€😀'), 0xff]))).toBe(String.raw`€😀\xff`);
     expect(escapeMessage('a\x1b[2J\nb')).toBe('a\\x1b[2J\nb');
   });
 
