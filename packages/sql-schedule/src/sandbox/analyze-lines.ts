@@ -92,18 +92,22 @@ function flatten({ effects, embedded }: Analysis): Effects[] {
 }
 
 /** The SQL with schemas renamed. `realNames` is keyed by lower-case name. All other text stays as it is. */
-export function renameSchemas({ sql, effects, embedded }: Analysis, realNames: ReadonlyMap<string, string>): string {
+export function renameSchemas(
+  { sql, effects, embedded }: Analysis,
+  realNames: ReadonlyMap<string, string>,
+  inHints = true,
+): string {
   const edits = new Map<number, { readonly end: number; readonly text: string }>();
-  for (const { token, access } of effects.schemas) {
+  for (const { token, access, isInHint = false } of effects.schemas) {
     const name = realNames.get(token.value.toLowerCase());
-    if (name !== undefined)
+    if (name !== undefined && (inHints || !isInHint))
       edits.set(token.start, {
         end: token.end,
         text: access === 'mention' ? quote(name) : identifier(name, token.kind === 'word'),
       });
   }
   for (const [{ start, end }, inner] of embedded) {
-    const renamed = renameSchemas(inner, realNames);
+    const renamed = renameSchemas(inner, realNames, inHints);
     if (renamed !== inner.sql) edits.set(start, { end, text: quote(renamed) });
   }
   let result = '';

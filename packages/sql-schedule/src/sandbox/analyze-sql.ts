@@ -2,6 +2,7 @@ import { quote } from '../syntax/quoted-text.js';
 import { Effects } from './effects.js';
 import type { SchemaUse } from './effects.js';
 import { isInstanceScoped, isRestorable } from './global-variables.js';
+import { findHintedSchemas } from './hints.js';
 import { findSchemaUses, isIdentifier, qualifiedNameAt } from './schema-uses.js';
 import type { ScanOptions } from './schema-uses.js';
 import { externalEngines, kindOf, schemaObjects, serverFunctions } from './statement-kinds.js';
@@ -28,6 +29,7 @@ export function analyzeSql(sql: string, options: AnalyzeOptions): Effects {
     const readings = readingsOf(tokenize(sql, backslashEscapes));
     if (readings === undefined) effects.need('server', 'the statement has too many executable comments to check');
     for (const tokens of readings ?? []) new Analyzer(effects, options).run(tokens);
+    for (const use of findHintedSchemas(sql, backslashEscapes)) effects.schemas.push(use);
   }
   return effects;
 }

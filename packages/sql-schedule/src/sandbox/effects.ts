@@ -9,6 +9,8 @@ export interface SchemaUse {
   readonly access: 'read' | 'write' | 'use' | 'create' | 'drop' | 'drop-if-exists' | 'mention';
   /** The table or other object, if the schema qualifies one. */
   readonly object?: string | undefined;
+  /** Whether the name is in an optimizer hint. */
+  readonly isInHint?: boolean | undefined;
 }
 
 /** SQL inside a string literal, as PREPARE takes it. */

@@ -122,10 +122,12 @@ export class Sandbox {
     const analysis = analyses.get(line.sql);
     if (analysis === undefined) throw new RangeError(`line ${line.number} is not part of the sandbox plan`);
     const mapped = fillIn(renameSchemas(analysis, this.#realNames), values);
-    const written = fillIn(line.sql, values);
-    // A recording that was made with real schemas contains the statement as it is written.
-    const isUnmapped = mapped !== written && this.#parts.server.hasRecorded?.(written, line.session ?? 'observer');
-    return isUnmapped === true ? written : mapped;
+    const { hasRecorded } = this.#parts.server;
+    if (hasRecorded === undefined) return mapped;
+    // A recording that was made with real schemas contains the statement as it is written. One that was made by a
+    // release up to 0.4 has its hints as they are written.
+    const forms = [line.sql, renameSchemas(analysis, this.#realNames, false)].map((sql) => fillIn(sql, values));
+    return forms.find((sql) => sql !== mapped && hasRecorded(sql, line.session ?? 'observer')) ?? mapped;
   }
 
   /** Replaces the temporary schema names in a text from the server with the schedule's names for them. */

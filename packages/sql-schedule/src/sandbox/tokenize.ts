@@ -37,8 +37,14 @@ const escapes: Readonly<Record<string, string>> = {
 /**
  * Splits SQL into tokens. The content of executable comments is tokenized as code. An unterminated quote or comment extends
  * to the end. `backslashEscapes` is false for the SQL mode NO_BACKSLASH_ESCAPES.
+ *
+ * @param onHints Receives the content of each comment of optimizer hints, and its offset.
  */
-export function tokenize(sql: string, backslashEscapes = true): Token[] {
+export function tokenize(
+  sql: string,
+  backslashEscapes = true,
+  onHints?: (offset: number, hints: string) => void,
+): Token[] {
   const tokens: Token[] = [];
   let at = 0;
   let comment: string | undefined;
@@ -58,6 +64,7 @@ export function tokenize(sql: string, backslashEscapes = true): Token[] {
     const skipped = opening ?? (comment !== undefined && sql.startsWith('*/', at) ? '*/' : match(ignored));
     if (skipped !== undefined) {
       if (opening !== undefined || skipped === '*/') comment = opening;
+      if (skipped.startsWith('/*+')) onHints?.(at + 3, skipped.slice(3).replace(/\*\/$/, ''));
       at += skipped.length;
       continue;
     }
