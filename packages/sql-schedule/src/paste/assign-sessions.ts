@@ -1,8 +1,8 @@
-import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import { hintsAtSession, isShortName, reportsWait, stepIn, trailingLabelIn } from './labels.js';
 import { checkCount } from './limits.js';
 import { isResult, isSession } from './model.js';
 import type { Candidate, Ignored, Note, Reported, Section, Statement, Token } from './model.js';
+import type { Reject } from './problems.js';
 import {
   changesConnection,
   createdTable,
@@ -26,8 +26,8 @@ export interface Assigned {
 /**
  * Gives each statement of a pasted bug report its session, its step number and the output that the report shows for it.
  */
-export function assignSessions(tokens: readonly Token[]): Assigned {
-  const assigner = new Assigner(tokens);
+export function assignSessions(tokens: readonly Token[], reject: Reject): Assigned {
+  const assigner = new Assigner(tokens, reject);
   for (const token of tokens) assigner.take(token);
   return assigner;
 }
@@ -73,6 +73,7 @@ class Assigner {
   readonly #tableNames: ReadonlySet<string>;
   /** The first spelling of each session name, keyed by the name in lower case. */
   readonly #spellings = new Map<string, string>();
+  readonly #reject: Reject;
   #scope: Scope = { type: 'setup' };
   #section: Section = 'steps';
   /** The line at which the first results or version section after the steps starts. */
@@ -94,7 +95,8 @@ class Assigner {
   /** The queries so far, normalized by `fingerprint` so that case and white space do not matter. */
   readonly #queries = new Set<string>();
 
-  constructor(tokens: readonly Token[]) {
+  constructor(tokens: readonly Token[], reject: Reject) {
+    this.#reject = reject;
     const names = new Set(
       tokens.flatMap((token) => (token.type === 'statement' ? (createdTable(token.sql) ?? []) : [])),
     );
@@ -268,7 +270,7 @@ class Assigner {
       (current === undefined || trailing.form === 'alone' || trailing.session.toLowerCase() === current)
     ) {
       if (trailing.form === 'sentence' && current === undefined)
-        throw new ScheduleSyntaxError(
+        this.#reject(
           until,
           `"${remark}" may name this statement's session or describe another one; start the comment with the session and a comma, as in -- T1, …`,
         );

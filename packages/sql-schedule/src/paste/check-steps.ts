@@ -1,8 +1,8 @@
 // Looks for signs that steps (the sessions' statements) of a pasted bug report are missing or misplaced.
-import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import { prerequisiteIn } from './labels.js';
 import { isSession } from './model.js';
 import type { Candidate, Note, Step, Token } from './model.js';
+import type { Problems, Reject } from './problems.js';
 import {
   changesConnection,
   createdTable,
@@ -13,19 +13,46 @@ import {
   sqlShape,
 } from './sql-shape.js';
 
-/** Rejects steps that would not reproduce the reporter's actions. Returns warnings for less serious problems. */
-export function checkSteps(steps: readonly Step[], tokens: readonly Token[]): Note[] {
+/** Rejects session names that may be mistakes, and steps that are written as prose. */
+export function checkWording(steps: readonly Step[], tokens: readonly Token[], reject: Reject): void {
+  const sessions = steps.filter(({ session }) => isSession(session));
+  if (sessions.length === 0) return;
+  const firstSteps = [...new Map(sessions.toReversed().map((step) => [step.session, step])).values()];
+  firstSteps.sort((a, b) => a.line - b.line);
+  rejectAliases(firstSteps, reject);
+  rejectMistypedNames(firstSteps, reject);
+  rejectStepsInProse(steps, tokens, reject);
+}
+
+/**
+ * Rejects each statement whose session is unknown. One label settles a run of such statements, so only the first of a
+ * run is rejected, and none if a rejected line directly above may be meant as that label.
+ */
+export function rejectUnknownSessions(steps: readonly Candidate[], problems: Problems): void {
+  for (const [at, { line, doubt, block }] of steps.entries()) {
+    const previous = steps[at - 1];
+    if (doubt === undefined || (previous?.doubt === doubt && previous.block === block)) continue;
+    if (!problems.hasIn(previous?.until ?? 0, line)) problems.reject(line, doubt);
+  }
+}
+
+/** Rejects a sequence of steps that would not reproduce the reporter's actions. Returns warnings for lesser problems. */
+export function checkSteps(
+  steps: readonly Step[],
+  tokens: readonly Token[],
+  problems: Problems,
+  reject: Reject,
+): Note[] {
   const setup = steps.filter(({ session }) => session === 'setup');
   const sessions = steps.filter(({ session }) => isSession(session));
   if (sessions.length === 0) return [];
-  rejectOpenTransaction(setup);
-  rejectAliases(sessions);
-  rejectMistypedNames(sessions);
-  rejectUnmetPrerequisite(sessions);
-  rejectStepsInProse(steps, tokens);
+  rejectOpenTransaction(setup, reject);
+  rejectUnmetPrerequisite(sessions, reject);
   // Skip the concurrency check if the report has a line such as `finally:`, which is neither setup nor a session's
-  // step. With such an invariant, the user can search for the failing order with --interleavings.
-  const serial = sessions.length + setup.length < steps.length ? [] : checkConcurrency(sessions, tokens);
+  // step. With such an invariant, the user can search for the failing order with --interleavings. Also skip it after any
+  // other problem, which may hide a switch between the sessions.
+  const isSkipped = sessions.length + setup.length < steps.length || problems.hasIn(0, Infinity);
+  const serial = isSkipped ? [] : checkConcurrency(sessions, tokens, reject);
   const unseen = setup
     .filter(({ sql }) => changesConnection(sql))
     .map(({ line }) => ({ line, text: 'runs as setup, on a separate connection, so it does not affect the sessions' }));
@@ -36,7 +63,7 @@ export function checkSteps(steps: readonly Step[], tokens: readonly Token[]): No
  * Detects "Run these concurrently" in a report that lists its sessions serially, which leaves their interleaving
  * unknown.
  */
-function checkConcurrency(steps: readonly Step[], tokens: readonly Token[]): Note[] {
+function checkConcurrency(steps: readonly Step[], tokens: readonly Token[], reject: Reject): Note[] {
   if (steps.some(({ step }) => step !== undefined)) return [];
   const switches = steps.filter(({ session }, at) => at > 0 && session !== steps[at - 1]?.session);
   const second = switches[steps[0]?.session === 'init' ? 1 : 0];
@@ -56,10 +83,11 @@ function checkConcurrency(steps: readonly Step[], tokens: readonly Token[]): Not
     .findLast(({ sql }) => opensTransaction(sql) || endsTransaction(sql));
   if (last !== undefined && opensTransaction(last.sql))
     return [{ line: mention.line, text: 'mentions concurrency, but the sessions run one after the other' }];
-  throw new ScheduleSyntaxError(
+  reject(
     second.line,
     `line ${mention.line} says that the sessions run concurrently, but not in which order; number the steps, or add a finally: line and use --interleavings`,
   );
+  return [];
 }
 
 function isolationInProse(steps: readonly Step[], tokens: readonly Token[]): Note[] {
@@ -74,17 +102,17 @@ function isolationInProse(steps: readonly Step[], tokens: readonly Token[]): Not
     : [{ line: mention.line, text: 'mentions an isolation level, but no statement sets one' }];
 }
 
-function rejectOpenTransaction(setup: readonly Step[]): void {
+function rejectOpenTransaction(setup: readonly Step[], reject: Reject): void {
   const last = setup.findLast(({ sql }) => opensTransaction(sql) || endsTransaction(sql));
   if (last !== undefined && opensTransaction(last.sql))
-    throw new ScheduleSyntaxError(
+    reject(
       last.line,
       'this starts a transaction before the first session is named; name its session, as with -- session 1 above it',
     );
 }
 
 /** Rejects probable typos, such as `tl` or `1t` in a report that also has `t1`. */
-function rejectMistypedNames(steps: readonly Step[]): void {
+function rejectMistypedNames(steps: readonly Step[], reject: Reject): void {
   const names = new Map(steps.map(({ session }) => [session.toLowerCase(), session]));
   for (const { line, session } of steps) {
     const meant = [session.replace(/[lI]$/, '1'), session.replace(/^(\d+)(\D+)$/, '$2$1')]
@@ -92,15 +120,12 @@ function rejectMistypedNames(steps: readonly Step[]): void {
       .map((name) => names.get(name.toLowerCase()))
       .find((name) => name !== undefined);
     if (meant !== undefined)
-      throw new ScheduleSyntaxError(
-        line,
-        `"${session}" resembles ${meant}; correct its spelling, or use an unrelated name`,
-      );
+      reject(line, `"${session}" resembles ${meant}; correct its spelling, or use an unrelated name`);
   }
 }
 
 /** Rejects pairs of names such as `s1` and `session1`, which may mean one session or two. */
-function rejectAliases(steps: readonly Step[]): void {
+function rejectAliases(steps: readonly Step[], reject: Reject): void {
   const seen = new Map<string, Step>();
   for (const one of steps) {
     const key = one.session
@@ -114,7 +139,7 @@ function rejectAliases(steps: readonly Step[]): void {
     const first = seen.get(key) ?? one;
     seen.set(key, first);
     if (first.session !== one.session)
-      throw new ScheduleSyntaxError(
+      reject(
         one.line,
         `${one.session} may be another name for ${first.session} (line ${first.line}); use one name per session, and unrelated names for different sessions`,
       );
@@ -127,7 +152,7 @@ function rejectAliases(steps: readonly Step[]): void {
  * - It creates a table that the setup created and that still exists.
  * - It has no session label, two sessions have finished before it, and two sessions run after it.
  */
-export function rejectSecondScenario(steps: readonly Candidate[]): void {
+export function rejectSecondScenario(steps: readonly Candidate[], reject: Reject): void {
   const isStep = ({ session }: Step): boolean => isSession(session) && session !== 'init';
   const lastSession = steps.findLast(isStep)?.session;
   const lastSwitch = steps.findLastIndex((one) => isStep(one) && one.session !== lastSession);
@@ -148,12 +173,9 @@ export function rejectSecondScenario(steps: readonly Candidate[]): void {
     if (/^(?:drop|rename|use|alter\b.*\brename)\b/i.test(sql)) created.clear();
     const table = /\bif\s+not\s+exists\b/i.test(sql) || sql.includes(' => ') ? undefined : createdTable(sql);
     if (table !== undefined && created.has(table) && !reported.some(({ type }) => type === 'error'))
-      throw new ScheduleSyntaxError(
-        line,
-        `line ${created.get(table)} has already created ${table}; keep one scenario per file`,
-      );
+      return reject(line, `line ${created.get(table)} has already created ${table}; keep one scenario per file`);
     if (isBetweenTests && createdTable(sql) !== undefined && !(isNamed && isStep(step)))
-      throw new ScheduleSyntaxError(
+      return reject(
         line,
         "this looks like the setup of another scenario; keep one scenario per file, or put its session's label directly above this statement",
       );
@@ -161,20 +183,17 @@ export function rejectSecondScenario(steps: readonly Candidate[]): void {
   }
 }
 
-function rejectUnmetPrerequisite(steps: readonly Step[]): void {
+function rejectUnmetPrerequisite(steps: readonly Step[], reject: Reject): void {
   const starts = new Map(steps.map(({ session }, at) => [session.toLowerCase(), at] as const).toReversed());
   for (const [at, { line, remark }] of steps.entries()) {
     const name = /block|wait|return|resum/i.test(remark) ? undefined : prerequisiteIn(remark)?.toLowerCase();
     if (name !== undefined && (starts.get(name) ?? -1) > at)
-      throw new ScheduleSyntaxError(
-        line,
-        `the comment puts this statement after ${name}, which starts below; move it, or number the steps`,
-      );
+      reject(line, `the comment puts this statement after ${name}, which starts below; move it, or number the steps`);
   }
 }
 
 /** Rejects prose that contains a step, such as "Then run `commit` in session 1". Skipping it would change the test. */
-function rejectStepsInProse(steps: readonly Step[], tokens: readonly Token[]): void {
+function rejectStepsInProse(steps: readonly Step[], tokens: readonly Token[], reject: Reject): void {
   let keys: string | undefined;
   const start = Math.min(
     ...steps
@@ -207,7 +226,7 @@ function rejectStepsInProse(steps: readonly Step[], tokens: readonly Token[]): v
       /^(?:\d+\. |[-*] )?(?:set|update) [^=`]*\w ?= ?\S.*[^:]$/i.test(text) &&
       !/\b(?:is|was|should|fails|returns|blocks|hangs)\b/.test(text);
     if (isMissing || isOrder || isAssignment)
-      throw new ScheduleSyntaxError(
+      reject(
         line,
         'this sentence seems to contain a step; write the statement on its own line with its session, or put "-- remark:" in front of the sentence',
       );

@@ -1,9 +1,9 @@
 // Pasted bug reports often show their statements twice: once as steps to reproduce, and again with output.
-import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import { describeReported } from './compare-output.js';
 import { checkCount } from './limits.js';
 import { isResult, isSession } from './model.js';
 import type { Candidate, Ignored, Step } from './model.js';
+import type { Reject } from './problems.js';
 import { createdTable, endsTransaction, fingerprint, isPlainRead, isVersionQuery } from './sql-shape.js';
 
 export interface Unique {
@@ -14,10 +14,10 @@ export interface Unique {
 }
 
 /**
- * Keeps each step once, and attaches the output of its repetition. Stops after the first new step whose session is
- * unknown (`doubt` is set), so that the caller can reject that step.
+ * Keeps each step once, and attaches the output of its repetition. A new step whose session is unknown (`doubt` is
+ * set) is kept too, so that the caller can reject it.
  */
-export function dropRepetitions(candidates: readonly Candidate[]): Unique {
+export function dropRepetitions(candidates: readonly Candidate[], reject: Reject): Unique {
   // Some issue templates put the results before the steps.
   const hasSteps = candidates.some(({ section, session }) => !isResult(section) && isSession(session));
   const stepsFirst = candidates.toSorted((a, b) => Number(isResult(a.section)) - Number(isResult(b.section)));
@@ -47,7 +47,7 @@ export function dropRepetitions(candidates: readonly Candidate[]): Unique {
   let excerpts = 0;
   for (let at = 0; at < all.length;) {
     const next = all[at] as Candidate;
-    const whole = firstSession < 0 ? undefined : wholeRepetition(kept, firstSession, all, at);
+    const whole = firstSession < 0 ? undefined : wholeRepetition(kept, firstSession, all, at, reject);
     if (whole !== undefined) {
       merge(all.slice(at, at + whole.length), whole);
       at += whole.length;
@@ -62,17 +62,16 @@ export function dropRepetitions(candidates: readonly Candidate[]): Unique {
       const places = placesOf(excerpt, kept);
       if (Array.isArray(places)) merge(excerpt, places);
       else if (places === 'ambiguous') for (const one of excerpt) ignore(one, 'quotes a step, but it is unclear which');
+      else if (excerpt.some((one) => !isPlainRead(one.sql) || (one.isNamed && one.section === 'expected')))
+        rejectDifference(excerpt, kept, reject);
       else
         for (const one of excerpt) {
-          if (!isPlainRead(one.sql) || (one.isNamed && one.section === 'expected'))
-            throw differsFromSteps(excerpt, kept);
           if (one.section === 'actual' && one.doubt === undefined) kept.push(one);
           else ignore(one, 'a query among the results; to run it, move it to the steps and name its session');
         }
       at += excerpt.length;
     } else {
-      if (next.doubt !== undefined) return { steps: [...kept, next], ignored, unread };
-      const waiting = placeOfWaiting(kept, next);
+      const waiting = next.doubt === undefined ? placeOfWaiting(kept, next) : -1;
       if (waiting >= 0) {
         merge([next], [waiting]);
         at++;
@@ -113,6 +112,7 @@ function wholeRepetition(
   firstSession: number,
   all: readonly Candidate[],
   at: number,
+  reject: Reject,
 ): number[] | undefined {
   const next = all[at] as Candidate;
   for (const from of new Set([0, firstSession])) {
@@ -130,11 +130,13 @@ function wholeRepetition(
       (hasOutput(again) && !hasOutput(original) && original.length > 1)
     )
       return original.map((_, place) => from + place);
-    if (isNewBlock && new Set(original.map(({ session }) => session)).size > 1)
-      throw new ScheduleSyntaxError(
+    if (isNewBlock && new Set(original.map(({ session }) => session)).size > 1) {
+      reject(
         next.line,
         `this block repeats the steps from line ${original[0]?.line}; delete it, or join the blocks to run the steps twice`,
       );
+      return original.map((_, place) => from + place);
+    }
   }
   return undefined;
 }
@@ -179,9 +181,9 @@ function placesOf(excerpt: readonly Candidate[], kept: readonly Candidate[]): nu
   return isFinal || !excerpt.every(({ sql }) => isPlainRead(sql)) ? earliest : 'ambiguous';
 }
 
-function differsFromSteps(excerpt: readonly Candidate[], kept: readonly Candidate[]): ScheduleSyntaxError {
+function rejectDifference(excerpt: readonly Candidate[], kept: readonly Candidate[], reject: Reject): void {
   const unmatched = excerpt.find((one) => !kept.some((step) => isSame(step, one))) ?? (excerpt[0] as Candidate);
-  return new ScheduleSyntaxError(
+  reject(
     unmatched.line,
     'the statements in this section of results differ from the steps above; delete them, or move them to the steps',
   );

@@ -14,7 +14,11 @@ const numbered = new RegExp(
 );
 /** Matches a session noun and a letter, such as "session B". It excludes the article in "this transaction a row". */
 const lettered = new RegExp(String.raw`(?<![\w.])${noun}[ _-]+(?:[b-hj-z]|a(?! \w+(?<!s)\b))(?![\w'])`, 'i');
-const nounAndWord = new RegExp(String.raw`^${noun}(?:[ _#-]+(?!(?:start|end|begin|commit)s?$)\S+|\d\w*)?$`, 'i');
+/** A session noun with its number or name as a value: `conn=2`, `session_id: 2`, `session id 2`, `conn[2]`, `conn=bob`. */
+const assignment = String.raw`${noun}(?:[ _:.-]*(?:id|no|nr|num|number|name)(?:[ _#:=-]*\d| ?[:=] ?["']?\w)| ?[:=[({<@/][ =>#"']*(?:\d|[a-z]\W*$)| ?= ?["']?\w)`;
+const assigned = new RegExp(String.raw`(?<![\w.])${assignment}`, 'i');
+const onlyAssigned = new RegExp(String.raw`^[[(]?${assignment}\w*\W*$`, 'i');
+const nounAndWord = new RegExp(String.raw`^${noun}(?:[ _#:-]+(?!(?:start|end|begin|commit)s?$)\S+|\d\w*)?$`, 'i');
 
 /** Whether at most `edits` insertions, deletions, replacements or swaps of characters turn one text into the other. */
 function isWithin(edits: number, a: string, b: string): boolean {
@@ -37,6 +41,11 @@ export function hasMisspeltLabel(text: string): boolean {
 
 const wholeNoun = new RegExp(`^${noun}s?$`);
 
+/** Whether a whole text gives a session's number or name as a value, as in `conn=2`. */
+export function isSessionAssignment(text: string): boolean {
+  return onlyAssigned.test(text);
+}
+
 /** Whether a text names a session or resembles a label, regardless of the names that the pasted report uses. */
 export function mentionsAnySession(text: string): boolean {
   const { rest } = undecorated(text);
@@ -44,6 +53,7 @@ export function mentionsAnySession(text: string): boolean {
   return (
     numbered.test(rest) ||
     lettered.test(rest) ||
+    assigned.test(rest) ||
     nounAndWord.test(bare) ||
     /^[A-Z]$/.test(bare) ||
     hasMisspeltLabel(rest)

@@ -1,15 +1,17 @@
-import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import { isSession } from './model.js';
 import type { Note, Step } from './model.js';
+import type { Reject } from './problems.js';
 import { isPlainRead, isPreamble } from './sql-shape.js';
 
+const needsNumber = 'other statements are ordered by step numbers; give this one a number too, as in -- step 4';
+
 /** Puts the sessions' statements in the order of their step numbers. Without numbers, the order of the file holds. */
-export function orderSteps(given: readonly Step[]): { steps: readonly Step[]; warnings: Note[] } {
+export function orderSteps(given: readonly Step[], reject: Reject): { steps: readonly Step[]; warnings: Note[] } {
   const steps = withBareNumbers(given.filter(({ session }) => isSession(session)));
   const numbered = steps.filter(({ step }) => step !== undefined);
   if (numbered.every((one, at) => at === 0 || numberOf(one) >= numberOf(numbered[at - 1])))
     return { steps: given, warnings: [] };
-  assertOneSequence(numbered);
+  if (!checkOneSequence(numbered, reject)) return { steps: given, warnings: [] };
   const warnings: Note[] = [];
   const sorted = numbered.toSorted((a, b) => numberOf(a) - numberOf(b));
   const predecessors = new Map(sorted.map((one, at) => [one, sorted[at - 1]]));
@@ -27,14 +29,14 @@ export function orderSteps(given: readonly Step[]): { steps: readonly Step[]; wa
     // statements before and after them.
     const isCertain = predecessors.get(one) === previous.get(one.session);
     for (const unnumbered of isCertain ? [] : waiting) {
-      if (!isPreamble(unnumbered.sql)) throw needsNumber(unnumbered);
+      if (!isPreamble(unnumbered.sql)) reject(unnumbered.line, needsNumber);
       warnings.push({ line: unnumbered.line, text: `has no step number, and runs directly before step ${one.step}` });
     }
     before.set(one, waiting);
     previous.set(one.session, one);
   }
   for (const [session, rest] of pending) {
-    if (rest[0] !== undefined && sorted.at(-1)?.session !== session) throw needsNumber(rest[0]);
+    if (sorted.at(-1)?.session !== session) for (const { line } of rest) reject(line, needsNumber);
   }
   const ordered = [...sorted.flatMap((one) => [...(before.get(one) ?? []), one]), ...[...pending.values()].flat()];
   return { steps: [...given.filter(({ session }) => !isSession(session)), ...ordered], warnings };
@@ -62,7 +64,8 @@ function withBareNumbers(steps: readonly Step[]): readonly Step[] {
   return isCount && !numbered.every(({ sql }) => isPlainRead(sql)) ? read : steps;
 }
 
-function assertOneSequence(numbered: readonly Step[]): void {
+/** Whether the step numbers form one sequence. Rejects only the first conflict, because renumbering removes the others. */
+function checkOneSequence(numbered: readonly Step[], reject: Reject): boolean {
   const owners = new Map<number, Step>();
   const latest = new Map<string, Step>();
   for (const one of numbered) {
@@ -74,19 +77,15 @@ function assertOneSequence(numbered: readonly Step[]): void {
         : numberOf(earlier) > numberOf(one)
           ? earlier
           : undefined;
-    if (clash !== undefined)
-      throw new ScheduleSyntaxError(
+    if (clash !== undefined) {
+      reject(
         one.line,
         `step ${one.step} conflicts with step ${clash.step} on line ${clash.line}; number the steps of all sessions in one sequence`,
       );
+      return false;
+    }
     owners.set(numberOf(one), one);
     latest.set(one.session, one);
   }
-}
-
-function needsNumber({ line }: Step): ScheduleSyntaxError {
-  return new ScheduleSyntaxError(
-    line,
-    'other statements are ordered by step numbers; give this one a number too, as in -- step 4',
-  );
+  return true;
 }

@@ -12,6 +12,8 @@ import { mentionsAnySession, remarkMarker } from './mentions.js';
 import type { SourceLine, Token } from './model.js';
 import { directiveIn } from './mysqltest.js';
 import type { Directive } from './mysqltest.js';
+import { recovering, rejectedLine } from './problems.js';
+import type { Reject } from './problems.js';
 import {
   continuesStatement,
   hasTerminator,
@@ -28,6 +30,7 @@ export interface LineOptions {
   /** Whether the lines are outside the fences of a Markdown file, where text is prose unless it is clearly SQL. */
   readonly isProse: boolean;
   readonly isMysqltest: boolean;
+  readonly reject: Reject;
   /** Whether a fenced block follows the lines, so that the last one may be its caption. */
   readonly isAboveCode?: boolean;
   /** Whether the lines are a cell in a session's column, where statements need no delimiter. */
@@ -92,9 +95,36 @@ class LineReader {
   }
 
   read(): Token[] {
-    for (let at = 0; at < this.#lines.length;) at += this.#readAt(at);
+    for (let at = 0; at < this.#lines.length;)
+      at += recovering(
+        this.#options.reject,
+        () => this.#readAt(at),
+        () => this.#skipRejected(at),
+      );
     this.#close();
     return this.#tokens;
+  }
+
+  /** Drops a rejected line and the rest of its statement, which would be rejected too. Returns the number of lines. */
+  #skipRejected(at: number): number {
+    this.#open = undefined;
+    this.#tokens.push(rejectedLine(this.#lines[at]?.line ?? 0));
+    const isEnd = (end: number): boolean => {
+      const next = this.#lines[end]?.text;
+      if (next === undefined || hasTerminator(this.#lines[end - 1]?.text ?? '')) return true;
+      return classifyLine(next, false).type !== 'unknown' || splitPrefix(next).label !== undefined;
+    };
+    let end = at + 1;
+    while (!isEnd(end)) end++;
+    return end - at;
+  }
+
+  /** Rejects a line and drops `length` lines from it on. Returns `length`. */
+  #rejectLines(line: number, message: string, length: number): number {
+    this.#close();
+    this.#options.reject(line, message);
+    this.#tokens.push(rejectedLine(line));
+    return length;
   }
 
   /** Returns how many lines it has read. */
@@ -126,7 +156,7 @@ class LineReader {
       const isDrawn = lines.some((one) =>
         /^\|.*\|\s*(?:mysql>|begin;|commit;)|^\|\s*(?:mysql>|begin;|commit;)/i.test(one.text),
       );
-      if (isDrawn) throw new ScheduleSyntaxError(line, sideBySide);
+      if (isDrawn) return this.#rejectLines(line, sideBySide, output.length);
       this.#close();
       const { result, session } = output;
       if (result !== undefined) this.#tokens.push({ type: 'output', line, result, session });
@@ -138,6 +168,7 @@ class LineReader {
       return 1;
     }
     if (found.type !== 'sql' && text.startsWith('/*') && !text.includes('*/')) return this.#skipComment(at);
+    if (found.type === 'columns') return this.#rejectLines(line, sideBySide, this.#lines.length - at);
     // A comment or an empty line can be in the middle of a statement.
     if (found.type !== 'comment' && found.type !== 'remark' && found.type !== 'blank') this.#close();
     this.#take(found, at);
@@ -242,11 +273,11 @@ class LineReader {
         this.#tokens.push({ type: 'text', kind: found.type, line, text });
         return;
       case 'columns':
-        throw new ScheduleSyntaxError(line, sideBySide);
+        return;
       case 'unknown':
         if (reportsWait(text)) this.#tokens.push({ type: 'output', line, result: { type: 'waits' } });
         else if (this.#isLooseProse(at)) this.#tokens.push({ type: 'text', kind: 'prose', line, text });
-        else if (!hasTerminator(text) && mentionsAnySession(text)) throw notALabel(line, text);
+        else if (!hasTerminator(text) && mentionsAnySession(text)) throw new ScheduleSyntaxError(line, notALabel(text));
         else throw notSql(line, text, this.#options.isProse);
     }
   }
@@ -325,6 +356,14 @@ class LineReader {
     const open = this.#open;
     if (open === undefined) return;
     this.#open = undefined;
+    recovering(
+      this.#options.reject,
+      () => this.#emitUndelimited(open),
+      () => void this.#tokens.push(rejectedLine(open.line)),
+    );
+  }
+
+  #emitUndelimited(open: Open): void {
     open.scanner.assertClosed();
     const { sql } = open.scanner;
     if (sqlShape(sql) === 'opening')
@@ -375,9 +414,10 @@ class LineReader {
     const last = findFrom(this.#lines, at, (next) => next.includes('*/'));
     const end = this.#lines[last];
     if (end === undefined || !end.text.endsWith('*/'))
-      throw new ScheduleSyntaxError(
+      return this.#rejectLines(
         (end ?? this.#lines[at])?.line ?? 0,
         'end this comment with */ at the end of a line',
+        last - at + 1,
       );
     for (const { line, text } of this.#lines.slice(at, last + 1))
       this.#tokens.push({ type: 'text', kind: text.startsWith(remarkMarker) ? 'remark' : 'comment', line, text });

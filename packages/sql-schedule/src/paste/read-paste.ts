@@ -1,11 +1,11 @@
-import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import { assignSessions } from './assign-sessions.js';
 import { checkLines, rejectScenarioTitle, shortened, spanOf } from './check-lines.js';
-import { checkSteps, rejectSecondScenario } from './check-steps.js';
+import { checkSteps, checkWording, rejectSecondScenario, rejectUnknownSessions } from './check-steps.js';
 import { dropRepetitions } from './drop-repetitions.js';
 import { isSession } from './model.js';
 import type { Ignored, Reading, Step } from './model.js';
 import { orderSteps } from './order-steps.js';
+import { Problems } from './problems.js';
 import { tokenize } from './tokenize.js';
 import { possibleResults } from './uncompared.js';
 
@@ -15,29 +15,39 @@ import { possibleResults } from './uncompared.js';
  * 1. `tokenize` splits the text into blocks, classifies blocks and lines, and reads each layout.
  * 2. `assignSessions` gives each statement its session and the reporter's output.
  * 3. `dropRepetitions` keeps one copy of steps that the report shows twice.
- * 4. `checkLines` rejects unused lines that name a session, and further scenarios.
+ * 4. `checkLines` rejects unused lines that name a session. Further checks reject other scenarios, statements without a
+ *    session, and steps in prose.
  * 5. `orderSteps` applies step numbers.
  * 6. `checkSteps` looks for steps that are missing or misplaced.
  *
- * A stage that finds two possible readings throws ScheduleSyntaxError with the line and the remedy.
+ * A stage that finds two possible readings rejects the line, states the remedy and continues. At the end, one
+ * ScheduleSyntaxError lists all those lines.
  */
 export function readPaste(paste: string): Reading {
-  const tokens = tokenize(paste);
-  const assigned = assignSessions(tokens);
-  const unique = dropRepetitions(assigned.candidates);
-  checkLines(unique.steps, tokens, assigned.candidates);
-  rejectScenarioTitle(unique.steps, tokens);
-  rejectSecondScenario(unique.steps);
-  const last = unique.steps.at(-1);
-  if (last?.doubt !== undefined) throw new ScheduleSyntaxError(last.line, last.doubt);
-  const ordered = orderSteps(unique.steps);
+  const problems = new Problems();
+  const { reject } = problems;
+  const tokens = tokenize(paste, reject);
+  const assigned = assignSessions(tokens, reject);
+  const unique = dropRepetitions(assigned.candidates, reject);
+  checkLines(unique.steps, tokens, assigned.candidates, reject);
+  rejectScenarioTitle(unique.steps, tokens, reject);
+  rejectSecondScenario(unique.steps, problems.aboveKnownProblems());
+  rejectUnknownSessions(unique.steps, problems);
+  const rejectInSequence = problems.aboveKnownProblems();
+  checkWording(unique.steps, tokens, reject);
+  const ordered = orderSteps(unique.steps, rejectInSequence);
   const prompted = tokens.find((token) => token.type === 'statement' && token.hasPrompt === true);
   if (prompted !== undefined && !ordered.steps.some(({ session }) => isSession(session)))
-    throw new ScheduleSyntaxError(
+    rejectInSequence(
       prompted.line,
       'this prompt names a program and no session; write -- session 1 above the first statement of each session',
     );
-  const warnings = [...assigned.warnings, ...ordered.warnings, ...checkSteps(ordered.steps, tokens)];
+  const warnings = [
+    ...assigned.warnings,
+    ...ordered.warnings,
+    ...checkSteps(ordered.steps, tokens, problems, rejectInSequence),
+  ];
+  problems.throwIfAny();
   const ignored = [...assigned.ignored, ...unique.ignored].toSorted((a, b) => a.line - b.line);
   const span = spanOf(unique.steps, tokens);
   const endOfSetup = unique.steps.findLast(({ line }) => line < span.line)?.until ?? span.line;

@@ -4,6 +4,8 @@ import { classifyLine, withoutCodeSpan } from './classify-line.js';
 import { headingIn, isSessionName, reportsWait, sessionName } from './labels.js';
 import { remarkMarker } from './mentions.js';
 import type { Token } from './model.js';
+import { recovering, rejectedLine } from './problems.js';
+import type { Reject } from './problems.js';
 import { readLines, withPlainSpaces } from './read-lines.js';
 import { endsTransaction, isPlainRead, isPreamble, sqlShape } from './sql-shape.js';
 import { resultIn } from './terminal-output.js';
@@ -31,7 +33,7 @@ const entities: Readonly<Record<string, string>> = {
 };
 
 /** Reads a Markdown table that has a column per session, or a column of sessions and one of statements. */
-export function readTable({ lines }: Block): Token[] {
+export function readTable({ lines }: Block, reject: Reject): Token[] {
   const [header, , ...rows] = lines.map(({ line, text }): Row => ({ line, cells: cellsOf(text) }));
   if (header === undefined) return [];
   const titles = header.cells.map((cell) => cell.join(' ').replaceAll(/[*`]/g, '').trim());
@@ -56,7 +58,13 @@ export function readTable({ lines }: Block): Token[] {
     );
   return [
     { type: 'boundary', kind: 'table', line },
-    ...rows.flatMap((row) => readRow(row, columns)),
+    ...rows.flatMap((row) =>
+      recovering(
+        reject,
+        () => readRow(row, columns, reject),
+        () => [rejectedLine(row.line)],
+      ),
+    ),
     { type: 'boundary', kind: 'table', line },
   ];
 }
@@ -96,7 +104,7 @@ function columnOf(title: string, cells: readonly (readonly string[])[]): Column 
   return { type: isNumbered && /^(?:|#|no\.?|steps?|time|order|seq\w*)$/i.test(title) ? 'steps' : 'remarks' };
 }
 
-function readRow({ line, cells }: Row, columns: readonly Column[]): Token[] {
+function readRow({ line, cells }: Row, columns: readonly Column[], reject: Reject): Token[] {
   if (cells.slice(columns.length).some((cell) => cell.length > 0))
     throw new ScheduleSyntaxError(line, String.raw`this row has more cells than the header; write a | in SQL as \|`);
   const textOf = (type: Column['type']): string =>
@@ -108,7 +116,7 @@ function readRow({ line, cells }: Row, columns: readonly Column[]): Token[] {
     if (cell.length === 0 || (column.type !== 'session' && column.type !== 'sql')) return [];
     const session = column.type === 'session' ? column.name : sessionName(textOf('names'));
     if (session === '') throw new ScheduleSyntaxError(line, 'name the session of this row');
-    return [readCell(cell, line, session, step)];
+    return [readCell(cell, line, session, step, reject)];
   });
   const statements = active
     .map((tokens) => tokens.flatMap((token) => (token.type === 'statement' ? [token.sql] : [])))
@@ -132,7 +140,13 @@ function readRow({ line, cells }: Row, columns: readonly Column[]): Token[] {
   ];
 }
 
-function readCell(cell: readonly string[], line: number, session: string, step: number | undefined): Token[] {
+function readCell(
+  cell: readonly string[],
+  line: number,
+  session: string,
+  step: number | undefined,
+  reject: Reject,
+): Token[] {
   const [first = ''] = cell;
   const text = cell.join(' ');
   const result = resultIn(first);
@@ -149,7 +163,7 @@ function readCell(cell: readonly string[], line: number, session: string, step: 
     return [{ type: 'ignored', line, until: line, reason: `a remark in the table: ${text}`, mayBeResult: true }];
   const tokens = readLines(
     cell.map((part) => ({ line, text: part })),
-    { isProse: false, isMysqltest: false, isCell: true },
+    { isProse: false, isMysqltest: false, isCell: true, reject },
   );
   if (!tokens.some(({ type }) => type === 'statement'))
     throw new ScheduleSyntaxError(

@@ -5,6 +5,8 @@ import { checkCount } from './limits.js';
 import { remarkMarker } from './mentions.js';
 import type { Token } from './model.js';
 import { isDirective } from './mysqltest.js';
+import { recovering, rejectedLine } from './problems.js';
+import type { Reject } from './problems.js';
 import { readLines, withPlainSpaces } from './read-lines.js';
 import { readTable } from './read-table.js';
 import { changesConnection, opensTransaction } from './sql-shape.js';
@@ -13,25 +15,29 @@ import { changesConnection, opensTransaction } from './sql-shape.js';
  * Splits a pasted bug report into blocks (fenced code, tables and the text between them), and tokenizes each block
  * according to its kind.
  */
-export function tokenize(paste: string): Token[] {
+export function tokenize(paste: string, reject: Reject): Token[] {
   const blocks = splitBlocks(paste);
   const isMysqltest = blocks.some(({ lines }) => lines.some(({ text }) => isDirective(withPlainSpaces(text).trim())));
   let statements = 0;
   const tokens = blocks.flatMap((block, at) => {
-    const read = readBlock(block, isMysqltest, blocks[at + 1]?.kind === 'fenced');
+    const read = recovering(
+      reject,
+      () => readBlock(block, isMysqltest, blocks[at + 1]?.kind === 'fenced', reject),
+      () => [rejectedLine(block.lines[0]?.line ?? 0)],
+    );
     for (const { type, line } of read) if (type === 'statement') checkCount('statements', ++statements, line);
     return read;
   });
   return isMysqltest ? withDefaultConnection(tokens) : tokens;
 }
 
-function readBlock(block: Block, isMysqltest: boolean, isAboveCode: boolean): Token[] {
+function readBlock(block: Block, isMysqltest: boolean, isAboveCode: boolean, reject: Reject): Token[] {
   const { kind, lines } = block;
   const [line, until] = [lines[0]?.line ?? 0, lines.at(-1)?.line ?? 0];
-  if (kind === 'table') return readTable(block);
+  if (kind === 'table') return readTable(block, reject);
   if (kind === 'html-comment')
     return [{ type: 'ignored', line, until, reason: 'an HTML comment' }, ...skippedText(block)];
-  if (kind !== 'fenced') return readLines(lines, { isProse: kind === 'prose', isMysqltest, isAboveCode });
+  if (kind !== 'fenced') return readLines(lines, { isProse: kind === 'prose', isMysqltest, isAboveCode, reject });
   const reason = reasonToSkip({ ...block, lines: lines.map((one) => ({ ...one, text: withPlainSpaces(one.text) })) });
   if (reason !== undefined)
     return [
@@ -40,7 +46,7 @@ function readBlock(block: Block, isMysqltest: boolean, isAboveCode: boolean): To
     ];
   return [
     { type: 'boundary', kind: 'open', line },
-    ...readLines(lines, { isProse: false, isMysqltest }),
+    ...readLines(lines, { isProse: false, isMysqltest, reject }),
     { type: 'boundary', kind: 'close', line: until },
   ];
 }
