@@ -36,6 +36,57 @@ const verdicts = join(import.meta.dirname, 'plugins/verdicts.py');
 
 const manual = join(import.meta.dirname, '../../../docs/testing/python-plugins.md');
 
+describe('parameters of a query in Python', () => {
+  /** Runs Python statements, in which `c` is the handler's connection. */
+  const handler = (name: string, body: string): string =>
+    write(
+      name,
+      `from datetime import date, datetime, timedelta
+from decimal import Decimal
+from test_rig_python import MultiConnectionTestHandler, PyState
+class Parameters(MultiConnectionTestHandler):
+    def execute(self, context):
+        c = context.connection
+${body.replaceAll(/^\s*/gm, '        ')}
+        return PyState.completed()
+`,
+    );
+
+  test.each(['mock', 'real'])('become literals on a %s connection', async (kind) => {
+    const file = handler(
+      `parameters_${kind}.py`,
+      String.raw`c.execute_query("SET %s, %s, %s, %s, %s", (None, True, 2**64 - 1, 0.1, Decimal("1E+2")))
+      c.start_query("SET %s, %s, '100%%?'", ["it's \\ %s", b"\x00\xff"]).result()
+      c.execute_query("SET %(day)s, %(ids)s, %(day)s", {"day": date(2024, 2, 29), "ids": [1, "a"]})
+      c.execute_query("SET %s, %s", (datetime(2024, 2, 29, 1, 2, 3, 4), -timedelta(days=2, microseconds=5)))
+      self.execute_concurrent_operations([{"operation": "query", "query": "SET %s", "parameters": [7]}])
+      c.execute_query("SET '100%'")`,
+    );
+    const [result] = await run(file, kind === 'real' ? { server: new ScriptedServer() } : {});
+    expect(result?.reason).toBeUndefined();
+    expect(result?.statements.map(({ statement }) => statement).filter((sql) => sql.startsWith('SET'))).toEqual([
+      'SET NULL, 1, 18446744073709551615, 0.1, 100',
+      String.raw`SET 'it''s \\ %s', x'00ff', '100%?'`,
+      "SET '2024-02-29', (1, 'a'), '2024-02-29'",
+      "SET '2024-02-29 01:02:03.000004', '-48:00:00.000005'",
+      'SET 7',
+      "SET '100%'",
+    ]);
+  });
+
+  test.each([
+    ['"SET ?", (1,)', 'write %s or %(name)s for a value'],
+    ['"SET %s, %s", (1,)', 'the parameters do not match the placeholders'],
+    ['"SET %s", {"a": 1}', 'named parameters need placeholders'],
+    ['"SET %s", "a"', 'parameters must be a tuple, a list or a dict, got str'],
+    ['"SET %s", [float("nan")]', 'SQL has no number nan'],
+    ['"SET %s", [object()]', 'a parameter of type object has no SQL literal'],
+  ])('%s is rejected', async (call, problem) => {
+    const [result] = await run(handler('wrong_parameters.py', `c.execute_query(${call})`));
+    expect(result?.reason).toContain(problem);
+  });
+});
+
 describe('plugins in Python', () => {
   test("the manual's example finds a lost update in a recording of MariaDB", async () => {
     const file = write('lost_update.py', /```python\n(.*?)```/s.exec(readFileSync(manual, 'utf8'))?.[1] ?? '');

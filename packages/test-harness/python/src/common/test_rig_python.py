@@ -4,11 +4,14 @@
 folders hold. It needs no database driver: a real connection is a session of the harness, which talks to the server.
 """
 
+import math
 import re
 import threading
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, field
-from typing import Any, Callable, Dict, List, Optional, Pattern, Sequence, Tuple, Type, Union
+from datetime import date, time, timedelta
+from decimal import Decimal
+from typing import Any, Callable, Dict, List, Mapping, Optional, Pattern, Sequence, Tuple, Type, Union
 
 __all__ = [
     "DatabaseError",
@@ -157,6 +160,54 @@ def _literals(statement: str) -> Optional[List[Row]]:
     return [row]
 
 
+_Parameters = Union[None, Sequence[Any], Mapping[str, Any]]
+
+
+def _bind(query: str, parameters: _Parameters) -> str:
+    """Replaces the placeholders `%s` or `%(name)s` with SQL literals, as Python's MySQL drivers do."""
+    if parameters is None:
+        return query
+    if isinstance(parameters, Mapping):
+        if "%s" in query.replace("%%", ""):
+            raise ValueError("named parameters need placeholders such as %(name)s, not %s")
+        literals: Any = {name: _sql_literal(value) for name, value in parameters.items()}
+    elif isinstance(parameters, (list, tuple)):
+        literals = tuple(_sql_literal(value) for value in parameters)
+    else:
+        raise TypeError(f"parameters must be a tuple, a list or a dict, got {type(parameters).__name__}")
+    try:
+        return query % literals
+    except (KeyError, TypeError, ValueError) as error:
+        raise ValueError(
+            f"the parameters do not match the placeholders ({error}); write %s or %(name)s for a value, and %% for %"
+        ) from None
+
+
+def _sql_literal(value: Any) -> str:
+    if value is None:
+        return "NULL"
+    if isinstance(value, int):
+        return str(int(value))
+    if isinstance(value, (float, Decimal)):
+        if not (value.is_finite() if isinstance(value, Decimal) else math.isfinite(value)):
+            raise ValueError(f"SQL has no number {value}")
+        return format(value, "f") if isinstance(value, Decimal) else repr(float(value))
+    if isinstance(value, str):
+        # A doubled quote cannot end the string in any sql_mode, unlike an escaped one.
+        return "'" + value.replace("\\", "\\\\").replace("'", "''") + "'"
+    if isinstance(value, (bytes, bytearray)):
+        return f"x'{value.hex()}'"
+    if isinstance(value, (date, time)):
+        return f"'{value}'"
+    if isinstance(value, timedelta):
+        length = abs(value)
+        minutes, seconds = divmod(length.days * 86400 + length.seconds, 60)
+        return f"'{'' if length == value else '-'}{minutes // 60}:{minutes % 60:02}:{seconds:02}.{length.microseconds:06}'"
+    if isinstance(value, (list, tuple)):
+        return "(" + ", ".join(_sql_literal(each) for each in value) + ")"
+    raise TypeError(f"a parameter of type {type(value).__name__} has no SQL literal")
+
+
 # The harness's ends of a plugin: questions for the server, what mock connections were asked, and the state that is reached. The bridge
 # sets them.
 _request: Optional[Callable[[str, Dict[str, Any]], "Future[Any]"]] = None
@@ -204,7 +255,8 @@ class PyConnection:
         """
         self._answers.insert(0, (statement if isinstance(statement, re.Pattern) else _squeezed(statement), rows))
 
-    def execute_query(self, query: str) -> Rows:
+    def execute_query(self, query: str, parameters: _Parameters = None) -> Rows:
+        query = _bind(query, parameters)
         with self._lock:
             _noted(self.connection_id, query)
             self.statements.append(query)
@@ -223,8 +275,9 @@ class PyConnection:
                 "set one with connection.answer(statement, rows), or give a server with --target"
             )
 
-    def start_query(self, query: str) -> StartedQuery:
+    def start_query(self, query: str, parameters: _Parameters = None) -> StartedQuery:
         """A mock never waits."""
+        query = _bind(query, parameters)
         answer: "Future[Any]" = Future()
         try:
             rows = self.execute_query(query)
@@ -291,11 +344,12 @@ class RealPyConnection:
         self.server_type: str = opened["product"]
         self.server_version: str = opened["version"]
 
-    def execute_query(self, query: str) -> Rows:
-        return self.start_query(query).result()
+    def execute_query(self, query: str, parameters: _Parameters = None) -> Rows:
+        return self.start_query(_bind(query, parameters)).result()
 
-    def start_query(self, query: str) -> StartedQuery:
+    def start_query(self, query: str, parameters: _Parameters = None) -> StartedQuery:
         """Sends a statement without waiting for its answer. The next one of this connection is sent when that has come."""
+        query = _bind(query, parameters)
         self._lock.acquire()  # pylint: disable=consider-using-with
         try:
             answer = _ask("query", {"connection": self._number, "statement": query})
@@ -411,6 +465,7 @@ class MultiConnectionTestHandler(PyStateHandler):
         """Performs operations on all connections at once; those of one connection keep their order.
 
         An operation has `connection_id` (an index), `operation` (query, start_transaction, commit, rollback) and, for a query, `query`.
+        A query may also have `parameters`.
         Results come in the order of the operations. One that failed has the status `error` and says why in `error`.
         """
         queues: Dict[Any, List[int]] = {}
@@ -435,7 +490,8 @@ class MultiConnectionTestHandler(PyStateHandler):
         connection = self.connections[number]
         try:
             if name == "query":
-                return {**outcome, "result": connection.execute_query(operation["query"]), "status": "success"}
+                query = _bind(operation["query"], operation.get("parameters"))
+                return {**outcome, "result": connection.execute_query(query), "status": "success"}
             if name == "start_transaction":
                 connection.start_transaction()
                 return {**outcome, "status": "transaction_started"}
