@@ -192,7 +192,7 @@ export class ScheduleRunner {
     if (wait.kind === 'unknown')
       this.#warn(
         line,
-        'the wait cannot be distinguished from a slow statement: no lock view reports it (the user may lack the PROCESS privilege)',
+        'the wait cannot be distinguished from a slow statement: no lock view reports it (the user may lack the PROCESS privilege, and TiDB omits some waits)',
       );
     this.#options.onCheck?.();
     this.#transcribe(line, describeWait(wait, this.#nameOf), expected);
@@ -308,9 +308,10 @@ export class ScheduleRunner {
       this.#fail(line, syntaxErrorAdvice, describeOutcome(outcome));
     if (expected.some(({ type }) => type === 'anything')) this.#warnOfRecordedError(line, outcome);
     if (this.#fits(outcome, expected)) return;
-    // The line expected no error, so add the server's message to the error number.
-    const isSurprise = !outcome.ok && outcome.error instanceof SqlError && expected.some(({ type }) => type === 'done');
-    const explanation = isSurprise ? ` (${this.#sandbox.shown(outcome.error.serverMessage)})` : '';
+    // Add the server's message to the error number if the line expected no error, or a certain message.
+    const needsMessage = expected.some((one) => one.type === 'done' || (one.type === 'error' && 'text' in one));
+    const error = !outcome.ok && outcome.error instanceof SqlError ? outcome.error : undefined;
+    const explanation = needsMessage && error !== undefined ? ` (${this.#sandbox.shown(error.serverMessage)})` : '';
     this.#fail(line, describeExpectations(expected), this.#describe(outcome), explanation);
   }
 

@@ -224,3 +224,11 @@ describe('a wait', () => {
     },
   );
 });
+
+test("a line that expects an error's text shows the server's message when it fails", async () => {
+  const server = new ScriptedServer((sql) => (sql === 'SELECT 1' ? failure(1105, `no row in ${home}.t`) : undefined));
+  expect(await run("A: SELECT 1 => error 1105 'no row in $schema.t'", server)).toMatchObject({ outcome: 'passed' });
+  expect((await run("A: SELECT 1 => error 1105 'out of memory'", server)).reason).toBe(
+    "line 1: expected error 1105 'out of memory', got error 1105 (no row in $schema.t)",
+  );
+});
