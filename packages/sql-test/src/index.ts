@@ -5,6 +5,7 @@ export { goldenTest } from './golden/golden-test.js';
 export type { GoldenTestOptions } from './golden/golden-test.js';
 export { mutateTest } from './mutation/mutate-test.js';
 export type { MutateTestOptions, Mutation, MutationReport } from './mutation/mutate-test.js';
+export type { DataFolderOptions } from './suite/data-folder.js';
 export { ExpectationError, Expectations } from './suite/expectations.js';
 export type { Outcome, SourceLine, StatementRecord, StepResult, TestFailure, TestResult } from './suite/result.js';
 export { runTest } from './suite/run-test.js';

@@ -90,7 +90,7 @@ export class Expectations {
     if (error === undefined) throw new ExpectationError(what, expected, 'no error');
     if (!(error instanceof SqlError)) throw error;
     if (!wanted.includes(error.errno) && !wanted.includes(error.class))
-      throw new ExpectationError(what, expected, error.message);
+      throw Object.assign(new ExpectationError(what, expected, error.message), { cause: error });
     this.#held += 1;
     return error;
   }

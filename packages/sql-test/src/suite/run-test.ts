@@ -6,6 +6,7 @@ import { checkServer } from '@tikv-client/sql-session/internal';
 import { runWorkflow } from '@tikv-client/workflow';
 import type { TargetFaults } from '@tikv-client/workloads';
 import { DataFolder } from './data-folder.js';
+import type { DataFolderOptions } from './data-folder.js';
 import { ExpectationError, Expectations } from './expectations.js';
 import type { Outcome, TestFailure, TestResult } from './result.js';
 import { describeOpen } from './open-statements.js';
@@ -19,7 +20,7 @@ import { checkTest } from './test.js';
 import type { Test, TestContext } from './test.js';
 
 /** Options of {@link runTest}. */
-export interface RunTestOptions {
+export interface RunTestOptions extends DataFolderOptions {
   /** The seed of the test's random numbers. Default `1`. */
   readonly seed?: number | string | undefined;
   /** The factor applied to tests' row counts, greater than 0 and at most 1. Default 1. */
@@ -30,10 +31,6 @@ export interface RunTestOptions {
   readonly runTag?: string | undefined;
   /** Whether to leave the schema of a failed test on the server. Default false. */
   readonly keepFailedSchemas?: boolean | undefined;
-  /**
-   * A directory that the server can read under the same path. Default: the temporary directory, if the server is local.
-   */
-  readonly dataFolder?: string | undefined;
   /** The faults that can be injected. A test that declares any other fault is skipped. Default: none. */
   readonly faults?: TargetFaults | undefined;
   /** Interrupts the test, which is then reported as skipped. Teardown still runs. */
@@ -51,6 +48,7 @@ export interface RunTestDeps {
 const teardownMs = 30_000;
 /** ER_DBACCESS_DENIED_ERROR */
 const schemaAccessDenied = 1044;
+const dataFolderAdvice = 'name a directory or bucket that it can read with --data-folder (option dataFolder)';
 
 /**
  * Runs one test in a temporary schema. The result reports any failure. It rejects only with InvalidArgumentError, if
@@ -131,7 +129,7 @@ class TestRun {
     this.#schema = schemaNameOf(test.id, runTag);
     this.#steps = new StepLog(clock);
     this.#statements = new StatementLog(clock);
-    this.#files = new DataFolder(options.dataFolder);
+    this.#files = new DataFolder(options, clock);
     this.#faults = new TestFaults(test.faults, options.faults, new SeededRandom(this.#seed).fork(`${test.id}/faults`));
     this.#server = this.#statements.watch(server, (name = 'connection') => `${test.id}/${name}`);
   }
@@ -259,6 +257,14 @@ class TestRun {
     if (error instanceof SkippedTest) return { outcome: 'skipped', reason: error.message };
     const isInterrupted = this.#options.signal?.aborted === true && !(error instanceof ExpectationError);
     if (isInterrupted) return { outcome: 'skipped', reason: 'interrupted' };
+    const cause = error instanceof ExpectationError ? error.cause : error;
+    if (this.#files.isUnreadable(cause)) {
+      const problem = `the server cannot read the test's files (error ${cause.errno})`;
+      // A folder that the user chose must work. Skipping would hide the mistake.
+      if (this.#options.dataFolder === undefined)
+        return { outcome: 'skipped', reason: `${problem}; ${dataFolderAdvice}` };
+      this.#warnings.add(`${problem}; if it knows the folder by another name, pass --server-data-folder`);
+    }
     const steps = this.#steps.stepsOf(error);
     if (error instanceof ExpectationError) {
       const { message, expected, actual, stack, origin: { source, sent } = {} } = error;
@@ -301,7 +307,7 @@ class TestRun {
       },
       file: (name, chunks) => {
         if (this.#options.dataFolder === undefined && !isLocal(this.#server.address))
-          throw new SkippedTest(`the test needs a directory that ${this.#server.address} can also read (dataFolder)`);
+          throw new SkippedTest(`${this.#server.address} is not on this machine; ${dataFolderAdvice}`);
         return this.#files.write(name, chunks, this.#end.signal);
       },
       step: (title, work) => this.#steps.run(title, work),

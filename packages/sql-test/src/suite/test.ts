@@ -59,7 +59,10 @@ export interface TestContext {
   rows(nominal: number, least?: number): number;
   /** Selects the value for the server under test. */
   perProduct<T>(answers: PerProduct<T>): T;
-  /** Writes a file that the server can read and returns its path. Skips the test if there is no shared directory. */
+  /**
+   * Writes a file for the server, and returns its path or URL there. Without a `dataFolder`, the test is skipped if the
+   * server cannot read the file.
+   */
   file(name: string, chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<string>;
   /** Runs part of the test as a titled step for reports. Steps can be nested. */
   step<T>(title: string, work: () => Promise<T>): Promise<T>;

@@ -182,6 +182,23 @@ export const runSettings = {
       fallback: false,
     },
   }),
+  ...inGroup('Files for IMPORT INTO', {
+    'run.dataFolder': {
+      flag: '--data-folder <dir-or-url>',
+      variable: 'TIDB_DATA_FOLDER',
+      about:
+        'Where tests put the files that the server reads: a directory, or s3://BUCKET/PREFIX?access-key=…&secret-access-key=…',
+      defaultText: 'the temporary directory; tests are skipped if the server cannot read it',
+      schema: text,
+    },
+    'run.serverDataFolder': {
+      flag: '--server-data-folder <dir-or-url>',
+      variable: 'TIDB_SERVER_DATA_FOLDER',
+      about: 'The path or URL under which the server finds --data-folder, such as its mount in a container',
+      defaultText: 'the same as --data-folder',
+      schema: text,
+    },
+  }),
   ...inGroup('Comparing and recording', {
     'run.compare': {
       flag: '--compare <file>',

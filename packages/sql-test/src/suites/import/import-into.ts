@@ -1,6 +1,7 @@
 import { SqlError, watchImportJobs } from '@tikv-client/sql-session';
 import type { ImportJob, Session } from '@tikv-client/sql-session';
 import { importJobOf, showImportJob } from '@tikv-client/sql-session/internal';
+import { isUrl, splitQuery } from '../../suite/data-location.js';
 import { defineTest } from '../../suite/test.js';
 import type { TestContext } from '../../suite/test.js';
 import { writeRows } from './people-file.js';
@@ -75,7 +76,8 @@ export const importInto = [
         [3, 'Cem', 50],
       ]);
       const job = await importRows(t, A, `IMPORT INTO people FROM '${path}'`, 3);
-      t.expect.equal(job.source, path, 'source of the job');
+      // TiDB redacts the credentials in a URL's query.
+      t.expect.equal(splitQuery(job.source)[0], splitQuery(path)[0], 'source of the job');
       t.expect.rows(
         await A.query(all),
         [
@@ -279,9 +281,13 @@ export const importInto = [
         [3, 'Cem'],
       ]);
       await expectFailedImport(t, A, 'people', `IMPORT INTO people FROM '${path}'`);
-      const nowhere = A.query("IMPORT INTO people FROM '/nowhere/at-all.csv'");
-      await t.expect.rejects(nowhere, 8158, 'a missing directory');
-      await t.expect.rejects(A.query(`IMPORT INTO people FROM '${path}.csv'`), 8160, 'a missing file');
+      // A server that imports from a bucket may forbid its own disk, as TiDB Cloud does.
+      if (!isUrl(path)) {
+        const nowhere = A.query("IMPORT INTO people FROM '/nowhere/at-all.csv'");
+        await t.expect.rejects(nowhere, 8158, 'a missing directory');
+      }
+      const missing = splitQuery(path).join('.csv');
+      await t.expect.rejects(A.query(`IMPORT INTO people FROM '${missing}'`), 8160, 'a missing file');
     },
   }),
   defineTest({

@@ -62,6 +62,7 @@ export const monitoredImports = [
     tags: [...tags, 'concurrent'],
     needs,
     run: async (t) => {
+      if (!t.server.has('concurrent-imports')) t.skip(`${t.server.version} runs one import job at a time`);
       const { A, B, C, monitor } = await t.sessions('A', 'B', 'C', 'monitor');
       const rows = t.rows(10_000, 100);
       const { path } = await writePeople(t, rows);

@@ -10,6 +10,7 @@ import { readBaseline } from '../plan/baseline.js';
 import type { Baseline } from '../plan/baseline.js';
 import { chooseTarget, planSqlTarget } from '../plan/choose-target.js';
 import { clusterAccessSettings, tikvOnlyFlags } from '../plan/cluster-options.js';
+import { planDataFolder } from '../plan/data-folder.js';
 import { planSqlTests, planTests, startSetting } from '../plan/plan-tests.js';
 import type { Plan, ToolPlan } from '../plan/plan.js';
 import { readTestRun } from '../plan/read-results.js';
@@ -92,6 +93,8 @@ function planRun(invocation: RunInvocation): Plan {
   const needsSchedule = args.some(isSchedulePath) ? undefined : 'needs a schedule file, as in "run report.txt"';
   rejectFlags(config, settings, {
     ...tikvOnlyFlags,
+    'run.dataFolder': choice.kind === 'replay' ? 'a recording reads no files' : undefined,
+    'run.serverDataFolder': choice.kind === 'replay' ? 'a recording reads no files' : undefined,
     'run.interleavings': needsSchedule,
     'run.writeAnswers':
       needsSchedule ?? (interleavings === undefined ? undefined : 'cannot be combined with --interleavings'),
@@ -116,7 +119,8 @@ function planRun(invocation: RunInvocation): Plan {
     extraTimeMs: values['run.duration'] ?? (interleaves ? interleavings * interleavingMs + shrinkingMs : 0),
     findings: scheduleFindings(files.filter(isScheduleModule), { writesAnswers, interleaves, replay }),
   });
-  return { ...plan, source };
+  // A replay uploads nothing, even if the environment names a bucket.
+  return { ...plan, source: choice.kind === 'replay' ? source : { ...source, files: planDataFolder(values, io) } };
 }
 
 /**

@@ -45,7 +45,7 @@ export async function openSqlJobs(source: SqlTests, io: CliIo): Promise<OpenedJo
     io,
   );
   const { server, connect, injection, save } = withRecording(opened, source.record, { seed: String(seed), scale }, io);
-  const options = { seed, scale, timeoutMs, keepFailedSchemas, faults: injection?.faults };
+  const options = { seed, scale, timeoutMs, keepFailedSchemas, faults: injection?.faults, ...source.files };
   const serverFor = (test: Test): SqlServer => (test.faults.length > 0 ? injection?.server : undefined) ?? connect();
   const health = target.kind === 'sql' ? watchHealth(opened.server, { logger: io.log }) : undefined;
   const close = async (): Promise<void> => {

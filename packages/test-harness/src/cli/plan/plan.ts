@@ -1,5 +1,5 @@
 import type { SqlServerOptions } from '@tikv-client/sql-session';
-import type { Test } from '@tikv-client/sql-test';
+import type { DataFolderOptions, Test } from '@tikv-client/sql-test';
 import type { SqlWorkload } from '@tikv-client/sql-test/suites';
 import type { RunLimits, Workload } from '@tikv-client/workloads';
 import type { EtcdLogin } from '../../config/cluster-target.js';
@@ -39,6 +39,8 @@ export interface SqlTests {
   readonly scale: number;
   readonly timeoutMs: number;
   readonly keepFailedSchemas: boolean;
+  /** Where tests put the files that the server reads. */
+  readonly files?: DataFolderOptions | undefined;
   /** The file of `--record`. */
   readonly record: string | undefined;
   readonly findings: Findings | undefined;

@@ -37,6 +37,8 @@ export function planWorkloadSuite(
     'run.allow': sqlOnly,
     'run.interleavings': sqlOnly,
     'run.keepSchemas': sqlOnly,
+    'run.dataFolder': sqlOnly,
+    'run.serverDataFolder': sqlOnly,
     'output.showSql': sqlOnly,
     'workload.start': sqlOnly,
     'run.scale': durationMs === undefined ? undefined : 'cannot be combined with --duration',
