@@ -1,5 +1,5 @@
 import { types } from 'node:util';
-import { ConfigError, checkConfigNames } from '@tikv-client/errors';
+import { ConfigError, OptionWarnings, checkConfigNames } from '@tikv-client/errors';
 import type { ServerTls } from '@tikv-client/transport';
 import { isWildcard, outsideAddress } from './advertised-listener.js';
 import type { ReplicationDelay } from '../store/store-links.js';
@@ -229,6 +229,10 @@ export function resolveClusterOptions(
   defaultAddressing: 'port' | 'name',
 ): ResolvedClusterOptions {
   checkConfigNames(options, optionNames, { deps: depNames });
+  const warnings = new OptionWarnings('The embedded cluster', 'TIKV_UNKNOWN_OPTION');
+  // A number has no unknown names, so `createEmbeddedCluster(3)` gets this far.
+  warnings.check('createEmbeddedCluster', options, optionNames);
+  warnings.check('replicationDelay', options.replicationDelay, ['minMs', 'maxMs']);
   const {
     pds,
     stores,

@@ -1,4 +1,4 @@
-import { ClosedError, ConfigError } from '@tikv-client/errors';
+import { ClosedError, ConfigError, OptionWarnings } from '@tikv-client/errors';
 import { silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
 import type { Clock, Logger, Random, Timer } from '@tikv-client/runtime';
 import { createGrpcListener } from '@tikv-client/transport';
@@ -66,6 +66,7 @@ export class EmbeddedCluster implements ClusterOperator {
   readonly #merges: RegionMerges;
   readonly #pd: PlacementDriver;
   readonly #gc: GarbageCollector;
+  readonly #warnings = new OptionWarnings('The embedded cluster', 'TIKV_UNKNOWN_OPTION');
   #ticking: Timer | undefined;
   /** The first heartbeat is due immediately, because PD knows nothing of the stores' disks until then. */
   #heartbeatAt = -Infinity;
@@ -223,6 +224,7 @@ export class EmbeddedCluster implements ClusterOperator {
     keys: readonly Uint8Array[],
     options: { readonly deadline: number },
   ): Promise<{ regionIds: bigint[]; finishedPercentage: number }> {
+    this.#warnings.check('splitRegions', options, ['deadline']);
     return this.#splits.splitRegions(keys, options).finally(() => this.#pd.applyDelayedReports?.());
   }
 
@@ -380,6 +382,7 @@ export class EmbeddedCluster implements ClusterOperator {
 
   /** Adds an RPC fault. The returned handle counts how often the fault has occurred, and can remove it. */
   addFault(fault: Fault): InjectedFault {
+    this.#warnings.check('addFault', fault, ['method', 'storeId', 'on', 'action', 'delayMs', 'code', 'times']);
     return this.#faults.add(fault);
   }
 

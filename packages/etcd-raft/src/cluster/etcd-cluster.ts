@@ -1,4 +1,4 @@
-import { ClosedError, ConfigError, describeValue } from '@tikv-client/errors';
+import { ClosedError, ConfigError, OptionWarnings, describeValue } from '@tikv-client/errors';
 import type { InitialCluster } from '@tikv-client/raft-node';
 import type { Disk } from '@tikv-client/runtime';
 import type { Listener } from '@tikv-client/transport';
@@ -51,6 +51,7 @@ export class EtcdCluster {
   readonly #options: ResolvedClusterOptions;
   readonly #environment: ClusterEnvironment;
   readonly #peers: PeerNetwork;
+  readonly #warnings = new OptionWarnings('The etcd cluster', 'ETCD_UNKNOWN_OPTION');
   readonly #slots: Slot[] = [];
   /** The number in the newest member's name. Names of removed members are not used again. */
   #lastNumber = 0;
@@ -158,10 +159,9 @@ export class EtcdCluster {
    * Cuts a member off from the others. Clients still reach it. With `direction: 'outbound'` only the messages that it
    * sends are cut, and with `'inbound'` only those that are sent to it.
    */
-  partitionMember(
-    name: string,
-    { direction = 'both' }: { readonly direction?: PartitionDirection | undefined } = {},
-  ): void {
+  partitionMember(name: string, options: { readonly direction?: PartitionDirection | undefined } = {}): void {
+    this.#warnings.check('partitionMember', options, ['direction']);
+    const { direction = 'both' } = options;
     if (!['both', 'outbound', 'inbound'].includes(direction)) {
       throw new ConfigError('direction', `must be 'both', 'outbound' or 'inbound', got ${describeValue(direction)}`);
     }
@@ -197,7 +197,9 @@ export class EtcdCluster {
   }
 
   /** Adds a member and starts it. Resolves with its name when it serves. */
-  async addMember({ isLearner = false }: { readonly isLearner?: boolean } = {}): Promise<string> {
+  async addMember(options: { readonly isLearner?: boolean } = {}): Promise<string> {
+    this.#warnings.check('addMember', options, ['isLearner']);
+    const { isLearner = false } = options;
     const proposer = this.#leader()?.member ?? this.#slots.find(({ member }) => member !== undefined)?.member;
     if (proposer === undefined) throw new ConfigError('members', 'none is running');
     const slot = this.#addSlot();

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { resolveFrontEndOptions } from './front-end-options.js';
 import type { EtcdFrontEndOptions } from './front-end-options.js';
 
@@ -45,4 +45,14 @@ test.each([
   ['stor', ['a']],
 ])('an invalid %s is rejected by name', (name, values) => {
   for (const value of values) expect(() => resolve({ [name]: value })).toThrow(new RegExp(`^${name}[.:]`));
+});
+
+test('a retention field of the other mode causes a warning', () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const retention = { mode: 'periodic', ms: 1000, count: 5 } as const;
+  resolveFrontEndOptions({ tikv: { pd: 'localhost:1' }, retention });
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('retention has no option count'), {
+    code: 'ETCD_UNKNOWN_OPTION',
+  });
 });

@@ -1,4 +1,4 @@
-import { ConfigError, checkConfigNames, describeValue, isRecord } from '@tikv-client/errors';
+import { ConfigError, OptionWarnings, checkConfigNames, describeValue, isRecord } from '@tikv-client/errors';
 import type { EtcdServiceOptions, Passwords } from '@tikv-client/etcd-server';
 import { resolveServiceOptions } from '@tikv-client/etcd-server/internal';
 import type { ClientPortOptions, Retention, SignedTokens } from '@tikv-client/etcd-server/internal';
@@ -213,6 +213,8 @@ function checkRetention(retention: Retention): void {
   }
   if (retention.mode === 'periodic') inRange('retention.ms', retention.ms, 1, Number.MAX_SAFE_INTEGER);
   else inRange('retention.count', retention.count, 1, Number.MAX_SAFE_INTEGER);
+  const names = ['mode', retention.mode === 'periodic' ? 'ms' : 'count'];
+  new OptionWarnings('The front end', 'ETCD_UNKNOWN_OPTION').check('retention', retention, names);
 }
 
 function inRange(name: string, value: unknown, min: number, max: number): number {

@@ -4,6 +4,7 @@ import {
   ConfigError,
   DeadlineExceededError,
   InvalidArgumentError,
+  OptionWarnings,
   PdError,
   ServerError,
   checkOptions,
@@ -112,6 +113,7 @@ const maxThreads = 256;
  */
 export class AdminClient {
   readonly #parts: AdminParts;
+  readonly #warnings = new OptionWarnings('The TiKV client', 'TIKV_UNKNOWN_OPTION');
   #inFlight = 0;
 
   constructor(parts: AdminParts) {
@@ -229,6 +231,7 @@ export class AdminClient {
   async protectHistory(protection: HistoryProtection, options: CallOptions = {}): Promise<void> {
     checkOptions(options, callOptionNames);
     checkProtection(protection);
+    this.#warnings.check('admin.protectHistory', protection, ['id', 'timestamp', 'ttlSeconds']);
     const { pd, keyspace } = this.#parts;
     return this.#counted(async () => protectHistory(pd, keyspace, protection, this.#limits(options, queryTimeoutMs)));
   }

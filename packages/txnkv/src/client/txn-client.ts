@@ -31,6 +31,7 @@ import type { ResolvedTxnClientOptions, TxnClientOptions } from './txn-client-op
 import { resolveTxnClientOptions } from './txn-client-options.js';
 import type { LocksOptions } from './locks-options.js';
 import { toLocksOptions } from './locks-options.js';
+import { NestedOptions } from './nested-options.js';
 import type { BeginPipelinedOptions } from '../pipelined/pipelined-options.js';
 import { beginPipelinedNames, resolvePipelinedOptions } from '../pipelined/pipelined-options.js';
 import { PipelinedTransaction } from '../pipelined/pipelined-transaction.js';
@@ -82,6 +83,7 @@ export class TxnClient {
   readonly #broadcast: BroadcastStatus | undefined;
   readonly #open: OpenTransactions;
   readonly #borrowed = new BorrowedTimestamps();
+  readonly #nested = new NestedOptions();
   #closing: Promise<void> | undefined;
 
   constructor(options: TxnClientOptions, deps: TxnClientDeps) {
@@ -123,6 +125,7 @@ export class TxnClient {
     try {
       checkOptions(options, beginOptionNames);
       const settings = resolveTransactionOptions(options);
+      this.#nested.check(options);
       const startTs = options?.startTs === undefined ? undefined : checkTimestamp('startTs', options.startTs);
       // For snapshots, this value means "the latest version". No commit timestamp could exceed it.
       if (startTs === maxTs) throw new InvalidArgumentError('startTs', 'a timestamp', String(startTs));
@@ -151,6 +154,7 @@ export class TxnClient {
     if (typeof fn !== 'function') throw new InvalidArgumentError('fn', 'a function', typeof fn);
     checkOptions(options, runOptionNames);
     const settings = resolveTransactionOptions(options);
+    this.#nested.check(options);
     const maxRetries: unknown = options?.maxRetries ?? this.#options.maxRetries;
     if (typeof maxRetries !== 'number' || !Number.isInteger(maxRetries) || maxRetries < 0) {
       throw InvalidArgumentError.of('options.maxRetries', 'an integer of at least 0', maxRetries);
@@ -171,6 +175,7 @@ export class TxnClient {
   async beginPipelined(options?: BeginPipelinedOptions): Promise<PipelinedTransaction> {
     checkOptions(options, beginPipelinedNames);
     const flushing = resolvePipelinedOptions(options);
+    this.#nested.check(options);
     const limits = this.#limits(options);
     const { priority, resourceGroup, resourceGroupTag, interceptors, context } = options ?? {};
     const requests = { priority, resourceGroup, resourceGroupTag, interceptors, context };
@@ -203,6 +208,7 @@ export class TxnClient {
   /** Opens a read-only snapshot at a timestamp, by default the current one. */
   async snapshot(options?: OpenSnapshotOptions): Promise<Snapshot> {
     this.#assertOpen();
+    this.#nested.check(options);
     return openSnapshot(this.#components, options);
   }
 
