@@ -71,6 +71,7 @@ test.each([
     expect([code, lines.join('\n')]).toEqual([0, expect.stringContaining(comparison)]);
     const written = readFileSync(join(folder, 'kept.md'), 'utf8');
     expect(written).toContain('\nsession2: SELECT COUNT(*) FROM t => 2\n');
+    expect(written).toContain('\ncollation: utf8mb4_bin\nsetup: ');
     expect(originalIn(written)).toBe(report(count));
     expect(await call('run @kept.md --write-answers', { TIDB_URL: server.url })).toMatchObject({ code: 0 });
     expect(readFileSync(join(folder, 'kept.md'), 'utf8')).toBe(written);
