@@ -46,20 +46,27 @@ async function tidb(pathOf: (location: string) => string): Promise<SqlServer> {
   });
 }
 
-/** A bucket whose objects are files in `folder`. It rejects a request with `status`, if there is one. */
+/**
+ * A bucket whose objects are files in `folder`. With a `status`, it rejects every upload, and resets the connection of
+ * one that did not wait for 100 Continue.
+ */
 async function bucket(folder: string, status?: number): Promise<string> {
   const server = createServer((request, response) => {
-    void buffer(request).then((body) => {
-      const path = join(folder, request.url ?? '');
-      if (status !== undefined) response.writeHead(status, { 'x-amz-bucket-region': 'eu-west-1' });
-      else if (request.method === 'DELETE') rmSync(path);
-      else {
+    if (status !== undefined) request.destroy();
+    else
+      void buffer(request).then((body) => {
+        const path = join(folder, request.url ?? '');
         mkdirSync(dirname(path), { recursive: true });
-        writeFileSync(path, body);
-      }
-      response.end(status === undefined ? '' : `<Code>Moved</Code>${request.headers.authorization}`);
-    });
+        if (request.method === 'DELETE') rmSync(path);
+        else writeFileSync(path, body);
+        response.end();
+      });
   }).listen(0, '127.0.0.1');
+  if (status !== undefined)
+    server.on('checkContinue', ({ headers }, response) => {
+      response.writeHead(status, { 'x-amz-bucket-region': 'eu-west-1' });
+      response.end(`<Code>Moved</Code>${headers.authorization}`);
+    });
   await once(server, 'listening');
   onTestFinished(() => void server.close());
   const { port } = server.address() as AddressInfo;

@@ -103,16 +103,23 @@ async function send(
 ): Promise<void> {
   const method = upload === undefined ? 'DELETE' : 'PUT';
   const url = new URL(bucket.base + key.replaceAll(/[^\w./~-]/gu, percentEncode));
-  const headers = { ...signedHeaders(bucket, method, url, clock.now()), 'content-length': upload?.size ?? 0 };
+  const size = upload?.size ?? 0;
+  const headers = {
+    ...signedHeaders(bucket, method, url, clock.now()),
+    'content-length': size,
+    // A server that rejects an upload in progress resets the connection, which would hide its reason.
+    ...(size > 0 && { expect: '100-continue' }),
+  };
   const request = url.protocol === 'https:' ? httpsRequest : httpRequest;
   const outgoing = request(url, { method, headers, agent: false, timeout: idleTimeoutMs, signal: upload?.signal });
-  const body = upload && createReadStream(upload.file);
+  const body = upload !== undefined && size > 0 ? createReadStream(upload.file) : undefined;
   try {
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       outgoing.on('response', resolve).on('error', reject);
       outgoing.on('timeout', () => outgoing.destroy(new Error(`no progress for ${idleTimeoutMs} ms`)));
+      body?.on('error', reject);
       if (body === undefined) outgoing.end();
-      else body.on('error', reject).pipe(outgoing);
+      else outgoing.once('continue', () => body.pipe(outgoing));
     });
     const { statusCode = 0 } = response;
     if (statusCode < 200 || statusCode > 299) throw new Error(await describeRejection(response, bucket));
