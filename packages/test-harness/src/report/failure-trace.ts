@@ -26,10 +26,12 @@ export function placeOf({ source, place }: TestFailure): string | undefined {
 /** Where a test failed, as far as the result has it: the step or workflow state, the place and the source line. */
 export function sourceLines(failure: TestFailure | undefined): string[] {
   if (failure === undefined) return [];
-  const { steps, source } = failure;
+  const { message, steps, source } = failure;
+  const step = `in ${steps.join(' > ')}`;
   const place = placeOf(failure);
   return [
-    ...(steps.length === 0 ? [] : [`in ${steps.join(' > ')}`]),
+    // The message of a Python handler already names its state.
+    ...(steps.length === 0 || [` ${step}:`, `(${step})`].some((form) => message.includes(form)) ? [] : [step]),
     ...(place === undefined ? [] : [`at ${place}`]),
     ...(source === undefined ? [] : [`  ${onOneLine(source.text)}`]),
   ];

@@ -115,6 +115,8 @@ test('the summary and the JUnit file name the step or workflow state that failed
   const failure = { kind: 'assertion', message: 'expected 1 row', steps: ['shop', 'counting'] } as const;
   const result = run([{ ...failed('x-1', []), failure }]);
   for (const report of [formatTestSummary(result), renderJunit(result)]) expect(report).toContain('in shop > counting');
+  const named = { kind: 'error', message: 'KeyError in counting: 1', steps: ['counting'] } as const;
+  expect(formatTestSummary(run([{ ...failed('x-1', []), failure: named }]))).not.toMatch(/^ +in counting$/m);
 });
 
 test("a test's notes are in every report", () => {
