@@ -321,6 +321,9 @@ importers:
       '@tikv-client/etcd-tikv':
         specifier: workspace:^
         version: link:../packages/etcd-tikv
+      '@tikv-client/etcd3':
+        specifier: workspace:^
+        version: link:../packages/etcd3
       '@tikv-client/http2':
         specifier: workspace:^
         version: link:../packages/http2
@@ -424,6 +427,9 @@ importers:
       esbuild:
         specifier: 'catalog:'
         version: 0.27.7
+      etcd3:
+        specifier: 'catalog:'
+        version: 1.1.2
 
   examples:
     dependencies:
@@ -736,6 +742,21 @@ importers:
       '@tikv-client/etcd-raft':
         specifier: workspace:^
         version: link:../etcd-raft
+
+  packages/etcd3:
+    dependencies:
+      '@tikv-client/codec':
+        specifier: workspace:^
+        version: link:../codec
+      '@tikv-client/etcd-client':
+        specifier: workspace:^
+        version: link:../etcd-client
+      '@tikv-client/etcd-proto':
+        specifier: workspace:^
+        version: link:../etcd-proto
+      '@tikv-client/runtime':
+        specifier: workspace:^
+        version: link:../runtime
 
   packages/http2:
     dependencies:

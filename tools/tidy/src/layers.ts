@@ -54,6 +54,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   ),
   'tikv-cli': client('text-file', 'tikv-client'),
   'etcd-client': client('http2', 'etcd-proto'),
+  etcd3: client('etcd-client', 'etcd-proto'),
 
   engine: { layer: 'server', mayImport: ['runtime'] },
   'engine-rocksdb': { layer: 'server', mayImport: ['engine'] },
