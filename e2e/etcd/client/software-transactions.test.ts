@@ -1,5 +1,6 @@
 import { bigint, json, tuple } from '@tikv-client/etcd-client';
 import type { EtcdClient, Isolation, SoftwareTransaction } from '@tikv-client/etcd-client';
+import { kvMethods } from '@tikv-client/etcd-proto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { EtcdUnderTest } from './etcd-under-test.js';
 import { startEtcd } from './start-etcd.js';
@@ -77,6 +78,29 @@ describe('runTransaction', () => {
       };
       expect([await keys.runTransaction(fn, { isolation }), seen[0]]).toEqual([runs, firstSeen]);
       expect((await keys.get('written'))?.text).toBe('mine');
+    }),
+  );
+
+  test(
+    'requests concurrent first reads at one revision',
+    inTime(async () => {
+      const requested: bigint[] = [];
+      const recorded = etcd.client({}, 'client', (inner) => ({
+        open(address, options) {
+          const channel = inner.open(address, options);
+          const unary = channel.unary.bind(channel);
+          channel.unary = (path, request, limits, done) => {
+            const range = path === kvMethods.Range.path ? kvMethods.Range.request.decode(request) : undefined;
+            // Health checks only count.
+            if (range?.countOnly === false) requested.push(range.revision);
+            return unary(path, request, limits, done);
+          };
+          return channel;
+        },
+      }));
+      const { revision } = await client.put('x', '');
+      await recorded.runTransaction((txn) => Promise.all(['x', 'y', 'z', 'x'].map((key) => txn.get(key))));
+      expect(requested).toEqual([0n, revision, revision]);
     }),
   );
 
