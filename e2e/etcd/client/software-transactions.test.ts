@@ -1,5 +1,5 @@
 import { bigint, json, tuple } from '@tikv-client/etcd-client';
-import type { EtcdClient, Isolation, SoftwareTransaction } from '@tikv-client/etcd-client';
+import type { EtcdClient, Isolation, RunTransactionOptions, SoftwareTransaction } from '@tikv-client/etcd-client';
 import { kvMethods } from '@tikv-client/etcd-proto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { EtcdUnderTest } from './etcd-under-test.js';
@@ -78,6 +78,24 @@ describe('runTransaction', () => {
       };
       expect([await keys.runTransaction(fn, { isolation }), seen[0]]).toEqual([runs, firstSeen]);
       expect((await keys.get('written'))?.text).toBe('mine');
+    }),
+  );
+
+  test.each<[RunTransactionOptions, runs: number]>([
+    [{}, 1],
+    [{ validateReads: true }, 2],
+    [{ isolation: 'repeatableReads' }, 2],
+    [{ isolation: 'readCommitted', validateReads: true }, 1],
+  ])(
+    'without writes and with the options %j, runs %i times if a key that it read changes',
+    inTime(async (options, expected) => {
+      let runs = 0;
+      await client.runTransaction(async (txn) => {
+        runs += 1;
+        await txn.get('only-read');
+        if (runs === 1) await other.put('only-read', 'new');
+      }, options);
+      expect(runs).toBe(expected);
     }),
   );
 
@@ -214,6 +232,7 @@ describe('runTransaction', () => {
     ['fn', 1 as never],
     ['isolation', () => {}, { isolation: 'snapshot' }],
     ['maxRetries', () => {}, { maxRetries: -1 }],
+    ['validateReads', () => {}, { validateReads: 1 }],
     ['retries', () => {}, { retries: 1 }],
     ['key', (txn) => txn.get({ prefix: 'a' } as never)],
     ['previous', (txn) => txn.put('a', '', { previous: true } as never)],

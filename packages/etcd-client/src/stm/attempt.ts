@@ -84,11 +84,12 @@ export class Attempt implements SoftwareTransaction {
   }
 
   /** Returns the transaction that validates the reads and applies the writes, or `undefined` if none is needed. */
-  toTxn(): Txn | undefined {
+  toTxn(validateReads: boolean): Txn | undefined {
     const success = this.#writes.operations();
     const conditions = this.#isolation === 'readCommitted' ? [] : [...this.#unchanged.values()];
     // Reads of a snapshot are consistent without validation.
-    if (success.length === 0 && (this.#revision > 0n || conditions.length === 0)) return undefined;
+    const needsValidation = conditions.length > 0 && (validateReads || this.#revision === 0n);
+    if (success.length === 0 && !needsValidation) return undefined;
     if (this.#isolation === 'serializableSnapshot' && this.#revision > 0n) {
       const isUnread = (target: KeyOrRange): boolean =>
         !(target instanceof Uint8Array && this.#unchanged.has(idOf(target)));

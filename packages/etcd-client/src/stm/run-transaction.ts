@@ -22,6 +22,7 @@ type Callback<T> = (txn: SoftwareTransaction, signal: AbortSignal) => T | Promis
 interface Run<T> {
   readonly fn: Callback<T>;
   readonly isolation: Isolation;
+  readonly validateReads: boolean;
   readonly limits: CallLimits;
   readonly late: () => Error;
 }
@@ -44,16 +45,17 @@ export async function runTransaction<T>(
   options?: RunTransactionOptions,
 ): Promise<T> {
   if (typeof fn !== 'function') throw InvalidArgumentError.of('fn', 'a function', fn);
-  checkCallOptions(options, ['isolation', 'maxRetries']);
-  const { isolation = 'serializable', maxRetries = Infinity, signal, timeoutMs } = options ?? {};
+  checkCallOptions(options, ['isolation', 'maxRetries', 'validateReads']);
+  const { isolation = 'serializable', maxRetries = Infinity, validateReads = false, signal, timeoutMs } = options ?? {};
   if (!isolations.includes(isolation))
     throw InvalidArgumentError.of('isolation', `one of ${isolations.join(', ')}`, isolation);
   if (maxRetries !== Infinity && !(Number.isInteger(maxRetries) && maxRetries >= 0))
     throw InvalidArgumentError.of('maxRetries', 'an integer of at least 0', maxRetries);
+  if (typeof validateReads !== 'boolean') throw InvalidArgumentError.of('validateReads', 'a boolean', validateReads);
   const { caller, clock, random } = deps;
   return caller.within({ signal, timeoutMs }, async (limits) => {
     const backoffer = new Backoffer({ maxSleepMs: 0 }, { clock, random, operation: 'runTransaction', ...limits });
-    const run = { fn, isolation, limits, late: () => backoffer.deadlineError('runTransaction') };
+    const run = { fn, isolation, validateReads, limits, late: () => backoffer.deadlineError('runTransaction') };
     for (let retries = 0; ; retries += 1) {
       const outcome = await runAttempt(deps, run);
       if ('result' in outcome) return outcome.result;
@@ -65,7 +67,7 @@ export async function runTransaction<T>(
 
 async function runAttempt<T>(
   { keys, clock }: TransactionDeps,
-  { fn, isolation, limits, late }: Run<T>,
+  { fn, isolation, validateReads, limits, late }: Run<T>,
 ): Promise<{ readonly result: T } | { readonly retryCause: EtcdError }> {
   const remaining = () => {
     const timeoutMs = limits.deadline - clock.monotonic();
@@ -87,7 +89,7 @@ async function runAttempt<T>(
   }
   // The callback has caught the error, so its result may depend on a read that failed.
   if (attempt.compacted !== undefined) return { retryCause: attempt.compacted };
-  const txn = attempt.toTxn();
+  const txn = attempt.toTxn(validateReads);
   if (txn === undefined || (await keys.txn(txn, remaining())).succeeded) return { result };
   const message = 'the software transaction conflicts with a concurrent write';
   return { retryCause: new EtcdError({ kind: 'conflict', message }) };

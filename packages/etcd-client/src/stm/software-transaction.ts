@@ -21,6 +21,12 @@ export interface RunTransactionOptions extends CallOptions {
   readonly isolation?: Isolation | undefined;
   /** The maximum number of retries after a conflict. @default as many as fit into the timeout */
   readonly maxRetries?: number | undefined;
+  /**
+   * Whether a transaction without writes also conflicts if a key that it read has changed. This costs a request. Without
+   * it, such a transaction returns what it read from its snapshot.
+   * @default false
+   */
+  readonly validateReads?: boolean | undefined;
 }
 
 /**
