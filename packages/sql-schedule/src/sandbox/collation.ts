@@ -9,7 +9,7 @@ const defaultQuery = 'SELECT @@collation_server';
 const unknownCollation = 1273;
 
 /** The error for a server that lacks a schedule's collation. */
-export class CollationError extends Error {
+class CollationError extends Error {
   override readonly name = 'CollationError';
 
   constructor({ product, version }: SqlServer, collation: string) {
