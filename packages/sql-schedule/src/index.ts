@@ -8,6 +8,7 @@ export { probeIsolation } from './isolation/probe-isolation.js';
 export type { AnomalyVerdict, ProbeOptions } from './isolation/probe-isolation.js';
 export { findFailingOrder } from './orders/find-failing-order.js';
 export type { FindFailingOrderOptions, FoundOrder } from './orders/find-failing-order.js';
+export type { OrderCoverage } from './orders/walk-orders.js';
 export { interleave } from './run/interleave.js';
 export type { Interleaved, MoveResult, Move } from './run/interleave.js';
 export { recordSchedule, runSchedule, ScheduleError } from './run/run-schedule.js';

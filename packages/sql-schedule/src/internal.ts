@@ -1,6 +1,14 @@
 // Shared with sibling packages of this workspace. Not public API: it may change in any release.
 export { isolationLevels } from './isolation/isolation-profiles.js';
-export { orderOf } from './orders/find-failing-order.js';
+export { countOrders } from './orders/enumerate-orders.js';
+export { orderOf, orderToCompare } from './orders/order-of.js';
+export { OrderRunner } from './orders/order-runner.js';
+export type { OrderRunnerOptions } from './orders/order-runner.js';
+export type { Order, OrderEvent, OrderResult } from './orders/run-order.js';
+export { shrinkOrder } from './orders/shrink-order.js';
+export { defaultMaxOrders, walkOrders } from './orders/walk-orders.js';
+export type { WalkOptions } from './orders/walk-orders.js';
+export { writeEvent, writeOrder } from './orders/write-order.js';
 export { compareOutput } from './paste/compare-output.js';
 export { describeReading, describeUnused } from './paste/describe-reading.js';
 export { inFile, readScheduleFile } from './paste/read-report.js';

@@ -7,7 +7,16 @@ export { mutateTest } from './mutation/mutate-test.js';
 export type { MutateTestOptions, Mutation, MutationReport } from './mutation/mutate-test.js';
 export type { DataFolderOptions } from './suite/data-folder.js';
 export { ExpectationError, Expectations } from './suite/expectations.js';
-export type { Outcome, SourceLine, StatementRecord, StepResult, TestFailure, TestResult } from './suite/result.js';
+export type {
+  OrderGroup,
+  OrdersResult,
+  Outcome,
+  SourceLine,
+  StatementRecord,
+  StepResult,
+  TestFailure,
+  TestResult,
+} from './suite/result.js';
 export { runTest } from './suite/run-test.js';
 export type { RunTestDeps, RunTestOptions } from './suite/run-test.js';
 export { defineTest } from './suite/test.js';

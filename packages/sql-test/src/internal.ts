@@ -13,5 +13,8 @@ export type { Heal } from './suite/test-faults.js';
 export { anomalyTests } from './suites/isolation/anomaly-matrix.js';
 export type { AnomalyFound } from './suites/isolation/anomaly-matrix.js';
 export { interleavingTest } from './suites/isolation/interleaving-test.js';
+export { isOrdersTest, runOrdersTest } from './suites/isolation/orders-test.js';
+export type { OrdersTest, RunOrdersTestOptions } from './suites/isolation/orders-test.js';
 export { scheduleTests } from './suites/isolation/schedule-tests.js';
+export { twoServerTest } from './suites/isolation/two-server-test.js';
 export { workloadTests } from './suites/workloads/workload-tests.js';

@@ -1,10 +1,15 @@
 import type { Clock } from '@tikv-client/runtime';
 import { openSessions, SqlError } from '@tikv-client/sql-session';
-import type { SqlServer, SqlValue, Step, StepOutcome } from '@tikv-client/sql-session';
+import type { LockWait, Session, SqlConnection, SqlServer, SqlValue, StepOutcome } from '@tikv-client/sql-session';
 import { describeExpectations, describeOutcome, describeWait, fits } from '../syntax/expectation.js';
 import type { Expectation } from '../syntax/expectation.js';
-import type { QueryLine, ScheduleLine, Variant } from '../syntax/parse-schedule.js';
+import type { QueryLine, ScheduleLine } from '../syntax/parse-schedule.js';
 import type { Sandbox } from '../sandbox/sandbox.js';
+import { cancelWaits } from '../run/cancel-waits.js';
+import type { BlockedStep } from '../run/cancel-waits.js';
+import type { Choice } from './enumerate-orders.js';
+import { readTables } from './read-tables.js';
+import { settle } from './settle.js';
 
 export type StatementLine = ScheduleLine & { readonly type: 'statement' };
 
@@ -28,109 +33,221 @@ export interface RunOrderOptions {
   readonly clock: Clock;
 }
 
+export interface OrderMode {
+  /**
+   * `check`: a session whose statement fails unexpectedly rolls back and stops, as an application would. `always` rules
+   * are checked after each line, and `finally` rules only if all sessions completed. An invalid statement rejects the
+   * run with its SqlError, unless its line expects that error.
+   *
+   * `observe`: every error is a result, after which the session continues. At the end, the queries of the rules and the
+   * contents of the tables are read.
+   */
+  readonly purpose: 'check' | 'observe';
+  /** Whether the run ends when every session with work left is blocked. Otherwise it waits for a timeout. */
+  readonly mayEndInWait: boolean;
+}
+
+/** What a statement did when it was sent, or after a later line. */
+export interface OrderEvent {
+  /** The statement's line without its expectations, such as `A: COMMIT`. */
+  readonly text: string;
+  /** Its line in the schedule. Absent for a statement that the run added. */
+  readonly line?: QueryLine | undefined;
+  /** Absent for the queries at the end. */
+  readonly session?: string | undefined;
+  /** Whether the statement was sent earlier and has been blocked since. */
+  readonly isLate: boolean;
+  /** The result, in which temporary schemas have their real names. Absent while the statement is blocked. */
+  readonly outcome?: StepOutcome | undefined;
+  readonly wait?: LockWait | undefined;
+  /** The result or the wait in schedule syntax. */
+  readonly result: string;
+  /** Whether `result` has `$name` placeholders in place of the values that they captured. */
+  readonly captures?: boolean | undefined;
+}
+
 export interface OrderResult {
-  /** The executed lines with their results, in schedule syntax. */
-  readonly transcript: readonly string[];
+  /** After each line: its own event, then one for each statement that was blocked. */
+  readonly events: readonly OrderEvent[];
+  readonly choices: readonly Choice[];
+  readonly endsInWait: boolean;
   /** The first rule that did not hold. */
   readonly broken?: { readonly rule: QueryLine; readonly expected: string; readonly actual: string } | undefined;
 }
 
-/**
- * Runs lines in this order as far as locks allow: while one session is blocked, the others continue.
- *
- * A session whose statement fails unexpectedly rolls back and stops, as an application would. `always` rules are
- * checked after each line, and `finally` rules only if no session stopped. Rejects with the SqlError of an invalid
- * statement, unless its line expects that error.
- */
+/** Runs lines in this order as far as locks allow: while one session is blocked, the others continue. */
 export async function runOrder(
   server: SqlServer,
   order: Order,
   sandbox: Sandbox,
-  options: RunOrderOptions,
+  options: RunOrderOptions & OrderMode,
 ): Promise<OrderResult> {
-  const { database, clock, signal, timeoutMs } = options;
-  const names = [...new Set(order.lines.map(({ session }) => session))];
-  const values = new Map<string, SqlValue>();
-  const transcript: string[] = [];
-  let broken: OrderResult['broken'];
-  let aborts = 0;
-  await using observer = await server.connect({ name: 'observer', signal });
-  await observer.query(`DROP DATABASE IF EXISTS ${database}`);
-  await observer.query(`CREATE DATABASE ${database} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
-  await observer.query(`USE ${database}`);
-  await sandbox.open(signal);
-  for (const statement of sandbox.prepare) await observer.query(statement, { signal });
-  let nameOf: (serverId: number) => string | undefined = () => undefined;
-  const statementOf = (line: QueryLine): string => sandbox.statementOf(line, values, (id) => nameOf(id) !== undefined);
-  for (const line of order.setup) await observer.query(statementOf(line), { signal });
-
-  const check = async (rule: QueryLine): Promise<void> => {
-    const outcome = await observer.query(statementOf(rule)).then(
-      (result): StepOutcome => ({ ok: true, result }),
-      (error: unknown): StepOutcome => ({ ok: false, error }),
-    );
-    const expected = expectedOf(rule.variants, server);
-    if (!fits(outcome, expected, values, sandbox.shown))
-      broken ??= { rule, expected: describeExpectations(expected), actual: describeOutcome(outcome, sandbox.shown) };
-  };
-
-  {
-    await using sessions = await openSessions(server, names, {
-      database: sandbox.startDatabase,
-      prepare: sandbox.prepare,
-      clock,
-      signal,
-      timeoutMs,
-    });
-    nameOf = (id) => names.find((name) => sessions[name]?.serverId === id);
-    const waiting = new Map<string, { readonly step: Step; readonly line: StatementLine }>();
-    let left = [...order.lines];
-
-    const take = async (step: Step, line: StatementLine): Promise<void> => {
-      const { session } = line;
-      const waited = waiting.delete(session);
-      const outcome = await step.outcome();
-      const expected = expectedOf(line.variants, server);
-      const isExpected = fits(outcome, expected, values, sandbox.shown);
-      // Captured values differ between runs, so the transcript shows the expectation with its `$name` placeholders.
-      const named = expected.some((one) => one.type === 'rows' && describeExpectations([one]).includes('$'));
-      const answer = isExpected && named ? describeExpectations(expected) : describeOutcome(outcome, sandbox.shown);
-      const isPlain = answer === '0 changed' && !waited;
-      transcript.push(`${waited ? `${session}:` : line.text}${isPlain ? '' : ` => ${answer}`}`);
-      if (outcome.ok || isExpected) return;
-      if (!(outcome.error instanceof SqlError) || outcome.error.class === 'statement') throw outcome.error;
-      aborts++;
-      left = left.filter((one) => one.session !== session);
-      await sessions[session]?.query('ROLLBACK');
-      transcript.push(`${session}: ROLLBACK`);
-    };
-    /** Collects the results of statements that the last line unblocked, before the next line starts. */
-    const collectUnblocked = async (): Promise<void> => {
-      for (const { step, line } of waiting.values()) if (!(await step.blocked())) await take(step, line);
-      for (const rule of order.always) await check(rule);
-    };
-
-    while (left.length > 0 || waiting.size > 0) {
-      const next = left.find(({ session }) => !waiting.has(session));
-      if (next === undefined) await Promise.race([...waiting.values()].map(({ step }) => step.outcome()));
-      else {
-        left = left.filter((one) => one !== next);
-        const step = sessions[next.session]!.start(statementOf(next));
-        const wait = await step.waitsFor();
-        if (wait === undefined) await take(step, next);
-        else {
-          waiting.set(next.session, { step, line: next });
-          transcript.push(`${next.text} => ${describeWait(wait, nameOf)}`);
-        }
-      }
-      await collectUnblocked();
-    }
-  }
-  if (aborts === 0) for (const rule of order.finally) await check(rule);
-  return { transcript, broken };
+  await using observer = await server.connect({ name: 'observer', signal: options.signal });
+  return await new OrderRun(server, order, sandbox, observer, options).run();
 }
 
-function expectedOf(variants: readonly Variant[], { product }: SqlServer): readonly Expectation[] {
-  const facts: readonly string[] = [product, 'repeatable read'];
-  return variants.findLast(({ when }) => when.every((fact) => facts.includes(fact)))?.expected ?? [{ type: 'done' }];
+type Sent = BlockedStep & { readonly line: StatementLine };
+
+class OrderRun {
+  readonly #server: SqlServer;
+  readonly #order: Order;
+  readonly #sandbox: Sandbox;
+  readonly #observer: SqlConnection;
+  readonly #options: RunOrderOptions & OrderMode;
+  readonly #values = new Map<string, SqlValue>();
+  readonly #events: OrderEvent[] = [];
+  readonly #choices: Choice[] = [];
+  #sessions: readonly Session[] = [];
+  #left: readonly StatementLine[];
+  /** In the order in which the waits began. */
+  #blocked: readonly Sent[] = [];
+  #broken: OrderResult['broken'];
+  #hasStoppedSession = false;
+
+  constructor(
+    server: SqlServer,
+    order: Order,
+    sandbox: Sandbox,
+    observer: SqlConnection,
+    options: RunOrderOptions & OrderMode,
+  ) {
+    this.#server = server;
+    this.#order = order;
+    this.#sandbox = sandbox;
+    this.#observer = observer;
+    this.#options = options;
+    this.#left = order.lines;
+  }
+
+  async run(): Promise<OrderResult> {
+    await this.#setUp();
+    const isSettled = await this.#runSessions();
+    const endsInWait = this.#blocked.length > 0;
+    if (this.#options.purpose === 'observe') {
+      if (isSettled) await this.#readFinalState();
+    } else if (!this.#hasStoppedSession && !endsInWait) for (const rule of this.#order.finally) await this.#check(rule);
+    return { events: this.#events, choices: this.#choices, endsInWait, broken: this.#broken };
+  }
+
+  async #setUp(): Promise<void> {
+    const { database, signal } = this.#options;
+    const observer = this.#observer;
+    await observer.query(`DROP DATABASE IF EXISTS ${database}`, { signal });
+    await observer.query(`CREATE DATABASE ${database} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`, { signal });
+    await observer.query(`USE ${database}`);
+    await this.#sandbox.open(signal);
+    for (const statement of this.#sandbox.prepare) await observer.query(statement, { signal });
+    for (const line of this.#order.setup) await observer.query(this.#statementOf(line), { signal });
+  }
+
+  /** Returns false if a statement that was blocked at the end may have taken effect. */
+  async #runSessions(): Promise<boolean> {
+    const { clock, signal, timeoutMs, purpose, mayEndInWait } = this.#options;
+    const { startDatabase: database, prepare } = this.#sandbox;
+    const names = sessionsOf(this.#left);
+    await using sessions = await openSessions(this.#server, names, { database, prepare, clock, signal, timeoutMs });
+    this.#sessions = names.map((name) => sessions[name]!);
+    while (this.#left.length > 0 || this.#blocked.length > 0) {
+      const ready = this.#left.filter(({ session }) => !this.#blocked.some(({ line }) => line.session === session));
+      const [line] = ready;
+      if (line !== undefined) {
+        this.#choices.push({ session: line.session, offered: sessionsOf(ready) });
+        this.#left = this.#left.filter((one) => one !== line);
+        const session = sessions[line.session]!;
+        await this.#collect({ line, serverId: session.serverId, step: session.start(this.#statementOf(line)) });
+      } else if (mayEndInWait) break;
+      else {
+        await Promise.race(this.#blocked.map(({ step }) => step.outcome()));
+        await this.#collect(undefined);
+      }
+      if (purpose === 'check') for (const rule of this.#order.always) await this.#check(rule);
+    }
+    return (await cancelWaits(this.#server, this.#blocked, clock)).length === 0;
+  }
+
+  /** Records what a new statement and the blocked ones did, before the next line starts. */
+  async #collect(fresh: Sent | undefined): Promise<void> {
+    const settled = await settle(fresh, this.#blocked);
+    this.#options.signal?.throwIfAborted();
+    this.#blocked = settled.filter(({ wait }) => wait !== undefined);
+    const isLate = ({ line }: Sent): boolean => line !== fresh?.line;
+    const failed: Session[] = [];
+    for (const sent of settled.toSorted((a, b) => Number(isLate(a)) - Number(isLate(b)))) {
+      const { line, step, wait } = sent;
+      const about = { text: line.text, line, session: line.session, isLate: isLate(sent) };
+      if (wait !== undefined) this.#events.push({ ...about, wait, result: describeWait(wait, this.#nameOf) });
+      else if (!this.#record(about, await step.outcome()))
+        failed.push(this.#sessions.find(({ name }) => name === line.session)!);
+    }
+    for (const session of failed) await this.#stop(session);
+    if (failed.length > 0) await this.#collect(undefined);
+  }
+
+  /** Records an outcome, and returns whether its session continues. */
+  #record(about: Pick<OrderEvent, 'text' | 'line' | 'session' | 'isLate'>, outcome: StepOutcome): boolean {
+    if (!outcome.ok && !(outcome.error instanceof SqlError)) throw outcome.error;
+    const { shown } = this.#sandbox;
+    const expected = this.#expectedOf(about.line);
+    const isExpected = fits(outcome, expected, this.#values, shown);
+    // Captured values differ between runs, so the event shows the expectation with its `$name` placeholders.
+    const captures =
+      isExpected && expected.some((one) => one.type === 'rows' && describeExpectations([one]).includes('$'));
+    const result = captures ? describeExpectations(expected) : describeOutcome(outcome, shown);
+    this.#events.push({ ...about, outcome, result, captures });
+    if (outcome.ok || isExpected || this.#options.purpose === 'observe') return true;
+    if (outcome.error instanceof SqlError && outcome.error.class === 'statement') throw outcome.error;
+    return false;
+  }
+
+  async #stop(session: Session): Promise<void> {
+    const { name } = session;
+    this.#hasStoppedSession = true;
+    this.#left = this.#left.filter((line) => line.session !== name);
+    const result = await session.query('ROLLBACK');
+    this.#record({ text: `${name}: ROLLBACK`, session: name, isLate: false }, { ok: true, result });
+  }
+
+  async #check(rule: QueryLine): Promise<void> {
+    const outcome = await this.#observe(this.#statementOf(rule));
+    const { shown } = this.#sandbox;
+    const expected = this.#expectedOf(rule);
+    if (!fits(outcome, expected, this.#values, shown))
+      this.#broken ??= { rule, expected: describeExpectations(expected), actual: describeOutcome(outcome, shown) };
+  }
+
+  async #readFinalState(): Promise<void> {
+    const record = (sql: string, outcome: StepOutcome, line?: QueryLine): void =>
+      void this.#record({ text: `finally: ${sql}`, line, isLate: false }, outcome);
+    for (const line of [...this.#order.finally, ...this.#order.always])
+      record(line.sql, await this.#observe(this.#statementOf(line)), line);
+    const query = (sql: string): Promise<StepOutcome> => this.#observe(sql);
+    for await (const { sql, outcome } of readTables(query, this.#sandbox.schemas)) record(sql, outcome);
+  }
+
+  async #observe(statement: string): Promise<StepOutcome> {
+    const { signal, timeoutMs = 30_000 } = this.#options;
+    try {
+      return { ok: true, result: await this.#observer.query(statement, { signal, timeoutMs }) };
+    } catch (error) {
+      signal?.throwIfAborted();
+      return { ok: false, error };
+    }
+  }
+
+  readonly #nameOf = (id: number): string | undefined => this.#sessions.find(({ serverId }) => serverId === id)?.name;
+
+  #statementOf(line: QueryLine): string {
+    return this.#sandbox.statementOf(line, this.#values, (id) => this.#nameOf(id) !== undefined);
+  }
+
+  #expectedOf(line: QueryLine | undefined): readonly Expectation[] {
+    const facts: readonly string[] = [this.#server.product, 'repeatable read'];
+    const variant = line?.variants.findLast(({ when }) => when.every((fact) => facts.includes(fact)));
+    return variant?.expected ?? [{ type: 'done' }];
+  }
+}
+
+/** The sessions' names, in order of their first lines. */
+export function sessionsOf(lines: readonly StatementLine[]): string[] {
+  return [...new Set(lines.map(({ session }) => session))];
 }

@@ -58,6 +58,13 @@ export class Sandbox {
     this.startDatabase = this.#realNames.get(plan.startSchema?.toLowerCase() ?? '') ?? database;
   }
 
+  /** The test's own schema and the other temporary ones, each with the schedule's name for it, if it has one. */
+  get schemas(): readonly { readonly real: string; readonly written: string | undefined }[] {
+    const { plan, database } = this.#parts;
+    const named = plan.schemas.map(({ name }) => ({ real: this.#realNames.get(name.toLowerCase())!, written: name }));
+    return named.some(({ real }) => real === database) ? named : [{ real: database, written: undefined }, ...named];
+  }
+
   /** The statements to run on each connection that runs the schedule's lines. They are known after `open`. */
   get prepare(): readonly string[] {
     return this.#collation === undefined ? [] : [sessionStatement(this.#collation)];

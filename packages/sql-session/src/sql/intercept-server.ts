@@ -15,7 +15,7 @@ export interface ServerInterceptor {
   /** Returns the interceptor for a new connection. */
   readonly connected: (connection: SqlConnection, options: ConnectOptions) => QueryInterceptor;
   /** Called before a connection closes and releases its locks. */
-  readonly ending?: (() => void) | undefined;
+  readonly ending?: ((connection: SqlConnection) => void) | undefined;
 }
 
 /**
@@ -45,10 +45,10 @@ export function interceptServer(server: SqlServer, interceptor: ServerIntercepto
 function interceptConnection(
   connection: SqlConnection,
   intercept: QueryInterceptor,
-  ending: () => void = () => {},
+  ending: ServerInterceptor['ending'],
 ): SqlConnection {
   const close = (): Promise<void> => {
-    ending();
+    ending?.(connection);
     return connection.close();
   };
   return {
@@ -57,7 +57,7 @@ function interceptConnection(
       intercept({ statement, options }, (call) => connection.query(call.statement, call.options)),
     reset: () => connection.reset(),
     drop() {
-      ending();
+      ending?.(connection);
       connection.drop();
     },
     close,

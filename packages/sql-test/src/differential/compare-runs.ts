@@ -67,7 +67,7 @@ export interface ResultChange {
 }
 
 /** Statements whose result differs on every call, or depends on the server's identity. */
-const volatile =
+export const volatile =
   /\b(?:connection_id|now|sysdate|curdate|current_date|utc_date|curtime|current_time|current_timestamp|localtime|localtimestamp|utc_time|utc_timestamp|unix_timestamp|uuid|uuid_short|rand|version)\s*\(|\bcurrent_(?:date|time|timestamp)\b|@@(?:global\.)?(?:version|hostname|port|server_uuid|pseudo_thread_id|timestamp)|\bprocesslist\b/i;
 
 /**

@@ -29,6 +29,8 @@ export interface TestResult {
   readonly warnings?: readonly string[] | undefined;
   /** Clean-up steps that failed, one line each. They leave something on the server, but do not change the outcome. */
   readonly cleanupFailures?: readonly string[] | undefined;
+  /** What a search through the orders of a schedule covered and found. */
+  readonly orders?: OrdersResult | undefined;
   /** The statements that its sessions sent, in order. */
   readonly statements: readonly StatementRecord[];
   /** The number of further statements that were not retained. */
@@ -119,4 +121,39 @@ export interface StatementRecord {
   readonly answer?: string | undefined;
   /** A hash of the whole result. Equal results have equal fingerprints in every run and on every server. */
   readonly fingerprint?: string | undefined;
+}
+
+/** The result of running a schedule's sessions in every order, on one server or on two. */
+export interface OrdersResult {
+  /** The result in one sentence, such as `the same in all 70 orders`. */
+  readonly summary: string;
+  /** The number of orders that keep each session's sequence, in decimal. Lock waits make some of them impossible. */
+  readonly upperBound: string;
+  /** The number of orders tried. */
+  readonly tried: number;
+  /** Whether every possible order was tried. */
+  readonly isExhaustive: boolean;
+  /** The names of the two servers, if two were compared. */
+  readonly servers?: readonly [string, string] | undefined;
+  /** The groups of orders in which the servers did not agree. Differences come first, the shortest one first. */
+  readonly groups?: readonly OrderGroup[] | undefined;
+}
+
+/** The orders in which two servers first disagree at the same step, and in the same way. */
+export interface OrderGroup {
+  /**
+   * `differs`: each server repeated its own result. `varies`: a server's result changed between runs. `unconfirmed`: a
+   * statement stayed pending on one server only, but no lock view reported a wait, so it may just be slow.
+   */
+  readonly verdict: 'differs' | 'varies' | 'unconfirmed';
+  /** The step, such as `B: UPDATE t SET v = 2`. */
+  readonly step: string;
+  /** The number of orders in the group. */
+  readonly orders: number;
+  /** One order of the group, up to that step, with the result on each server. For `differs`, it has been shrunk. */
+  readonly example: readonly { readonly step: string; readonly results: readonly [string, string] }[];
+  /** For `differs`: the example as a schedule that expects the first server's results. */
+  readonly schedule?: string | undefined;
+  /** The file to which the schedule was written. */
+  readonly file?: string | undefined;
 }

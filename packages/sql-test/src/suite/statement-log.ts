@@ -25,7 +25,7 @@ export class StatementLog {
   readonly #start: number;
   readonly #records: Open[] = [];
   readonly #pending = new Set<Pending>();
-  /** Connection names by server id. */
+  /** The names of open connections, by server id. */
   readonly #names = new Map<number, string>();
   /** The number of statements started and connections closed so far. Either can release a lock. */
   #events = 0;
@@ -60,8 +60,11 @@ export class StatementLog {
   watch(server: SqlServer, naming: (name: string | undefined) => string): SqlServer {
     const watched = interceptServer(server, {
       connecting: (options) => ({ ...options, name: naming(options.name) }),
-      // Closing a connection can unblock other sessions, as a COMMIT does.
-      ending: () => void (this.#events += 1),
+      ending: ({ serverId }) => {
+        // Closing a connection can unblock other sessions, as a COMMIT does.
+        this.#events += 1;
+        this.#names.delete(serverId);
+      },
       connected: ({ serverId }, { name = '' }: ConnectOptions) => {
         this.#names.set(serverId, name);
         return async (call, next) => {

@@ -35,7 +35,7 @@ describe('configuration', () => {
     });
     expect(() => resolveConfig(allSettings, all)).toThrow(
       [
-        'c.json: unknown key run.worker; available keys: tags, withoutTags, tests, shard, rerun, workers, repeat, order, seed, timeout, duration, scale, keepSchemas, dataFolder, serverDataFolder, compare, record, writeAnswers, dryRun, allow, interleavings',
+        'c.json: unknown key run.worker; available keys: tags, withoutTags, tests, shard, rerun, workers, repeat, order, seed, timeout, duration, scale, keepSchemas, dataFolder, serverDataFolder, compare, record, writeAnswers, dryRun, allow, interleavings, allOrders, against, againstPasswordFile, maxOrders',
         'c.json: server must be a table of settings',
         'c.json: unknown key speed; available keys: target, server, run, python, output, monitor, data, log, workload, cluster',
         'TIDB_HOST: must be a non-empty string',

@@ -1,3 +1,4 @@
+import { defaultMaxOrders } from '@tikv-client/sql-schedule/internal';
 import { realFaultNames } from '../target/faults/real-faults.js';
 import { defaultTikvFaults } from './default-faults.js';
 import { anyText, duration, fileSize, fraction, inGroup, integer, nameList, oneOf, onOff, text } from './setting.js';
@@ -236,6 +237,29 @@ export const runSettings = {
       about:
         "Try n interleavings of a schedule's sessions. The smallest one that violates a finally: or always: line is saved as NAME.smallest.txt",
       schema: integer(1, 1_000_000),
+    },
+    'run.allOrders': {
+      flag: '--all-orders',
+      about: "Check a schedule's finally: and always: lines in every order of its sessions' statements",
+      schema: onOff,
+      fallback: false,
+    },
+    'run.against': {
+      flag: '--against <url>',
+      about:
+        'Run every order of a schedule on this SQL server as well as on --target, and compare rows, errors, lock waits and final tables. Each difference is shrunk and saved as NAME.difference-N.txt',
+      schema: text,
+    },
+    'run.againstPasswordFile': {
+      flag: '--against-password-file <file>',
+      about: 'Read the password for --against from the first line of this file',
+      schema: text,
+    },
+    'run.maxOrders': {
+      flag: '--max-orders <n>',
+      about: 'With --all-orders or --against: if a schedule has more orders, try a sample of n, chosen by --seed',
+      schema: integer(1, 1_000_000_000),
+      fallback: defaultMaxOrders,
     },
   }),
 } as const;

@@ -19,7 +19,7 @@ export function describeConfig<Rows extends Settings>(rows: Rows, { written }: R
  */
 export function withPassword(key: string, value: unknown, instead: string): unknown {
   if (typeof value !== 'string') return value;
-  if (key === 'target' || key === 'server.host') return maskAddress(value, instead);
+  if (key === 'target' || key === 'run.against' || key === 'server.host') return maskAddress(value, instead);
   return maskSecrets(value).replaceAll(`:${masked}@`, `${instead}@`);
 }
 

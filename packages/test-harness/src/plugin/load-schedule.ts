@@ -14,7 +14,7 @@ import {
   withOriginal,
 } from '@tikv-client/sql-schedule/internal';
 import type { ScheduleFile } from '@tikv-client/sql-schedule/internal';
-import { interleavingTest, scheduleTests } from '@tikv-client/sql-test/internal';
+import { interleavingTest, scheduleTests, twoServerTest } from '@tikv-client/sql-test/internal';
 import { checkNesting, readTextFile, TextFileError } from '@tikv-client/text-file';
 import { ModuleLoadError } from './load-module.js';
 import type { TestModule } from './load-module.js';
@@ -47,6 +47,11 @@ export function isSchedulePath(argument: string): boolean {
 /** The path, beside the schedule, of its smallest failing interleaving. */
 export function smallestOf(path: string): string {
   return `${path.slice(0, -extname(path).length)}.smallest.txt`;
+}
+
+/** The path, beside the schedule, of the order that shows a difference between two servers. `number` starts at 1. */
+export function differenceOf(path: string, number: number): string {
+  return `${path.slice(0, -extname(path).length)}.difference-${number}.txt`;
 }
 
 /**
@@ -92,10 +97,19 @@ export function loadSchedule(path: string): ScheduleModule {
       const isRun = 'run.writeAnswers' in values;
       if (isRun && !isReplay) loading(path, () => assertAllowed(planSandbox(schedule, { allow })));
       const origin = { allow, file: path, lineOf, parsed };
-      const orders = values['run.interleavings'];
+      const maxOrders = Number(values['run.maxOrders']);
+      if (values['run.against'] !== undefined) {
+        const write = (difference: string, number: number): string => {
+          writeFileSync(differenceOf(path, number), difference);
+          return differenceOf(path, number);
+        };
+        return [loading(path, () => twoServerTest(id, schedule, { allow, maxOrders, write }), lineOf)];
+      }
+      const exhaustive = values['run.allOrders'] === true;
+      const orders = exhaustive ? maxOrders : values['run.interleavings'];
       if (typeof orders === 'number') {
         const write = (smallest: string): void => writeFileSync(smallestOf(path), smallest);
-        return [loading(path, () => interleavingTest(id, text, { ...origin, orders, write }), lineOf)];
+        return [loading(path, () => interleavingTest(id, text, { ...origin, orders, exhaustive, write }), lineOf)];
       }
       const isWritten = values['run.writeAnswers'] === true;
       if (expectsNothing && !isWritten && isRun)

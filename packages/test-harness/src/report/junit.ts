@@ -3,6 +3,7 @@ import xml from 'xmlbuilder';
 import type { XMLElement } from 'xmlbuilder';
 import type { TestRunResult } from '../run/tests/run-result.js';
 import { changeLines } from './comparison.js';
+import { orderLines } from './orders.js';
 import { printable } from './printable.js';
 import { sourceLines, statementsBeforeFailure } from './failure-trace.js';
 
@@ -90,6 +91,7 @@ function addCase(suite: XMLElement, { test, mark }: Case): void {
   const output = [
     ...(test.outcome === 'skipped' ? [`skipped: ${test.reason ?? ''}`] : []),
     ...test.notes,
+    ...orderLines(test),
     ...warnings.map((warning) => `warning: ${warning}`),
     // Include the failure's source line and statements, because in CI this report may be the only output available.
     ...sourceLines(failure),

@@ -2,6 +2,7 @@ import type { TestResult } from '@tikv-client/sql-test';
 import { shorten } from '@tikv-client/sql-test/internal';
 import type { TestRunResult } from '../run/tests/run-result.js';
 import { counted, plural } from './headline.js';
+import { orderLines } from './orders.js';
 import { answerOf, onOneLine, sourceLines, statementsBeforeFailure } from './failure-trace.js';
 
 /** The number of failures that are shown with their statements. */
@@ -25,6 +26,7 @@ export function formatTestSummary(run: TestRunResult): string {
     // Only the first few failures show their statements, because later failures often follow from those.
     ...(traced.includes(test) ? statementsBeforeFailure(test).map((line) => `         ${line}`) : []),
   ]);
+  lines.unshift(...tests.flatMap(orderLines));
   for (const [reason, ids] of repeated) {
     lines.push(`FAILED ${ids.length} more for the same reason: ${shorten(ids.join(', '), maxListLength)}`);
     lines.push(...indented(reason));

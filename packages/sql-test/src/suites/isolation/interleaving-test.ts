@@ -1,14 +1,17 @@
 import { findFailingOrder, parseSchedule, runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
 import type { Schedule } from '@tikv-client/sql-schedule';
-import { orderOf } from '@tikv-client/sql-schedule/internal';
+import { countOrders, orderOf } from '@tikv-client/sql-schedule/internal';
+import { checkedOrders, describeBound, describeProgress } from '../../differential/describe-orders.js';
 import { ExpectationError } from '../../suite/expectations.js';
-import { defineTest } from '../../suite/test.js';
-import type { Test } from '../../suite/test.js';
+import { defineOrdersTest } from './orders-test.js';
+import type { OrdersTest } from './orders-test.js';
 import { isExclusive, ScheduleReporter } from './schedule-reporter.js';
 import type { ScheduleSource } from './schedule-reporter.js';
 
 export interface InterleavingTestOptions extends ScheduleSource {
   readonly orders: number;
+  /** Whether to try every order, if there are at most `orders`. */
+  readonly exhaustive?: boolean | undefined;
   /** The parsed schedule, if the caller already has it. */
   readonly parsed?: Schedule | undefined;
   /** Receives the smallest failing schedule. */
@@ -22,30 +25,39 @@ export interface InterleavingTestOptions extends ScheduleSource {
 export function interleavingTest(
   id: string,
   text: string,
-  { orders, write, parsed, ...source }: InterleavingTestOptions,
-): Test {
+  { orders, exhaustive = false, write, parsed, ...source }: InterleavingTestOptions,
+): OrdersTest {
   const schedule = parsed ?? parseSchedule(text);
-  orderOf(schedule);
+  const { lines } = orderOf(schedule);
   const { title, needs } = schedule;
-  return defineTest({
+  return defineOrdersTest({
     id,
     suite: 'schedules',
     title: title === '' ? id : title,
     tags: ['nondeterministic', ...(isExclusive(schedule, source) ? ['exclusive'] : [])],
     needs,
-    async run(t) {
+    announcement: exhaustive ? describeBound(countOrders(lines), orders) : undefined,
+    async search(t, { report }) {
       const { server } = t;
       const reporter = new ScheduleReporter(t, source);
       const { options } = reporter;
       const database = `${t.schema}_order`;
       options.onUndo?.(`DROP DATABASE IF EXISTS ${database}`);
       const seed = t.random.below(2 ** 32);
-      const { orders: tried, failure } = await findFailingOrder(server, schedule, {
+      const {
+        orders: tried,
+        failure,
+        coverage,
+      } = await findFailingOrder(server, schedule, {
         database,
         orders,
+        exhaustive,
         seed,
         ...options,
+        onProgress: (sofar) => report(checkedOrders(sofar, false), describeProgress(sofar, orders)),
+        onRun: exhaustive ? () => t.restartTimeout() : undefined,
       });
+      if (coverage !== undefined) report(checkedOrders(coverage, failure !== undefined), 'finishing');
       t.note(`${tried} ${tried === 1 ? 'interleaving' : 'interleavings'} tried`);
       const held = failure === undefined ? tried : tried - 1;
       for (let order = 1; order <= held; order++) t.expect.holds(true, `the rules hold in interleaving ${order}`);
@@ -59,7 +71,9 @@ export function interleavingTest(
       );
       if (again === 'held')
         t.note('the rule held on a rerun: the sessions race, so use --repeat 100 to reproduce the failure');
-      const when = inTurn ? 'even when the sessions run serially' : `in interleaving ${tried} of ${orders}`;
+      const when = inTurn
+        ? 'even when the sessions run serially'
+        : `in interleaving ${tried}${exhaustive ? '' : ` of ${orders}`}`;
       const broken = [...schedule.always, ...schedule.finally].find((line) => line.text === rule);
       const origin = {
         source: broken && { file: source.file, line: reporter.lineOf(broken.number), text: rule },

@@ -11,6 +11,7 @@ import type { Baseline } from '../plan/baseline.js';
 import { chooseTarget, planSqlTarget } from '../plan/choose-target.js';
 import { clusterAccessSettings, tikvOnlyFlags } from '../plan/cluster-options.js';
 import { planDataFolder } from '../plan/data-folder.js';
+import { planAgainst, rejectOrderFlags } from '../plan/plan-orders.js';
 import { planSqlTests, planTests, startSetting } from '../plan/plan-tests.js';
 import type { Plan, ToolPlan } from '../plan/plan.js';
 import { readTestRun } from '../plan/read-results.js';
@@ -51,6 +52,7 @@ export const runCommand: CommandDefinition<typeof settings> = {
     'run ./my-tests.js --repeat 100',
     'run report.md --dry-run',
     'run report.txt --write-answers',
+    'run report.txt --target tidb://root@127.0.0.1 --against mysql://root@127.0.0.1',
     'run --rerun-failures last.json --json last.json',
     'run --json before.json      # before an upgrade',
     'run --compare before.json   # after it',
@@ -84,6 +86,7 @@ function planRun(invocation: RunInvocation): Plan {
   const { values } = config;
   const plan = planTests(config, { replay, baseline, shard });
   const choice = chooseTarget(config, io);
+  rejectOrderFlags(config, args, choice.kind === 'sql');
   const repeated = args.length === 0 ? baseline?.run : undefined;
   const ids = failuresOf(values['run.rerun']) ?? (repeated && new Set(repeated.tests.map(({ id }) => id)));
   if (choice.kind === 'tikv' || choice.kind === 'etcd')
@@ -111,13 +114,17 @@ function planRun(invocation: RunInvocation): Plan {
   );
   if (!tests.some(({ suite }) => suite === 'workloads'))
     rejectFlags(config, settings, { 'run.duration': 'applies only to the "workloads" suite, which is not selected' });
-  const interleaves = interleavings !== undefined;
+  const against = args.some(isSchedulePath) ? planAgainst(config, io) : undefined;
+  const compares = against !== undefined;
+  const interleaves = !compares && (interleavings !== undefined || values['run.allOrders']);
   const source = planSqlTests(config, {
     target: planSqlTarget(choice, config, 'SQL tests'),
+    against,
     tests,
     scale: values['run.scale'],
-    extraTimeMs: values['run.duration'] ?? (interleaves ? interleavings * interleavingMs + shrinkingMs : 0),
-    findings: scheduleFindings(files.filter(isScheduleModule), { writesAnswers, interleaves, replay }),
+    extraTimeMs:
+      values['run.duration'] ?? (interleavings === undefined ? 0 : interleavings * interleavingMs + shrinkingMs),
+    findings: scheduleFindings(files.filter(isScheduleModule), { writesAnswers, interleaves, compares, replay }),
   });
   // A replay uploads nothing, even if the environment names a bucket.
   return { ...plan, source: choice.kind === 'replay' ? source : { ...source, files: planDataFolder(values, io) } };

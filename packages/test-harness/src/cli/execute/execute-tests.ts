@@ -106,7 +106,7 @@ function observed(job: Job, progress: TestProgress, jobOf: Map<string, Job>, io:
   const wrapped: Job = {
     ...job,
     async *run(...args) {
-      progress.jobStarted(job.id);
+      progress.jobStarted(job.id, job.progress);
       try {
         for await (const result of job.run(...args)) {
           jobOf.set(result.id, wrapped);

@@ -51,10 +51,12 @@ export function addressOf({ host = '127.0.0.1', port = 4000 }: SqlServerOptions)
 /** Explains why a login failed and what to do about it. */
 export function describeLoginError(
   { errno, serverMessage }: Pick<SqlError, 'errno' | 'serverMessage'>,
-  { options, isExplicit }: Pick<SqlTarget, 'options' | 'isExplicit'>,
+  { options, isExplicit, isAgainst }: Pick<SqlTarget, 'options' | 'isExplicit' | 'isAgainst'>,
 ): string {
   const { host, user, password = '', database } = options;
   const address = addressOf(options);
+  if (isAgainst === true)
+    return `--against: cannot log in to ${address} as ${user} (${serverMessage.trim()}): check the URL${errno === 1045 ? ' and --against-password-file' : ''}`;
   if (errno === 2003 && !isExplicit)
     return `this command needs a SQL server, and cannot connect to TiDB's default address ${address}: start one (tiup playground), or pass --target mysql://root@127.0.0.1:3306. These commands need no server: "demo", "workload bank", "run workloads --target tikv"`;
   if (errno === 2003) return `cannot connect to ${address}: start the server, or check --target or --host`;

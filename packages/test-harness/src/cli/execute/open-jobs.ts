@@ -4,11 +4,12 @@ import { formatRecording, openSqlServer, recordServer, replayServer } from '@tik
 import type { Recording, SqlServer, SqlServerOptions } from '@tikv-client/sql-session';
 import { describeBuild, watchHealth } from '@tikv-client/sql-session/internal';
 import type { Test } from '@tikv-client/sql-test';
-import { randomRunTag } from '@tikv-client/sql-test/internal';
+import { isOrdersTest, randomRunTag } from '@tikv-client/sql-test/internal';
 import { networkFaultNames } from '@tikv-client/workloads/internal';
 import { describeHealth } from '../../report/health.js';
 import { closeTarget } from '../../run/run-demo.js';
 import type { Job } from '../../run/tests/job.js';
+import { ordersJob } from '../../run/tests/orders-job.js';
 import { pythonJob } from '../../run/tests/python-job.js';
 import { testJob } from '../../run/tests/test-job.js';
 import { workloadJob } from '../../run/tests/workload-job.js';
@@ -17,6 +18,7 @@ import type { CliIo } from '../io.js';
 import { addPassword } from '../plan/choose-target.js';
 import type { ReplayTarget, SqlTarget } from '../plan/choose-target.js';
 import type { PythonTests, SqlTests, WorkloadTests } from '../plan/plan.js';
+import { logIn } from './log-in.js';
 import { openSqlTarget } from './open-sql-target.js';
 import { openTarget } from './open-target.js';
 import { blameStrayErrors } from './stray-errors.js';
@@ -48,14 +50,22 @@ export async function openSqlJobs(source: SqlTests, io: CliIo): Promise<OpenedJo
   const options = { seed, scale, timeoutMs, keepFailedSchemas, faults: injection?.faults, ...source.files };
   const serverFor = (test: Test): SqlServer => (test.faults.length > 0 ? injection?.server : undefined) ?? connect();
   const health = target.kind === 'sql' ? watchHealth(opened.server, { logger: io.log }) : undefined;
+  let against: SqlServer | undefined;
   const close = async (): Promise<void> => {
     await health?.stop();
+    await against?.close();
     await opened.close();
   };
+  const jobOf = (test: Test): Job =>
+    isOrdersTest(test) ? ordersJob(test, connect(), { ...options, against }) : testJob(test, serverFor, options);
   try {
+    against = source.against && (await logIn(source.against, io)).server;
+    for (const { id, announcement } of tests.filter(isOrdersTest))
+      if (announcement !== undefined) io.printStatus(`${id}: ${announcement}`);
+    const other = against === undefined ? '' : ` against ${against.address} (${await describeBuild(against)})`;
     return {
-      jobs: tests.map((test) => blameStrayErrors(testJob(test, serverFor, options))),
-      server: `${opened.server.address} (${await describeBuild(server)})`,
+      jobs: tests.map((test) => blameStrayErrors(jobOf(test))),
+      server: `${opened.server.address} (${await describeBuild(server)})${other}`,
       scale,
       findings: async () =>
         [findings?.describe() ?? '', ...describeHealth(await health?.stop())].filter((part) => part !== '').join('\n'),

@@ -3,6 +3,7 @@ import type { TestResult } from '@tikv-client/sql-test';
 import { shorten } from '@tikv-client/sql-test/internal';
 import { printable } from '../../report/printable.js';
 import { testLine } from '../../report/test-summary.js';
+import type { Job } from '../../run/tests/job.js';
 
 /** The destination of progress output. */
 export interface ProgressOutput {
@@ -23,8 +24,8 @@ export class TestProgress {
   readonly #output: ProgressOutput;
   readonly #clock: Clock;
   readonly #start: number;
-  /** When each running job started, by its id. */
-  readonly #running = new Map<string, number>();
+  /** When each running job started and how far it has come, by its id. */
+  readonly #running = new Map<string, { readonly since: number; readonly progress: Job['progress'] }>();
   readonly #listed = new Set<string>();
   readonly #counts = { passed: 0, failed: 0, skipped: 0 };
   #timer: Timer | undefined;
@@ -36,8 +37,8 @@ export class TestProgress {
     this.#schedule();
   }
 
-  jobStarted(id: string): void {
-    this.#running.set(id, this.#clock.monotonic());
+  jobStarted(id: string, progress?: Job['progress']): void {
+    this.#running.set(id, { since: this.#clock.monotonic(), progress });
   }
 
   jobEnded(id: string): void {
@@ -81,7 +82,12 @@ export class TestProgress {
 
   #status(): string {
     const { passed, failed, skipped } = this.#counts;
-    const running = [...this.#running].map(([id, since]) => `${id} (${this.#secondsSince(since)} s)`).join(', ');
+    const running = [...this.#running]
+      .map(([id, { since, progress }]) => {
+        const done = progress?.();
+        return `${id} (${this.#secondsSince(since)} s${done === undefined ? '' : `, ${done}`})`;
+      })
+      .join(', ');
     return `${this.#elapsed()} ${passed} passed, ${failed} failed, ${skipped} skipped${running === '' ? '' : `; running ${shorten(running, 200)}`}`;
   }
 

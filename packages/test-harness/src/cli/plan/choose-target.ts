@@ -19,6 +19,8 @@ export interface SqlTarget {
   readonly options: SqlServerOptions;
   /** False if the user named no server, so that `options` has the default address. */
   readonly isExplicit: boolean;
+  /** Whether this is the server of `--against`, to which the other connection flags do not apply. */
+  readonly isAgainst?: boolean | undefined;
   /** Whether to prompt for a missing password. */
   readonly mayPrompt: boolean;
   /** The command of `--start`. */

@@ -41,7 +41,7 @@ export function planTests(
   return { kind: 'tests', workers, repeat, order, seed, shard, baseline, replay, outputs };
 }
 
-export interface SqlTestsOptions extends Pick<SqlTests, 'target' | 'tests' | 'scale' | 'findings'> {
+export interface SqlTestsOptions extends Pick<SqlTests, 'target' | 'against' | 'tests' | 'scale' | 'findings'> {
   /** Time that the tests take by design, which is added to `--timeout`. */
   readonly extraTimeMs?: number | undefined;
 }
@@ -49,7 +49,7 @@ export interface SqlTestsOptions extends Pick<SqlTests, 'target' | 'tests' | 'sc
 /** Plans SQL tests. On a recording they use its seed and scale, because other values would send other statements. */
 export function planSqlTests(
   config: TestsConfig,
-  { target, tests, scale, findings, extraTimeMs = 0 }: SqlTestsOptions,
+  { target, against, tests, scale, findings, extraTimeMs = 0 }: SqlTestsOptions,
 ): SqlTests {
   const { values } = config;
   const recorded = target.kind === 'replay' ? target.recording.run : undefined;
@@ -65,6 +65,7 @@ export function planSqlTests(
   return {
     kind: 'sql',
     target,
+    against,
     tests,
     seed,
     scale: recorded?.scale ?? scale,

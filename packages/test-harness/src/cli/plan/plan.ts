@@ -33,6 +33,8 @@ export interface TestsPlan {
 export interface SqlTests {
   readonly kind: 'sql';
   readonly target: SqlTarget | ReplayTarget;
+  /** The second server of a comparison. */
+  readonly against?: SqlTarget | undefined;
   readonly tests: readonly Test[];
   readonly seed: number;
   /** Fraction of each test's nominal row count. */

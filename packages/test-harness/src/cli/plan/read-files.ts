@@ -14,9 +14,9 @@ export function readUserFile(prefix: string, file: string, options: TextFileOpti
   return asUsageError(prefix, () => readTextFile(file, options));
 }
 
-/** Reads the file of `--password-file`. Throws UsageError. */
-export function readPassword(file: string): string {
-  return asUsageError('--password-file: ', () => readPasswordFile(file));
+/** Reads the file of `--password-file`, or of another such flag. Throws UsageError. */
+export function readPassword(file: string, flag = '--password-file'): string {
+  return asUsageError(`${flag}: `, () => readPasswordFile(file));
 }
 
 /** Reads the file of `--ca`, `--cert` or `--key`. Throws UsageError. */

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { smallestOf } from '../../plugin/load-schedule.js';
+import { differenceOf, smallestOf } from '../../plugin/load-schedule.js';
 import type { ScheduleModule } from '../../plugin/load-schedule.js';
 import type { Findings } from './plan.js';
 
@@ -9,16 +9,24 @@ export function scheduleFindings(
   {
     writesAnswers,
     interleaves,
+    compares,
     replay,
-  }: { readonly writesAnswers: boolean; readonly interleaves: boolean; readonly replay: string },
+  }: {
+    readonly writesAnswers: boolean;
+    readonly interleaves: boolean;
+    readonly compares: boolean;
+    readonly replay: string;
+  },
 ): Findings {
   const paths = schedules.map(({ path }) => path);
   const originals = new Map<string, string>();
   return {
     prepare() {
       if (writesAnswers) for (const path of paths) originals.set(path, readFileSync(path, 'utf8'));
-      // Delete the NAME.smallest.txt of an earlier run, which would be mistaken for a result of this run.
+      // Delete the schedules that an earlier run wrote, which would be mistaken for results of this run.
       if (interleaves) for (const path of paths) rmSync(smallestOf(path), { force: true });
+      for (const path of compares ? paths : [])
+        for (let number = 1; existsSync(differenceOf(path, number)); number++) rmSync(differenceOf(path, number));
     },
     describe: () =>
       describePastes(schedules) +
@@ -51,7 +59,9 @@ function describeSmallest(paths: readonly string[], replay: string): string {
   return paths
     .filter((path) => existsSync(smallestOf(path)))
     .map((path) => {
-      const command = replay.replace(/ --interleavings[ =]\S+/, '').replace(path, smallestOf(path));
+      const command = replay
+        .replace(/ --(?:(?:interleavings|max-orders)[ =]\S+|all-orders)/g, '')
+        .replace(path, smallestOf(path));
       const schedule = readFileSync(smallestOf(path), 'utf8').trimEnd().replaceAll(/^/gm, '  ');
       return `${smallestOf(path)} is the smallest schedule that fails:\n${schedule}\nrerun: ${command}\n`;
     })

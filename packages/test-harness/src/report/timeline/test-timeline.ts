@@ -3,6 +3,7 @@ import { withoutRunTag } from '@tikv-client/sql-test/internal';
 import type { TestRunResult } from '../../run/tests/run-result.js';
 import { changeLines, comparisonVerdict } from '../comparison.js';
 import { answerOf, placeOf } from '../failure-trace.js';
+import { orderTables, scheduleLines } from '../orders.js';
 import { verdictOf } from '../test-summary.js';
 import type { Timeline, TimelineEvent, TimelineKind, TimelineSection } from './timeline.js';
 
@@ -33,7 +34,7 @@ export function testTimeline(run: TestRunResult): Timeline {
 }
 
 function sectionOf(test: TestResult, change: TestChange | undefined): TimelineSection {
-  const { failure, steps, statements } = test;
+  const { failure, steps, statements, orders } = test;
   const sessions = [...new Set(statements.map(({ session }) => session))];
   const events: TimelineEvent[] = steps.map(({ title, startedMs, durationMs, outcome }) => ({
     lane: 0,
@@ -68,6 +69,7 @@ function sectionOf(test: TestResult, change: TestChange | undefined): TimelineSe
   const changed = change === undefined ? [] : ['changed:', ...changeLines(change, true)];
   const paragraphs = [
     changed.join('\n'),
+    orders?.summary,
     failure === undefined ? test.reason : failure.stack,
     ...test.notes,
     test.output,
@@ -85,6 +87,12 @@ function sectionOf(test: TestResult, change: TestChange | undefined): TimelineSe
       expected: failure.expected,
       actual: failure.actual,
     },
+    ...(orders?.groups && {
+      tables: orderTables(orders).map((table, at) => ({
+        ...table,
+        footer: scheduleLines(orders.groups![at]!, orders).join('\n'),
+      })),
+    }),
     warnings: [...(test.warnings ?? []), ...(test.cleanupFailures ?? []).map((one) => `clean-up failed: ${one}`)],
     lanes: ['test', ...sessions],
     events,

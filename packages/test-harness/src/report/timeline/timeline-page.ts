@@ -23,6 +23,7 @@ export const timelineTemplate = `<!doctype html>
 <dl id="failure" hidden></dl>
 <ul id="warnings" hidden></ul>
 <pre id="explanation" hidden></pre>
+<div id="tables"></div>
 <form id="tools" role="search">
 <input id="search" type="search" placeholder="Search for a statement, key or session" aria-label="search events">
 <button type="submit" id="match" title="Next match (Enter)">next match</button>
@@ -71,6 +72,8 @@ table { border-collapse: collapse; width: 100%; font-size: .88em; } th, td { tex
 .by-lane { table-layout: fixed; } .by-lane th:first-child { width: 5.5rem; }
 th { position: sticky; top: 0; z-index: 1; background: Canvas; } td:first-child { white-space: nowrap; font-variant-numeric: tabular-nums; opacity: .75; }
 tbody tr { cursor: pointer; } tr.picked { outline: 2px solid var(--pick); outline-offset: -2px; } tr.hit { background: #d4a72c33; }
+#tables table { margin-top: 1rem; } #tables caption { text-align: left; font-weight: bold; } #tables td { font-family: ui-monospace, monospace; white-space: normal; opacity: 1; }
+#tables tbody tr { cursor: auto; } #tables pre { white-space: pre-wrap; overflow-wrap: anywhere; }
 tr.error td, tr.verdict td { color: var(--bad); } small { opacity: .75; }
 @media (max-width: 60rem) { main { flex-direction: column; } aside { width: auto; } nav { max-height: 12rem; } }
 `;
@@ -108,6 +111,15 @@ export const timelineScript = `(() => {
     element('warnings').replaceChildren(...(section.warnings ?? []).map((text) => make('li', text)));
     element('explanation').hidden = !section.explanation;
     element('explanation').textContent = section.explanation ?? '';
+    element('tables').replaceChildren(...(section.tables ?? []).flatMap(({ caption, head, rows, footer }) => {
+      const table = make('table');
+      table.append(make('caption', caption));
+      table.createTHead().insertRow().append(...head.map((name) => make('th', name)));
+      const body = table.createTBody();
+      for (const cells of rows) body.insertRow().append(...cells.map((cell) => make('td', cell)));
+      body.lastChild?.classList.add('verdict');
+      return footer ? [table, make('pre', footer)] : [table];
+    }));
     const verdict = section.events.findIndex(({ kind }) => kind === 'verdict');
     picked = section.opensAt ?? Math.max(0, verdict);
     find();

@@ -55,6 +55,19 @@ export interface TimelineSection {
         readonly actual?: string | undefined;
       }
     | undefined;
+  /** Tables that show two servers side by side. The last row of each is highlighted. */
+  readonly tables?:
+    | readonly {
+        /** The heading. */
+        readonly caption: string;
+        /** The names of the columns. */
+        readonly head: readonly string[];
+        /** The cells, row by row. */
+        readonly rows: readonly (readonly string[])[];
+        /** Preformatted text below the table. */
+        readonly footer?: string | undefined;
+      }[]
+    | undefined;
   /** Problems that do not affect the outcome. */
   readonly warnings?: readonly string[] | undefined;
   /** The names of the lanes, such as sessions, clients, stores or members. */

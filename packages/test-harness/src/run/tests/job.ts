@@ -9,6 +9,8 @@ export interface Job {
    * alone. A Python file uses the second run for its handlers that inject faults.
    */
   readonly exclusive: boolean | 'partly';
+  /** A few words on how far the running job has come, if it can tell. */
+  readonly progress?: (() => string | undefined) | undefined;
   /** `round` counts the repetitions from 0. */
   run(signal: AbortSignal, round: number, isAlone: boolean): AsyncIterable<TestResult>;
 }

@@ -1,0 +1,76 @@
+import type { OrderCoverage } from '@tikv-client/sql-schedule';
+import type { OrderGroup, OrdersResult } from '../suite/result.js';
+
+const verdicts = ['differs', 'unconfirmed', 'varies'] as const;
+
+/** The line that announces a search. */
+export function describeBound(upperBound: bigint, maxOrders: number): string {
+  const sample = upperBound > maxOrders ? `; trying a sample of ${format(maxOrders)}` : '';
+  return `at most ${orders(upperBound)}${sample}`;
+}
+
+/** The state of a running search, in a few words. */
+export function describeProgress({ tried, upperBound, isSample }: OrderCoverage, maxOrders: number): string {
+  return `${format(tried)} of ${isSample ? orders(maxOrders) : `at most ${orders(upperBound)}`}`;
+}
+
+/** The result of checking a schedule's rules on one server. */
+export function checkedOrders(coverage: OrderCoverage, isViolated: boolean): OrdersResult {
+  const { endedInWait, tried } = coverage;
+  const unchecked =
+    endedInWait === 0 ? '' : `; finally: was not checked in ${orders(endedInWait)} that ended in a wait`;
+  if (isViolated) return resultOf(coverage, `a rule is violated in order ${format(tried)}`);
+  return resultOf(coverage, `the rules hold in ${scopeOf(coverage)}${unchecked}`);
+}
+
+/** The result of comparing two servers. */
+export function comparedOrders(
+  coverage: OrderCoverage,
+  servers: readonly [string, string],
+  found: readonly OrderGroup[],
+): OrdersResult {
+  const groups = found.toSorted(
+    (a, b) => verdicts.indexOf(a.verdict) - verdicts.indexOf(b.verdict) || a.example.length - b.example.length,
+  );
+  const [different = 0, unconfirmed = 0, varying = 0] = verdicts.map((verdict) =>
+    groups.reduce((sum, group) => sum + (group.verdict === verdict ? group.orders : 0), 0),
+  );
+  const verdict =
+    different > 0
+      ? `different in ${format(different)} of`
+      : groups.length > 0
+        ? 'no confirmed difference in'
+        : 'the same in';
+  const parts = [
+    `${verdict} ${scopeOf(coverage, different === 0)}`,
+    unconfirmed > 0 && `${format(unconfirmed)} inconclusive`,
+    varying > 0 && `results vary between runs in ${format(varying)}`,
+    coverage.endedInWait > 0 && `${format(coverage.endedInWait)} ended in a wait`,
+  ];
+  return { ...resultOf(coverage, parts.filter((part) => part !== false).join('; ')), servers, groups };
+}
+
+function resultOf({ upperBound, tried, isSample, isFinished }: OrderCoverage, summary: string): OrdersResult {
+  return { summary, upperBound: String(upperBound), tried, isExhaustive: isFinished && !isSample };
+}
+
+function scopeOf({ tried, upperBound, isSample, isFinished }: OrderCoverage, saysAll = true): string {
+  if (!isFinished) return `the first ${format(tried)} of at most ${orders(upperBound)}`;
+  if (isSample) {
+    const percent = Number((BigInt(tried) * 10_000n) / upperBound) / 100;
+    const share = percent === 0 ? 'less than 0.01' : percent;
+    return `${format(tried)} sampled orders (${share}% of at most ${format(upperBound)})`;
+  }
+  const impossible = upperBound > tried ? ` (the other ${format(upperBound - BigInt(tried))} cannot occur)` : '';
+  return `${saysAll && tried > 1 ? 'all ' : ''}${orders(tried)}${impossible}`;
+}
+
+function orders(count: number | bigint): string {
+  return `${format(count)} ${BigInt(count) === 1n ? 'order' : 'orders'}`;
+}
+
+function format(count: number | bigint): string {
+  const digits = String(count);
+  if (digits.length > 15) return `${digits[0]}.${digits[1]}e${digits.length - 1}`;
+  return digits.replaceAll(/\B(?=(\d{3})+$)/g, ',');
+}

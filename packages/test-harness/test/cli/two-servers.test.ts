@@ -1,0 +1,119 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { openSqlServer } from '@tikv-client/sql-session';
+import { expect, test } from 'vitest';
+import { startImportServer } from '../../src/index.js';
+import type { TestRunResult } from '../../src/run/tests/run-result.js';
+import { programInFolder } from './program.js';
+
+const { call, folder, statusLines, write } = programInFolder();
+const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
+// `call` replaces each @ with the folder.
+const withoutUser = ({ url }: { readonly url: string }): string => url.replace(/\/\/.*@/, '//');
+
+const inserts = `setup: CREATE TABLE t (id INT PRIMARY KEY)
+A: INSERT INTO t VALUES (1)
+A: SELECT COUNT(*) FROM t
+B: INSERT INTO t VALUES (2)
+`;
+
+test('two servers that agree are the same in all orders, and the upper bound is printed first', async () => {
+  await using first = await startImportServer();
+  await using second = await startImportServer();
+  write('same.txt', inserts);
+  write('same.difference-1.txt', 'from an earlier run');
+  const { code, lines } = await call(`run @same.txt --against ${withoutUser(second)}`, { TIDB_URL: first.url });
+  expect([code, statusLines[0], lines[0]?.split('\n')[0]]).toEqual([
+    0,
+    'same: at most 3 orders',
+    'same: the same in all 3 orders',
+  ]);
+  expect(existsSync(join(folder, 'same.difference-1.txt'))).toBe(false);
+});
+
+test('a difference is shown side by side in every report, and saved as a schedule that replays', async () => {
+  await using first = await startImportServer();
+  await using second = await startImportServer();
+  for (const [{ url }, name] of [
+    [first, 'Ann'],
+    [second, 'Bob'],
+  ] as const) {
+    await using server = await openSqlServer(url);
+    const connection = await server.connect();
+    for (const sql of [
+      'CREATE DATABASE shop',
+      'USE shop',
+      'CREATE TABLE owner (name VARCHAR(20))',
+      `INSERT INTO owner VALUES ('${name}')`,
+    ])
+      await connection.query(sql);
+  }
+  write('owner.txt', `${inserts}B: USE shop\nB: SELECT name FROM owner\n`);
+  const flags = '--allow schemas --json @r.json --junit @r.xml --report @r.html';
+  const { code, lines } = await call(`run @owner.txt --against ${withoutUser(second)} ${flags}`, {
+    TIDB_URL: first.url,
+  });
+  const row = /^> B: SELECT name FROM owner \| 'Ann' +\| 'Bob'$/m;
+  expect([code, lines.join('\n')]).toEqual([1, expect.stringMatching(row)]);
+  expect(lines.join('\n')).toContain('owner: different in 10 of 10 orders');
+  expect(read('r.xml')).toMatch(row);
+  const [result] = (JSON.parse(read('r.json')) as TestRunResult).tests;
+  expect(result?.orders?.groups).toMatchObject([{ verdict: 'differs', schedule: read('owner.difference-1.txt') }]);
+  await call('report @r.json --report @again.html');
+  for (const page of ['r.html', 'again.html'])
+    expect(read(page)).toContain(`["B: SELECT name FROM owner","'Ann'","'Bob'"]]`);
+  expect((await call('run @owner.difference-1.txt --allow schemas', { TIDB_URL: first.url })).code).toBe(0);
+  expect((await call('run @owner.difference-1.txt --allow schemas', { TIDB_URL: second.url })).code).toBe(1);
+});
+
+test('the password of the second server is in no output', async () => {
+  await using mock = await startImportServer();
+  write('secret.txt', `setup: CREATE TABLE t (id INT)\nA: SELECT * FROM t WHERE id = 's3cret-word'`);
+  write('password', 's3cret-word\n');
+  write('config.toml', `[run]\nagainst = "${mock.url.replace('@', ':other-s3cret@')}"\n`);
+  const flags = `--against ${withoutUser(mock)} --against-password-file @password --json @secret.json`;
+  const fromFile = await call(`run @secret.txt ${flags}`, { TIDB_URL: mock.url });
+  const shown = await call('config print --config @config.toml');
+  expect([fromFile.code, shown.lines.join('\n')]).toEqual([0, expect.stringContaining('run.against')]);
+  expect([...fromFile.lines, ...shown.lines, read('secret.json')].join('\n')).not.toContain('s3cret');
+});
+
+test('--all-orders checks the rules on one server, and samples above --max-orders', async () => {
+  await using mock = await startImportServer();
+  const target = { TIDB_URL: mock.url };
+  write('rule.txt', `${inserts}finally: SELECT COUNT(*) FROM t => 2\n`);
+  expect((await call('run @rule.txt --all-orders', target)).lines[0]).toContain('rule: the rules hold in all 3 orders');
+  const sampled = await call('run @rule.txt --all-orders --max-orders 2', target);
+  expect([statusLines[0], sampled.lines[0]]).toEqual([
+    'rule: at most 3 orders; trying a sample of 2',
+    expect.stringContaining('the rules hold in 2 sampled orders (66.66% of at most 3)'),
+  ]);
+  write('broken.txt', `${inserts}finally: SELECT COUNT(*) FROM t => 3\n`);
+  const { lines } = await call('run @broken.txt --all-orders --max-orders 2', target);
+  expect(lines.join('\n')).toMatch(/^rerun: .*tikv-harness run \S+broken\.smallest\.txt$/m);
+});
+
+test.each([
+  ['txn --against mysql://127.0.0.1:CLOSED', '--against: takes only schedules and pasted reports'],
+  ['@flags.txt --against tikv', '--against: address must look like mysql://'],
+  ['@flags.txt --against mysql://127.0.0.1:CLOSED', '--against: cannot log in to 127.0.0.1:CLOSED as root'],
+  ['@flags.txt --against mysql://127.0.0.1:CLOSED --target tikv', '--against: needs a SQL server as --target'],
+  [
+    '@flags.txt --against mysql://127.0.0.1:CLOSED --write-answers',
+    '--write-answers: cannot be combined with --against',
+  ],
+  [
+    '@flags.txt --all-orders --interleavings 5',
+    '--interleavings: cannot be combined with --all-orders; use --max-orders',
+  ],
+  ['@flags.txt --all-orders', 'interleaving needs a rule to check'],
+  ['@flags.txt --max-orders 5', '--max-orders: needs --all-orders or --against'],
+  ['@flags.txt --against-password-file @password', '--against-password-file: needs --against'],
+  ['@lost.txt --against mysql://127.0.0.1:CLOSED', 'line 1: only plain statements can be interleaved'],
+])('run %s is rejected', async (words, why) => {
+  await using mock = await startImportServer();
+  write('flags.txt', inserts);
+  write('lost.txt', 'A: [lose answer] COMMIT');
+  const { code, lines } = await call(`run ${words}`, { TIDB_URL: mock.url });
+  expect([code, lines]).toEqual([2, [expect.stringContaining(why)]]);
+});
