@@ -1,5 +1,5 @@
 import { ConfigError } from '@tikv-client/errors';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { resolveClusterOptions } from './cluster-options.js';
 
 test.each<[unknown, string, string]>([
@@ -13,21 +13,9 @@ test.each<[unknown, string, string]>([
   [{ heartbeatMs: '50' }, 'heartbeatMs', 'must be an integer of at least 1, got "50"'],
   [{ logger: {} }, 'logger', 'is not an option: pass it in the second argument'],
   [{ keyApi: 'yes' }, 'keyApi', 'must be true or false, got yes'],
-  [{ tls: { cert: 'c', key: 'k', clientCA: 'a' } }, 'tls.clientCA', 'is not an option; use one of cert, key, clientCa'],
-  [{ tls: { cert: 'c', key: 'k', requestCert: true } }, 'tls.requestCert', 'is not an option'],
   [null, 'options', 'must be an object, got null'],
 ])('%j is rejected with an error that names the option', (options, field, problem) => {
   const resolve = () => resolveClusterOptions(options as object);
   expect(resolve).toThrow(ConfigError);
   expect(resolve).toThrow(`${field}: ${problem}`);
-});
-
-test('an unknown TLS option that does not request client certificates causes only a warning', () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
-  const tls = { cert: 'c', key: 'k', clientCa: 'a', requestCert: false };
-  resolveClusterOptions({ tls });
-  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('tls has no option requestCert'), {
-    code: 'ETCD_UNKNOWN_OPTION',
-  });
 });

@@ -1,5 +1,5 @@
 import type { OrderedEngine } from '@tikv-client/engine';
-import { ConfigError, OptionWarnings, checkConfigNames, describeValue } from '@tikv-client/errors';
+import { ConfigError, checkConfigNames, describeValue } from '@tikv-client/errors';
 import type { EtcdServiceOptions } from '@tikv-client/etcd-server';
 import { resolveServiceOptions } from '@tikv-client/etcd-server/internal';
 import type { RaftNodeOptions } from '@tikv-client/raft-node';
@@ -117,29 +117,9 @@ export function resolveClusterOptions(options: EtcdClusterOptions): ResolvedClus
   };
 }
 
-const tlsNames = {
-  cert: true,
-  key: true,
-  clientCa: true,
-  checkClient: true,
-  onRejected: true,
-  alsoPlain: true,
-  minVersion: true,
-  maxVersion: true,
-  ciphers: true,
-  opensslOnly: true,
-} satisfies Record<keyof ServerTls, true>;
-
 function checkTls(tls: unknown): void {
   if (tls === undefined || typeof tls === 'boolean' || tls === 'mutual') return;
-  if (typeof tls !== 'object' || tls === null || !('cert' in tls && 'key' in tls)) {
-    // The value is not printed, because it may be a private key.
-    throw new ConfigError('tls', "must be true, false, 'mutual' or an object with cert and key");
-  }
-  // Ignoring a misspelt `clientCa`, or Node's `requestCert`, would admit clients that have no certificate.
-  const clientChecks = Object.entries(tls).filter(
-    ([name, value]) => value && /^(?:client.?ca|requestCert$)/i.test(name),
-  );
-  checkConfigNames(Object.fromEntries(clientChecks), tlsNames, { prefix: 'tls.' });
-  new OptionWarnings('The etcd cluster', 'ETCD_UNKNOWN_OPTION').check('tls', tls, tlsNames);
+  if (typeof tls === 'object' && tls !== null && 'cert' in tls && 'key' in tls) return;
+  // The value is not printed, because it may be a private key.
+  throw new ConfigError('tls', "must be true, false, 'mutual' or an object with cert and key");
 }

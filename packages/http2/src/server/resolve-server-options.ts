@@ -1,4 +1,4 @@
-import { ConfigError, checkConfigNames, describeValue } from '@tikv-client/errors';
+import { ConfigError, OptionWarnings, checkConfigNames, describeValue } from '@tikv-client/errors';
 import { parseAddress, socketPath } from '../protocol/address.js';
 import type { HostPort } from '../protocol/address.js';
 import type { ServerOptions, ServerTls } from './server.js';
@@ -55,6 +55,30 @@ const known = {
   grpcFrom: true,
 } satisfies Record<keyof ServerOptions, true>;
 
+const tlsNames = {
+  cert: true,
+  key: true,
+  clientCa: true,
+  checkClient: true,
+  onRejected: true,
+  alsoPlain: true,
+  minVersion: true,
+  maxVersion: true,
+  ciphers: true,
+  opensslOnly: true,
+} satisfies Record<keyof ServerTls, true>;
+
+function checkTlsNames(tls: ServerTls): void {
+  // Ignoring a misspelt `clientCa`, or Node's `requestCert`, would admit clients that have no certificate.
+  const misspelt = Object.keys(tls).find(
+    (name) => name !== 'clientCa' && /^(?:client.?ca|requestCert$)/i.test(name) && Boolean(Reflect.get(tls, name)),
+  );
+  if (misspelt !== undefined && tls.clientCa === undefined) {
+    throw ConfigError.unknown(`tls.${misspelt}`, Object.keys(tlsNames));
+  }
+  new OptionWarnings('A server', 'TIKV_UNKNOWN_OPTION').check('tls', tls, tlsNames);
+}
+
 /**
  * Validates server options and fills in the defaults. Throws a `ConfigError` that names an unknown or invalid option.
  */
@@ -64,6 +88,7 @@ export function resolveServerOptions(options: ServerOptions): ResolvedServerOpti
     throw new ConfigError('options', `must be an object with an address, got ${describeValue(given)}`);
   }
   checkConfigNames(given, known);
+  if (options.tls) checkTlsNames(options.tls);
   const address = socketPath(options.address) ?? parseAddress(options.address);
   if (address === undefined)
     throw new ConfigError('address', `must be host:port or unix:PATH, got ${describeValue(options.address)}`);
