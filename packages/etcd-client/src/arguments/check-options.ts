@@ -39,12 +39,10 @@ export function rejectOptions(options: unknown, names: readonly string[], advice
 }
 
 /** Warns once about each unknown option of a call that has always accepted unknown names. */
-export class OptionWarnings extends Warnings {
-  constructor() {
-    super('The etcd client', 'ETCD_UNKNOWN_OPTION');
-  }
+export class OptionWarnings {
+  readonly #warnings = new Warnings('The etcd client', 'ETCD_UNKNOWN_OPTION');
 
-  override check(call: string, options: unknown, names: readonly string[] = []): void {
-    super.check(call, options, [...names, 'signal', 'timeoutMs']);
+  check(call: string, options: unknown, names: readonly string[] = []): void {
+    this.#warnings.check(call, options, [...names, 'signal', 'timeoutMs']);
   }
 }

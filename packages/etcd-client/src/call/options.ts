@@ -1,4 +1,4 @@
-import { ConfigError, describeValue } from '@tikv-client/errors';
+import { ConfigError, checkConfigNames, describeValue } from '@tikv-client/errors';
 import type { ChannelOptions, ChannelTls } from '@tikv-client/http2';
 import { endpointsOf, parseEndpoint } from '@tikv-client/http2/building-blocks';
 
@@ -85,9 +85,7 @@ export function resolveEtcdClientOptions(options: EtcdClientOptions): EtcdClient
   if (typeof options !== 'object' || options === null) {
     throw new ConfigError('options', `must be an object with endpoints, got ${describeValue(options)}`);
   }
-  for (const field of Object.keys(options)) {
-    if (!known.has(field)) throw ConfigError.unknown(field, known, depNames);
-  }
+  checkConfigNames(options, known, { deps: depNames });
   const { tls, channel, user, password, token } = options;
   const named = endpointsOf(options.endpoints);
   if (named.length === 0) {
