@@ -187,8 +187,7 @@ export const runSettings = {
     'run.dataFolder': {
       flag: '--data-folder <dir-or-url>',
       variable: 'TIDB_DATA_FOLDER',
-      about:
-        'Where tests put the files that the server reads: a directory, or s3://BUCKET/PREFIX?access-key=…&secret-access-key=…',
+      about: 'Where tests put the files that the server reads: a directory, or an s3:// URL with credentials',
       defaultText: 'the temporary directory; tests are skipped if the server cannot read it',
       schema: text,
     },
