@@ -195,6 +195,22 @@ describe('the speed of a server is not a difference:', () => {
     expect((await compare(writers, new LockingServer(), slow)).orders?.groups).toEqual([]);
   });
 
+  test('a short wait for a background thread', async () => {
+    const delayed = new LockingServer(
+      responding(
+        get(1),
+        (_, server, waiter) =>
+          new Promise((resolve) => {
+            server.onPoll = () => {
+              systemClock.nextTurn(() => resolve(undefined));
+              return [{ waiter, blockers: [], kind: 'metadata' }];
+            };
+          }),
+      ),
+    );
+    expect((await compare(session('A', get(1)), new LockingServer(), delayed)).orders?.groups).toEqual([]);
+  });
+
   test('a slow statement that releases another one', async () => {
     // B waits for A. C waits for B, whose statement holds row 2 until it finishes.
     const chain = (isSlow: boolean): SqlServer =>
@@ -223,6 +239,12 @@ describe('the speed of a server is not a difference:', () => {
     const text = `A: BEGIN\nB: BEGIN\nA: ${set(1, 1)}\nB: ${set(2, 2)}\nA: ${set(2, 1)}\nB: ${set(1, 2)}`;
     const { orders } = await compare(text, detectingAfter(1), detectingAfter(3), { maxOrders: 1 });
     expect(orders).toMatchObject({ groups: [], summary: expect.not.stringContaining('wait') as string });
+  });
+
+  test('a statement that the timeout kills is inconclusive', async () => {
+    const killed = new LockingServer(responding(get(1), () => sqlError(1317, 'no response within 30000 ms')));
+    const { orders } = await compare(session('A', get(1)), new LockingServer(), killed);
+    expect(orders?.summary).toBe('no confirmed difference in 1 order; 1 inconclusive');
   });
 
   test('silence without a lock view is inconclusive', async () => {

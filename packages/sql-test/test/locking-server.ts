@@ -7,8 +7,8 @@ type Response = Partial<SqlResult> | SqlError | undefined;
 /** Replaces the response to a statement, unless it returns undefined. */
 export type Quirk = (statement: string, server: LockingServer, id: number) => Response | Promise<Response>;
 
-export function sqlError(errno: number): SqlError {
-  return new SqlError({ errno, sqlState: 'HY000', serverMessage: 'scripted', statement: '' });
+export function sqlError(errno: number, serverMessage = 'scripted'): SqlError {
+  return new SqlError({ errno, sqlState: 'HY000', serverMessage, statement: '' });
 }
 
 export function valueOf(v: number | string): Partial<SqlResult> {

@@ -10,7 +10,7 @@ export async function settle<Sent extends BlockedStep>(
   blocked: readonly Sent[],
 ): Promise<Sent[]> {
   const all = [...blocked, ...(fresh === undefined ? [] : [{ ...fresh, wait: await fresh.step.waitsFor() }])];
-  if (blocked.length === 0) return all;
+  if (blocked.length === 0 && !all.some(mayBeTransient)) return all;
   for (;;) {
     const running = all.filter(({ step }) => !step.ended).length;
     const seen = await Promise.all(
@@ -23,6 +23,11 @@ export async function settle<Sent extends BlockedStep>(
     // The lock views can show a deadlock before the server has chosen its victim.
     await Promise.race(waiting.map(({ step }) => step.outcome()));
   }
+}
+
+/** A wait without a named blocker may be for one of the server's background threads, so it is checked twice. */
+function mayBeTransient({ wait }: BlockedStep): boolean {
+  return wait !== undefined && wait.kind !== 'unknown' && wait.blockers.length === 0;
 }
 
 function isDeadlock(waiting: readonly BlockedStep[]): boolean {

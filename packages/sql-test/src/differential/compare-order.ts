@@ -67,13 +67,19 @@ export function compareRounds(rounds: readonly Round[]): Disagreement | undefine
     const [one, other] = [ours[0]!, theirs[0]!];
     const part = one.kind === other.kind ? 'fingerprint' : 'kind';
     if (isSteady(ours, part) && isSteady(theirs, part)) {
-      const isInferred = [ours, theirs].some((side) => side.every(({ wait }) => wait?.kind === 'unknown'));
+      const isInferred = [ours, theirs].some((side) => side.every(maybeSlow));
       const verdict = isInferred ? 'unconfirmed' : 'differs';
       return { verdict, at, key: `${verdict} ${step} ${one.kind} ${other.kind}` };
     }
     varying ??= varies;
   }
   return varying;
+}
+
+/** Whether a statement was only seen not to respond: its wait was inferred, or the client's timeout killed it. */
+function maybeSlow({ wait, outcome }: Observation): boolean {
+  if (outcome?.ok !== false) return wait?.kind === 'unknown';
+  return outcome.error instanceof SqlError && outcome.error.serverMessage.startsWith('no response within');
 }
 
 /** Whether the observations agree in this part. */

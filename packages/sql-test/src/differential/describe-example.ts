@@ -23,11 +23,12 @@ export function sideBySide({ rounds, at }: Example): OrderGroup['example'] {
     const isUneventful = session === undefined || (isLate && wait !== undefined);
     if (place < at && isUneventful) return [];
     const resultOn = (side: 0 | 1): string => {
-      const all = rounds.map((round) => {
+      const byFingerprint = rounds.map((round) => {
         const one = round[side][place];
-        return one?.text === text ? resultOf(one, place === at ? round[1 - side]![place] : undefined) : 'not reached';
+        if (one?.text !== text) return ['', 'not reached'] as const;
+        return [one.fingerprint, resultOf(one, place === at ? round[1 - side]![place] : undefined)] as const;
       });
-      const distinct = [...new Set(all)];
+      const distinct = [...new Map(byFingerprint).values()];
       return [...distinct.slice(0, maxAlternatives), ...(distinct.length > maxAlternatives ? ['…'] : [])].join(' or ');
     };
     const step = shorten(text, maxTextLength);
