@@ -11,7 +11,7 @@ export class ClientRuntimeError extends Error {}
 
 /** The error for a call on a closed client. */
 export class ClientClosedError extends Error {
-  constructor(service: string, options?: ErrorOptions) {
+  constructor(service: string, options?: { cause?: unknown }) {
     super(`cannot call the ${service} service: the client was already closed`, options);
   }
 }
@@ -62,7 +62,7 @@ export class EtcdError extends Error {}
 
 /** The error for a lease that has expired or was revoked. */
 export class EtcdLeaseInvalidError extends Error {
-  constructor(leaseID: string, options?: ErrorOptions) {
+  constructor(leaseID: string, options?: { cause?: unknown }) {
     super(`Lease ${leaseID} is expired or revoked`, options);
   }
 }

@@ -1,10 +1,11 @@
 import { EtcdError as ClientEtcdError } from '@tikv-client/etcd-client';
 import type { Lease as KeptLease } from '@tikv-client/etcd-client';
+import { runWithin } from '@tikv-client/runtime';
 import { fromClientError } from './call/cast-error.js';
 import type { Connection, ICallable } from './call/connection.js';
 import type { CallOptions } from './call/options.js';
 import { Emitter } from './emitter.js';
-import { EtcdLeaseInvalidError } from './errors.js';
+import { EtcdLeaseInvalidError, GRPCUnavailableError } from './errors.js';
 import type { EtcdError } from './errors.js';
 import { PutBuilder } from './kv/write-builders.js';
 import { numericEnum } from './rpc/enums.js';
@@ -133,13 +134,14 @@ export class Lease extends Emitter<LeaseEvents> {
       this.notify('keepaliveFired');
       try {
         const { leases } = connection.clientForStream(keepAliveContext);
-        return this.#follow(await leases.adopt(BigInt(ID), { timeoutMs }));
+        const adopt = (signal: AbortSignal) => leases.adopt(BigInt(ID), { signal, timeoutMs: Infinity });
+        return this.#follow(await runWithin(adopt, clock, { deadline: clock.monotonic() + timeoutMs }, unanswered));
       } catch (error) {
         if (this.revoked() || connection.isClosed) return this.release();
         const failure = renewalError(ID, error);
         this.notify('keepaliveFailed', failure);
         if (failure instanceof EtcdLeaseInvalidError) return this.#lose(failure);
-        if (leftMs() <= retryMs) return this.#lose(expired(ID, error));
+        if (!(leftMs() > retryMs)) return this.#lose(expired(ID, error));
         await clock.sleep(retryMs);
       }
     }
@@ -172,6 +174,10 @@ export class Lease extends Emitter<LeaseEvents> {
     // Listeners usually request a new lease, which a closed client would lose again, forever.
     if (!this.#connection.isClosed) this.notify('lost', error);
   }
+}
+
+function unanswered(): Error {
+  return new GRPCUnavailableError('14 UNAVAILABLE: no member has responded to the renewal of the lease');
 }
 
 function renewalError(id: string, error: unknown): Error {

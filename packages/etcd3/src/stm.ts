@@ -69,7 +69,7 @@ export class SoftwareTransaction {
       return result;
     };
     try {
-      const options = { isolation: isolations[level], maxRetries: retries, timeoutMs };
+      const options = { isolation: isolations[level], maxRetries: retries, validateReads: true, timeoutMs };
       return await connection.client('KV').runTransaction(run, options);
     } catch (error) {
       if (error instanceof ClientEtcdError && error.kind === 'conflict') throw new STMConflictError();

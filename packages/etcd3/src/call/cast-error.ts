@@ -1,5 +1,6 @@
 import {
   ClosedError,
+  ConfigError,
   DeadlineExceededError,
   EtcdError as ClientEtcdError,
   InvalidArgumentError,
@@ -62,7 +63,7 @@ export function castGrpcError<T extends Error>(error: T): Error {
 
 /** Converts an error of `etcd-client` to `etcd3`'s class and message format, with the original as its `cause`. */
 export function fromClientError(error: unknown, service: string): Error {
-  if (!(error instanceof TikvError)) return error as Error;
+  if (!(error instanceof TikvError) || error instanceof ConfigError) return error as Error;
   if (error instanceof ClosedError) return new errors.ClientClosedError(service, { cause: error });
   const code = codeOf(error);
   const name = code === undefined ? undefined : byCode[code]?.[0];

@@ -31,7 +31,9 @@ export function toClientOptions(options: Partial<IOptions>, unsupported: Unsuppo
 /** Returns the addresses in one of gRPC's target names. As in gRPC, the port defaults to 443. */
 function endpointsOf(host: string): string[] {
   if (host.startsWith('unix:')) return [host];
-  const addresses = host.split(',').map((one) => one.trim().replace(/^(?:https?:\/\/|dns:(?:\/\/\/)?|ipv[46]:)/, ''));
+  const addresses = host
+    .split(',')
+    .map((one) => one.trim().replace(/^(?:https?:\/\/|(?:dns|ipv[46]):(?!\d+$)(?:\/\/\/)?)/, ''));
   return addresses.map((address) => (/:\d+\/?$/.test(address) ? address : `${address}:443`));
 }
 

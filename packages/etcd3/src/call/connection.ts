@@ -24,6 +24,9 @@ export interface ICallable<Resource = unknown> {
 /** The timeout of a call without a deadline. */
 const defaultTimeoutMs = 10_000;
 
+/** Shared by all clients without a logger, because libraries create many clients with the same options. */
+const processWarnings = new UnsupportedOptions((text) => process.emitWarning(text, { code: 'ETCD3_IGNORED_OPTION' }));
+
 /** The `etcd-client` behind an `Etcd3` and its namespaces. It applies call options and mocks, and converts errors. */
 export class Connection implements ICallable {
   readonly clock: Clock;
@@ -41,10 +44,7 @@ export class Connection implements ICallable {
   constructor(options: IOptions, deps: EtcdClientDeps) {
     const { clock = systemClock, logger } = deps;
     this.clock = clock;
-    this.#unsupported = new UnsupportedOptions((message) => {
-      if (logger === undefined) process.emitWarning(message, { code: 'ETCD3_IGNORED_OPTION' });
-      else logger.warn(message);
-    });
+    this.#unsupported = logger === undefined ? processWarnings : new UnsupportedOptions((text) => logger.warn(text));
     const clientOptions = toClientOptions(options, this.#unsupported);
     this.#defaults = options.defaultCallOptions ?? undefined;
     if (options.auth?.callOptions) this.#auth = options.auth;

@@ -5,12 +5,12 @@ import { ConfigError } from '@tikv-client/etcd-client';
  * a grpc-js `Metadata` that was passed in place of call options.
  */
 const concernsSecurity =
-  /tls|ssl|secur|cert|cred|auth|user(?!_agent)|password|token|proxy|metadata|interceptor|channel.*override|^(?:ca|key|host|internalRepr)$/i;
+  /tls|ssl|secur|cert|cred|auth|user(?!_agent)|password|token|proxy|http_connect|metadata|interceptor|channel.*override|^(?:ca|key|host|internalRepr)$/i;
 
-/** The most warnings that one client emits and remembers. */
+/** The most warnings that are emitted and remembered. */
 const maxWarnings = 100;
 
-/** Handles the options that this package cannot honour, for one client. */
+/** Handles the options that this package cannot honour. */
 export class UnsupportedOptions {
   readonly #warn: (message: string) => void;
   readonly #warned = new Set<string>();

@@ -1,5 +1,5 @@
 /** Builds an object like a TypeScript enum: each name maps to its index, and each index back to its name. */
-export function numericEnum<const Names extends readonly string[]>(...names: Names): NumericEnum<Names> {
+export function numericEnum<Names extends string[]>(...names: Names): NumericEnum<Names> {
   const entries = names.flatMap((name, index) => [[name, index] as const, [index, name] as const]);
   return Object.fromEntries(entries) as NumericEnum<Names>;
 }

@@ -17,7 +17,7 @@ interface WatcherEvents {
   connected: [response: IWatchResponse];
   /** An outage has begun. The watch resumes by itself. */
   disconnected: [error: EtcdError];
-  /** A batch of events, after their `put` and `delete` events. It is empty for a progress notification. */
+  /** A batch of events, after their `put` and `delete` events. It is never empty. */
   data: [response: IWatchResponse];
   put: [kv: IKeyValue, previous?: IKeyValue];
   delete: [kv: IKeyValue, previous?: IKeyValue];
@@ -134,6 +134,8 @@ export class Watcher extends Emitter<WatcherEvents> {
     }
     signal.throwIfAborted();
     this.request.start_revision = String(revision + 1n);
+    // The client requests progress every few seconds, and programs take `data` to mean that something has changed.
+    if (events.length === 0) return;
     // While a watch catches up, etcd's header is ahead of the events. A program that resumed after it would miss some.
     this.notify('data', this.#response({ ...header, revision }, converted));
   }

@@ -1,0 +1,170 @@
+import { ConfigError, UndeterminedError } from '@tikv-client/etcd-client';
+import * as etcd3 from '@tikv-client/etcd3';
+import type { CallContext } from '@tikv-client/etcd3';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { useSimulatedCluster } from './simulated.js';
+
+const { etcd, connect, run } = useSimulatedCluster();
+
+describe('a call', () => {
+  test('survives the loss of any member', async () => {
+    const client = connect();
+    await run(client.put('k').value('v'));
+    for (const { name } of etcd().cluster.members) {
+      await run(etcd().cluster.killMember(name));
+      expect(await run(client.get('k'))).toBe('v');
+      await run(etcd().cluster.startMember(name));
+    }
+  });
+
+  test('fails with a recoverable GRPCUnavailableError while every member is down', async () => {
+    for (const { name } of etcd().cluster.members) await run(etcd().cluster.killMember(name));
+    const error = await run(
+      connect()
+        .get('k')
+        .catch((caught) => caught),
+    );
+    expect(error).toBeInstanceOf(etcd3.GRPCUnavailableError);
+    expect(etcd3.isRecoverableError(error as Error)).toBe(true);
+  });
+
+  test.each(['put', 'txn'])(
+    'that is a %s without a response is applied once, and reported as undetermined',
+    async (kind) => {
+      const client = connect();
+      await run(client.put('k').value('0'));
+      etcd().cutOff({ host: 'client', oneWay: 'answers' });
+      const put = client.put('k').value('1');
+      const write = kind === 'put' ? put.exec() : client.if('k', 'Version', '>', 0).then(put).commit();
+      const error = (await run(write.catch((caught: unknown) => caught))) as Error;
+      expect(error).toBeInstanceOf(etcd3.GRPCGenericError);
+      expect(error.cause).toBeInstanceOf(UndeterminedError);
+      expect((await run(connect('other').get('k').exec())).kvs[0]?.version).toBe('2');
+    },
+  );
+
+  test('ends at its own deadline, which overrides the default one', async () => {
+    const { clock } = etcd();
+    const contexts: CallContext[] = [];
+    const client = connect('client', {
+      defaultCallOptions: (context) => (contexts.push(context), { deadline: clock.now() + 700 }),
+    });
+    await run(client.get('k'));
+    expect(contexts).toMatchObject([{ service: 'KV', method: 'range', isStream: false, params: { limit: 1 } }]);
+    etcd().cutOff({});
+    for (const ms of [700, 300]) {
+      const start = clock.now();
+      const put = client.put('k').options(ms === 700 ? undefined : { deadline: new Date(start + ms) });
+      await expect(run(put)).rejects.toBeInstanceOf(etcd3.GRPCDeadlineExceededError);
+      expect(clock.now() - start).toBeCloseTo(ms, -2);
+    }
+  });
+
+  test('is not sent with call credentials, metadata or interceptors, however they are given', async () => {
+    const other = connect('other');
+    for (const options of [{ credentials: {} }, { metadata: {} }, { interceptors: [{}] }, { host: 'a' }]) {
+      await expect(run(connect().put('k').options(options))).rejects.toBeInstanceOf(ConfigError);
+      expect(() => connect('client', { defaultCallOptions: options })).toThrow(ConfigError);
+      const client = connect('client', { defaultCallOptions: () => options });
+      await expect(run(client.put('k'))).rejects.toBeInstanceOf(ConfigError);
+      await expect(run(client.watch().key('k').create())).rejects.toBeInstanceOf(ConfigError);
+      await expect(run(client.stm().transact((tx) => tx.put('k')))).rejects.toBeInstanceOf(ConfigError);
+      const auth = { username: 'u', password: 'p', callOptions: () => options };
+      await expect(run(connect('client', { auth }).put('k'))).rejects.toBeInstanceOf(ConfigError);
+    }
+    expect(await run(other.get('k'))).toBeNull();
+  });
+
+  test('with a missing password or an invalid number is rejected', async () => {
+    const client = connect();
+    const { GRPCInvalidArgumentError } = etcd3;
+    await expect(client.user('ada').setPassword(undefined as never)).rejects.toBeInstanceOf(GRPCInvalidArgumentError);
+    await expect(client.put('k').lease('0x10').exec()).rejects.toBeInstanceOf(GRPCInvalidArgumentError);
+    expect(() => client.if('k', 'toString' as never, '==', 0)).toThrow(GRPCInvalidArgumentError);
+  });
+
+  test('goes to a mock until it is removed, and nothing reaches etcd meanwhile', async () => {
+    const client = connect();
+    const calls: unknown[] = [];
+    client.mock({ exec: async <T>(...call: unknown[]) => (calls.push(call.slice(0, 2)), { kvs: [] } as T) });
+    await client.put('k').value('v');
+    await expect(client.stm().transact((tx) => tx.put('k'))).rejects.toBeInstanceOf(etcd3.GRPCNotImplementedError);
+    client.unmock();
+    expect(await run(client.get('k'))).toBeNull();
+    expect(calls).toEqual([['KV', 'put']]);
+  });
+
+  test('on a closed client fails with ClientClosedError', async () => {
+    const client = connect();
+    client.close();
+    await expect(client.get('k').string()).rejects.toBeInstanceOf(etcd3.ClientClosedError);
+  });
+});
+
+test('a namespace keeps a single key and an unbounded range inside its prefix', async () => {
+  const client = connect();
+  for (const key of ['a/1', 'a/2', 'a/__proto__', 'b/1']) await run(client.put(key).value('v'));
+  const space = client.namespace('a/');
+  expect(Object.keys(await run(space.getAll()))).toEqual(['1', '2', '__proto__']);
+  expect(await run(space.getAll().inRange('1').keys())).toEqual(['1']);
+  await run(space.delete().inRange({ start: '2', end: '\0' }));
+  expect(await run(client.getAll().keys())).toEqual(['a/1', 'b/1']);
+});
+
+test('an ignored option causes one process warning, however many clients have it', () => {
+  const emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => emitWarning.mockRestore());
+  const options = { hosts: [...etcd().cluster.endpoints], grpcOptions: { 'grpc.only_in_this_test': 1 } };
+  for (let count = 0; count < 2; count += 1) new etcd3.Etcd3(options).close();
+  expect(emitWarning.mock.calls).toEqual([
+    [expect.stringContaining('only_in_this_test'), { code: 'ETCD3_IGNORED_OPTION' }],
+  ]);
+});
+
+test('revoking several permissions revokes them', async () => {
+  const client = connect();
+  const role = await run(client.role('r').create());
+  const permissions = ['a', 'b', 'c'].map((key) => ({ permission: 'Read', key }) as const);
+  await run(role.grant(permissions));
+  await run(role.revoke(permissions.slice(0, 2)));
+  expect(await run(role.permissions())).toEqual([{ permission: 'Read', range: new etcd3.Range('c') }]);
+});
+
+describe('a software transaction', () => {
+  test('loses no update when one runner serves concurrent calls', async () => {
+    const stm = connect().namespace('n/').stm({ retries: 50 });
+    const add = () => stm.transact(async (tx) => tx.put('sum').value(((await tx.get('sum').number()) ?? 0) + 1));
+    await run(Promise.all(Array.from({ length: 8 }, add)));
+    expect(await run(connect().get('n/sum').number())).toBe(8);
+  });
+
+  test('fails with STMConflictError after its retries, unless it reads committed data', async () => {
+    const client = connect();
+    let attempts = 0;
+    const work = async (tx: etcd3.SoftwareTransaction): Promise<void> => {
+      await tx.get('k');
+      await client.put('k').value(++attempts);
+      await tx.put('k').value('mine');
+    };
+    await expect(run(client.stm().transact(work))).rejects.toBeInstanceOf(etcd3.STMConflictError);
+    expect(attempts).toBe(4);
+    await run(client.stm({ isolation: etcd3.Isolation.ReadCommitted }).transact(work));
+    expect(await run(client.get('k'))).toBe('mine');
+  });
+
+  test('that only reads is repeated if its keys have changed', async () => {
+    const client = connect();
+    const read = async (tx: etcd3.SoftwareTransaction): Promise<string | null> => {
+      const value = await tx.get('k');
+      if (value === null) await client.put('k').value('new');
+      return value;
+    };
+    expect(await run(client.stm().transact(read))).toBe('new');
+  });
+
+  test('rejects a request that it cannot honour', async () => {
+    const stm = connect().stm();
+    await expect(run(stm.transact((tx) => tx.get('k').revision(1)))).rejects.toThrow('"revision" is not supported');
+    await expect(run(stm.transact((tx) => tx.put('k').touch()))).rejects.toThrow('"ignore_value" is not supported');
+  });
+});

@@ -1,0 +1,78 @@
+import { ConfigError } from '@tikv-client/etcd-client';
+import { expect, test } from 'vitest';
+import { toClientOptions } from './client-options.js';
+import type { IOptions } from './options.js';
+import { UnsupportedOptions } from './unsupported-options.js';
+
+const [ca, key, cert] = ['ca', 'key', 'cert'].map((name) => Buffer.from(name)) as [Buffer, Buffer, Buffer];
+const convert = (options: object, unsupported = new UnsupportedOptions(() => {})) =>
+  toClientOptions({ hosts: 'a:1', ...options } as IOptions, unsupported);
+
+test.each([
+  ['http://a:1', ['a:1'], false],
+  [['https://a:1', 'https://b'], ['a:1', 'b:443'], true],
+  ['dns:///a:1', ['a:1'], false],
+  ['ipv6:[::1]:1,[::1]', ['[::1]:1', '[::1]:443'], false],
+  ['unix:/run/etcd', ['unix:/run/etcd'], false],
+  ['dns:2379', ['dns:2379'], false],
+])('the hosts %j are the endpoints %j', (hosts, endpoints, isSecure) => {
+  expect(convert({ hosts }).endpoints).toEqual(endpoints);
+  expect(convert({ hosts }).tls !== undefined).toBe(isSecure);
+});
+
+test('credentials, the user and the supported channel options are passed on', () => {
+  const grpcOptions = {
+    'grpc.ssl_target_name_override': 'name',
+    'grpc.default_authority': 'authority',
+    'grpc.keepalive_time_ms': 1_000,
+    'grpc.keepalive_timeout_ms': 500,
+    'grpc.max_receive_message_length': -1,
+    'grpc.enable_http_proxy': 0,
+  };
+  const credentials = { rootCertificate: ca, privateKey: key, certChain: cert };
+  const auth = { username: 'u', password: 'p' };
+  expect(convert({ hosts: 'http://a:1', credentials, auth, grpcOptions, dialTimeout: 700 })).toEqual({
+    endpoints: ['a:1'],
+    tls: { ca, key, cert, serverName: 'name' },
+    user: 'u',
+    password: 'p',
+    channel: {
+      authority: 'authority',
+      keepaliveTimeMs: 6_000,
+      keepaliveTimeoutMs: 500,
+      maxReceiveBytes: 2 ** 31 - 1,
+      connectTimeoutMs: 700,
+    },
+  });
+});
+
+test.each([
+  { hosts: ['https://a:1', 'http://b:1'] },
+  { hosts: [] },
+  { tls: {} },
+  { username: 'u' },
+  { credentials: { rootCertificate: ca, verifyOptions: {} } },
+  { credentials: 'secret' },
+  { auth: { name: 'u', password: 'p' } },
+  { auth: { password: 'p' } },
+  { auth: 'u:p' },
+  { grpcOptions: { 'grpc.ssl_target_name_override': 'name' } },
+  { grpcOptions: { 'grpc.http_connect_creds': 'u:p' } },
+  { grpcOptions: { 'grpc.enable_http_proxy': 1 } },
+  { grpcOptions: { 'grpc.http_connect_target': 'a:1' } },
+  { grpcOptions: { channelFactoryOverride: {} } },
+])('the options %j are rejected', (options) => {
+  expect(() => convert(options)).toThrow(ConfigError);
+});
+
+test('each option that has no effect is reported once', () => {
+  const warnings: string[] = [];
+  const unsupported = new UnsupportedOptions((message) => warnings.push(message));
+  const options = { faultHandling: {}, grpcOptions: { 'grpc.primary_user_agent': 'me' }, defaultCallOptions: {} };
+  convert(options, unsupported);
+  convert(options, unsupported);
+  expect(warnings.map((message) => /option (\S+)\. /.exec(message)?.[1])).toEqual([
+    'faultHandling',
+    'grpcOptions.grpc.primary_user_agent',
+  ]);
+});
