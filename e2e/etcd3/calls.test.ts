@@ -138,6 +138,18 @@ describe('a software transaction', () => {
     expect(await run(connect().get('n/sum').number())).toBe(8);
   });
 
+  test('that fails leaves no write in a concurrent one of the same runner', async () => {
+    const stm = connect().stm();
+    const write = (key: string) =>
+      stm.transact(async (tx) => {
+        await etcd().clock.sleep(key === 'failed' ? 10 : 20);
+        await tx.put(key);
+        if (key === 'failed') throw new Error(key);
+      });
+    await run(Promise.allSettled([write('failed'), write('committed')]));
+    expect(await run(connect().getAll().keys())).toEqual(['committed']);
+  });
+
   test('fails with STMConflictError after its retries, unless it reads committed data', async () => {
     const client = connect();
     let attempts = 0;

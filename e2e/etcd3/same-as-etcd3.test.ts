@@ -166,6 +166,16 @@ test('a user authenticates, and is limited to its permissions', async () => {
   await expect(late.get('mine').exec()).rejects.toBeInstanceOf(ours.GRPCDeadlineExceededError);
 });
 
+// Over a socket, the confirmation of a watch and its first events can arrive in one read.
+test('replayed events reach a listener that is added some promise jobs after create', async () => {
+  const client = connect(ours);
+  const { header } = await client.put('k').value('first');
+  const watcher = await client.watch().key('k').startRevision(header.revision).create();
+  for (let job = 0; job < 100; job += 1) await Promise.resolve();
+  const [[first]] = await Promise.all([once(watcher, 'put'), client.put('k').value('second')]);
+  expect(first).toMatchObject({ value: Buffer.from('first') });
+});
+
 test('the raw streams deliver a snapshot and renewals', async () => {
   const client = connect(ours);
   const chunks: ours.ISnapshotResponse[] = [];

@@ -62,20 +62,6 @@ test('create leaves no error listener that would hide a later failure', async ()
   expect((await run(connect().watch().key('k').create())).listenerCount('error')).toBe(0);
 });
 
-test('replayed events reach listeners that are added some promise jobs after create', async () => {
-  const client = connect();
-  const { header } = await run(client.put('k').value(1));
-  await run(client.put('k').value(2));
-  const listen = async (): Promise<IKeyValue[]> => {
-    const watcher = await client.watch().key('k').startRevision(header.revision).create();
-    for (let job = 0; job < 100; job += 1) await Promise.resolve();
-    return collect(watcher, 'put');
-  };
-  const puts = await run(listen());
-  await pass(1_000);
-  expect(values(puts)).toEqual(['1', '2']);
-});
-
 test("a batch's header has the revision of its last event, also while the watcher catches up", async () => {
   const client = connect();
   const { header } = await run(client.put('k').value(1));

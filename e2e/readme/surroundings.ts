@@ -35,7 +35,7 @@ export function surroundingsOf(name: string, directive: string | undefined, sour
   }
   if (byProgram[name] !== undefined) return byProgram[name];
   if (!source.includes(defaultAddress)) return {};
-  if (source.includes('createEtcdClient') && !source.includes('createEtcdFrontEnd'))
+  if (/createEtcdClient|new Etcd3/.test(source) && !source.includes('createEtcdFrontEnd'))
     return { before: etcdCluster, after: stop };
   return { before: cluster(), after: stop };
 }
