@@ -1,10 +1,13 @@
-import { decodeCommand } from '@tikv-client/etcd-server/internal';
+import { WriteBatch } from '@tikv-client/engine';
+import { etcdserverpb } from '@tikv-client/etcd-proto';
+import { decodeCommand, encodeCommand } from '@tikv-client/etcd-server/internal';
 import type { Member } from '@tikv-client/raft-node';
-import { SimulatedClock, silentLogger } from '@tikv-client/runtime';
+import { MemoryDisk, SeededRandom, SimulatedClock, silentLogger } from '@tikv-client/runtime';
 import { MemoryNetwork } from '@tikv-client/transport';
 import { expect, test } from 'vitest';
 import { CorruptionCheck, hashHandlers } from '../src/member/corruption-check.js';
-import { anonymous, StoreDriver } from '../../etcd-server/test/store-driver.js';
+import { EtcdMember } from '../src/member/etcd-member.js';
+import { anonymous, newEngine, StoreDriver } from '../../etcd-server/test/store-driver.js';
 
 const never = { atStart: false, everyMs: 0, compactionsEveryMs: 0 };
 
@@ -80,4 +83,41 @@ test('hashes at a compaction are compared, even after members have applied later
   await clock.advance(10_000);
   expect(alarms()).toEqual([2n]);
   check.close();
+});
+
+test.each([
+  [60_000, 'differs'],
+  [0, 'is the same'],
+])('with compactionsEveryMs %i, the hash of a compaction %s after an old record is lost', async (everyMs, verdict) => {
+  const hashAfter = async (isLost: boolean): Promise<number> => {
+    const clock = new SimulatedClock();
+    const network = new MemoryNetwork({ clock });
+    const engine = newEngine();
+    const members = [{ name: 'm', peerUrls: ['http://m:2380'] }];
+    const options = {
+      initialCluster: { name: 'm', members, state: 'new', token: 't' } as const,
+      peerAddresses: ['m:2380'],
+      clientAddresses: ['m:2379'],
+      corruptionChecks: { ...never, compactionsEveryMs: everyMs },
+    };
+    const peers = { transport: network, listener: network };
+    const deps = { clock, engine, peers, clients: network, disk: new MemoryDisk(), random: new SeededRandom(1) };
+    const run = async () => {
+      const member = await EtcdMember.open(options, { ...deps, logger: silentLogger });
+      await member.join();
+      for (const revision of [2n, 3n]) {
+        if (isLost) engine.write(new WriteBatch().deleteRange(new Uint8Array(), new Uint8Array(), 'key'));
+        const request = etcdserverpb.PutRequest.fromPartial({ key: Buffer.from(String(revision)) });
+        await member.node.propose(encodeCommand({ kind: 'put', request, caller: anonymous }));
+        const compact = { revision, physical: false };
+        await member.node.propose(encodeCommand({ kind: 'compact', request: compact, caller: anonymous }));
+        await member.store.compacted();
+      }
+      const { hash } = await member.store.hashKeys(3n);
+      await member.kill();
+      return hash;
+    };
+    return (await clock.runUntil(run(), { limitMs: 30_000 }))!;
+  };
+  expect((await hashAfter(true)) === (await hashAfter(false)) ? 'is the same' : 'differs').toBe(verdict);
 });

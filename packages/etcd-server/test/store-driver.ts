@@ -26,8 +26,12 @@ export class StoreDriver {
     this.#index = store.appliedIndex;
   }
 
-  static async open(engine: OrderedEngine = newEngine(), clock: Clock = systemClock): Promise<StoreDriver> {
-    return new StoreDriver(await EtcdStore.open({ clock, engine }));
+  static async open(
+    engine: OrderedEngine = newEngine(),
+    clock: Clock = systemClock,
+    rereadOnCompaction = false,
+  ): Promise<StoreDriver> {
+    return new StoreDriver(await EtcdStore.open({ clock, engine, rereadOnCompaction }));
   }
 
   /** Applies the commands in one call of `apply`. `isAwaited` is true on the member that proposed them. */

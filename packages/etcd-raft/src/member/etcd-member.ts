@@ -1,6 +1,6 @@
 import type { OrderedEngine } from '@tikv-client/engine';
 import { EtcdStore } from '@tikv-client/etcd-server';
-import type { EtcdServices, StoreResult } from '@tikv-client/etcd-server';
+import type { EtcdServices, StoreDeps, StoreResult } from '@tikv-client/etcd-server';
 import {
   ClientPorts,
   MemberMetrics,
@@ -124,7 +124,9 @@ export class EtcdMember {
     const { transport } = peers;
     // Validate the options before anything is opened.
     resolveServiceOptions(options.services ?? {});
-    const store = await openStore(clock, engine);
+    // The comparison of compaction hashes finds a bad disk only if those hashes come from the disk.
+    const rereadOnCompaction = (options.corruptionChecks?.compactionsEveryMs ?? 0) > 0;
+    const store = await openStore({ clock, engine, rereadOnCompaction });
     const node = await openRaftNode(
       seams?.stateMachine?.(store) ?? store,
       async () => planBootstrap((await discover?.(initialCluster)) ?? initialCluster, { transport, clock, addressOf }),
@@ -215,11 +217,11 @@ export class EtcdMember {
   }
 }
 
-async function openStore(clock: Clock, engine: OrderedEngine | undefined): Promise<EtcdStore> {
+async function openStore(deps: StoreDeps): Promise<EtcdStore> {
   try {
-    return await EtcdStore.open({ clock, engine });
+    return await EtcdStore.open(deps);
   } catch (error) {
-    await engine?.close();
+    await deps.engine?.close();
     throw error;
   }
 }

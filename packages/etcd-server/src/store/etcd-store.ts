@@ -48,6 +48,12 @@ export interface StoreDeps {
    * @default a memory engine
    */
   readonly engine?: OrderedEngine | undefined;
+  /**
+   * Whether each compaction reads all records from the engine for its hash, so that the hash reveals a record that has
+   * changed on disk. Otherwise it reads each record once and remembers its checksum. The hashes are the same.
+   * @default false
+   */
+  readonly rereadOnCompaction?: boolean | undefined;
 }
 
 const leaseBytes = 24;
@@ -80,6 +86,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     engine: OrderedEngine,
     clock: Pick<Clock, 'nextTurn'>,
     { space, state, appliedIndex }: LoadedState,
+    rereadOnCompaction: boolean,
   ) {
     this.#engine = engine;
     this.#clock = clock;
@@ -89,12 +96,12 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     this.#appliedIndex = appliedIndex;
     this.persist = engine.isPersistent ? (index) => this.#persist(index) : undefined;
     const current = () => ({ space: this.#space, keys: this.#state.keys, written: this.#written });
-    this.#maintenance = new HistoryMaintenance(current, this.#nextTurn);
+    this.#maintenance = new HistoryMaintenance(current, this.#nextTurn, rereadOnCompaction);
     this.#maintenance.start();
   }
 
   /** Opens a store and loads any state that its engine holds. */
-  static async open({ clock, engine: given }: StoreDeps): Promise<EtcdStore> {
+  static async open({ clock, engine: given, rereadOnCompaction = false }: StoreDeps): Promise<EtcdStore> {
     const engine =
       given?.isPersistent === true
         ? new WriteBehindEngine(given, { clock })
@@ -103,7 +110,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     await space.other.clear();
     const state = createState(space);
     const appliedIndex = await loadState(space, state, turnsOf(clock));
-    return new EtcdStore(engine, clock, { space, state, appliedIndex });
+    return new EtcdStore(engine, clock, { space, state, appliedIndex }, rereadOnCompaction);
   }
 
   /** The index of the last applied entry. */
@@ -162,12 +169,16 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     return this.#allocatedBytes;
   }
 
-  /** An estimate of the memory that the index, the leases and the engine hold, counted from their contents. */
+  /** An estimate of the memory that the index, leases, checksums and engine hold, counted from their contents. */
   get memory(): StoreMemory {
     const { keys, leases } = this.#state;
     const { heapBytes, externalBytes } = this.#space.memoryUse;
     const { liveKeys } = keys.index;
-    return { heapBytes: heapBytes + keys.index.heapBytes + leases.heapBytes, externalBytes, liveKeys };
+    return {
+      heapBytes: heapBytes + keys.index.heapBytes + leases.heapBytes,
+      externalBytes: externalBytes + this.#maintenance.externalBytes,
+      liveKeys,
+    };
   }
 
   /**

@@ -1,5 +1,6 @@
 import type { KeyString } from '../key-string.js';
 import type { StoreSpace } from '../store-space.js';
+import type { DroppedRecord } from './key-history.js';
 import type { KeyValueStore } from './key-value-store.js';
 import { revisionKey } from './revision.js';
 
@@ -9,6 +10,8 @@ const keysPerTurn = 2_000;
 /**
  * Removes the records (stored revisions of keys) that a compaction has made obsolete. It works in chunks, yielding to
  * the event loop so that reads and writes continue.
+ *
+ * @returns False if `stopped` ended it before the last key.
  */
 export async function removeCompacted(
   space: StoreSpace,
@@ -16,7 +19,8 @@ export async function removeCompacted(
   revision: number,
   nextTurn: () => Promise<void>,
   stopped: () => boolean,
-): Promise<void> {
+  onDropped?: DroppedRecord,
+): Promise<boolean> {
   let from: KeyString | undefined;
   do {
     /**
@@ -28,6 +32,7 @@ export async function removeCompacted(
     from = store.index.compact(revision, from, keysPerTurn, (main, sub, tombstone, recordBytes) => {
       dropped.push(main, sub, Number(tombstone));
       bytes += recordBytes;
+      onDropped?.(main, sub, tombstone, recordBytes);
     });
     // Delete in several batches, because a single key may have had a million revisions.
     for (let at = 0; at < dropped.length;) {
@@ -43,4 +48,5 @@ export async function removeCompacted(
     store.records.account(-bytes);
     await nextTurn();
   } while (from !== undefined && !stopped());
+  return from === undefined;
 }

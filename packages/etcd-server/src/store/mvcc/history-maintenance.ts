@@ -1,9 +1,11 @@
 import type { StoreSpace } from '../store-space.js';
 import type { NextTurn } from '../work-in-turns.js';
+import { ChecksumLedger } from './checksum-ledger.js';
 import { removeCompacted } from './compaction.js';
+import type { DroppedRecord } from './key-history.js';
 import type { KeyValueStore } from './key-value-store.js';
-import { hashKeys } from './store-hash.js';
-import type { StoreHash } from './store-hash.js';
+import { hashCompaction, hashKeys } from './store-hash.js';
+import type { HashedHistory, StoreHash } from './store-hash.js';
 
 const rememberedHashes = 10;
 
@@ -19,6 +21,7 @@ interface CurrentHistory {
 export class HistoryMaintenance {
   readonly #current: () => CurrentHistory;
   readonly #nextTurn: NextTurn;
+  readonly #rereads: boolean;
   #queue: Promise<unknown> = Promise.resolve();
   #epoch = 0;
   #pendingCompactions = 0;
@@ -26,8 +29,11 @@ export class HistoryMaintenance {
   #compacted = 0;
   /** The hashes of the latest compactions, oldest first. */
   #hashes: readonly StoreHash[] = [];
+  #ledger = new ChecksumLedger();
 
-  constructor(current: () => CurrentHistory, nextTurn: NextTurn) {
+  /** @param rereads Whether each compaction reads all records, instead of reusing their checksums. */
+  constructor(current: () => CurrentHistory, nextTurn: NextTurn, rereads: boolean) {
+    this.#rereads = rereads;
     this.#current = current;
     this.#nextTurn = nextTurn;
   }
@@ -36,6 +42,7 @@ export class HistoryMaintenance {
   start(): void {
     this.#compacted = this.#current().keys.compactRevision;
     this.#hashes = [];
+    this.#ledger = new ChecksumLedger();
     if (this.#compacted > 0) this.compact(this.#compacted);
   }
 
@@ -49,6 +56,11 @@ export class HistoryMaintenance {
     return this.#pendingCompactions > 0;
   }
 
+  /** The memory that the records' checksums take outside the heap, in bytes. */
+  get externalBytes(): number {
+    return this.#ledger.bytes;
+  }
+
   /** Resolves when all work queued so far has ended. */
   idle(): Promise<unknown> {
     return this.#queue;
@@ -60,13 +72,10 @@ export class HistoryMaintenance {
     this.#pendingCompactions += 1;
     const compaction = this.#enqueue(async ({ space, keys }) => {
       if (epoch !== this.#epoch) return;
-      if (before !== undefined) {
-        // This hash lets members be compared at the compacted revision, even after some have applied later writes.
-        const history = { revision, compactRevision: before, isCompaction: true };
-        const hash = await hashKeys(space, keys, history, this.#nextTurn);
-        this.#hashes = [...this.#hashes, hash].slice(-rememberedHashes);
-      }
-      await removeCompacted(space, keys, revision, this.#nextTurn, () => epoch !== this.#epoch);
+      const remove = (dropped?: DroppedRecord): Promise<boolean> =>
+        removeCompacted(space, keys, revision, this.#nextTurn, () => epoch !== this.#epoch, dropped);
+      if (before === undefined) await remove();
+      else await this.#hashWhileRemoving(space, { revision, compactRevision: before }, remove);
       this.#compacted = revision;
     });
     // A failure can be ignored here: the next start completes the compaction, and the next write reports a failed
@@ -80,9 +89,24 @@ export class HistoryMaintenance {
       const atCompaction = this.#hashes.find(({ revision }) => requested !== 0n && BigInt(revision) === requested);
       if (atCompaction !== undefined) return atCompaction;
       const revision = requested === 0n ? written : keys.readRevision(requested, written);
-      const history = { revision, compactRevision: this.#compacted, isCompaction: false };
+      const history = { revision, compactRevision: this.#compacted };
       return hashKeys(space, keys, history, this.#nextTurn);
     });
+  }
+
+  /** Remembers a compaction's hash, by which members can be compared even after some have applied later writes. */
+  async #hashWhileRemoving(
+    space: StoreSpace,
+    history: HashedHistory,
+    remove: (dropped: DroppedRecord) => Promise<boolean>,
+  ): Promise<void> {
+    let hash: StoreHash | undefined;
+    try {
+      hash = await hashCompaction(space, this.#ledger, history, this.#nextTurn, remove);
+      if (hash !== undefined) this.#hashes = [...this.#hashes, hash].slice(-rememberedHashes);
+    } finally {
+      if (hash === undefined || this.#rereads) this.#ledger = new ChecksumLedger();
+    }
   }
 
   #enqueue<Result>(task: (history: CurrentHistory) => Promise<Result>): Promise<Result> {

@@ -1,8 +1,10 @@
 import type { KeyString } from '../key-string.js';
 import { keyToString } from '../key-string.js';
-import type { SpaceReader, StoreSpace } from '../store-space.js';
+import type { StoreSpace } from '../store-space.js';
 import { visitInTurns } from '../visit-in-turns.js';
+import type { ChecksumLedger } from './checksum-ledger.js';
 import { crc32c } from './crc32c.js';
+import type { DroppedRecord } from './key-history.js';
 import type { KeyIndex } from './key-index.js';
 import type { KeyValueStore } from './key-value-store.js';
 import { readRecordHead } from './record.js';
@@ -26,11 +28,6 @@ export interface HashedHistory {
   readonly revision: number;
   /** Up to this revision, only records that are still their key's current state are included. */
   readonly compactRevision: number;
-  /**
-   * Whether the store is about to be compacted at `revision`. This cannot be derived from the store's compact revision,
-   * because members differ in which later compactions they have applied.
-   */
-  readonly isCompaction: boolean;
 }
 
 /**
@@ -40,7 +37,7 @@ export interface HashedHistory {
 export async function hashKeys(
   space: StoreSpace,
   { index }: KeyValueStore,
-  { revision, compactRevision, isCompaction }: HashedHistory,
+  { revision, compactRevision }: HashedHistory,
   nextTurn: () => Promise<void>,
 ): Promise<StoreHash> {
   const isState = (key: KeyString, main: number, sub: number): boolean => {
@@ -49,9 +46,8 @@ export async function hashKeys(
   };
   const snapshot = space.snapshot();
   try {
-    // Reproduce a quirk of etcd's hash: compacted records are included if no key exists at `revision`. For the hash of
-    // a compaction, a key that was deleted at exactly `revision` counts as existing.
-    const anyLeft = isAnyAlive(index, revision) || (isCompaction && (await endsInDelete(snapshot, revision, nextTurn)));
+    // Reproduce a quirk of etcd's hash: compacted records are included if no key exists at `revision`.
+    const anyLeft = isAnyAlive(index, revision);
     let hash = crc32c(bucketName);
     const range = { start: revisionKey(0, 0, false), end: revisionKey(revision + 1, 0, false) };
     await visitInTurns(snapshot, { family: 'key', ...range }, nextTurn, (key, record) => {
@@ -69,14 +65,31 @@ export async function hashKeys(
   }
 }
 
-async function endsInDelete(snapshot: SpaceReader, revision: number, nextTurn: () => Promise<void>): Promise<boolean> {
-  let found = false;
-  const range = { start: revisionKey(revision, 0, false), end: revisionKey(revision + 1, 0, false) };
-  await visitInTurns(snapshot, { family: 'key', ...range }, nextTurn, (key) => {
-    found = decodeRevisionKey(key).tombstone;
-    return !found;
-  });
-  return found;
+/**
+ * Runs the physical compaction at `revision`, and returns the hash that etcd computes during it. Reads only the records
+ * that `ledger` does not have yet. If this fails or returns `undefined`, the ledger must be discarded.
+ *
+ * @param remove Removes the obsolete records and reports each. Resolves to false if it was stopped early.
+ */
+export async function hashCompaction(
+  space: StoreSpace,
+  ledger: ChecksumLedger,
+  { revision, compactRevision }: HashedHistory,
+  nextTurn: () => Promise<void>,
+  remove: (dropped: DroppedRecord) => Promise<boolean>,
+): Promise<StoreHash | undefined> {
+  const snapshot = space.snapshot();
+  try {
+    const range = { start: revisionKey(ledger.upTo + 1, 0, false), end: revisionKey(revision + 1, 0, false) };
+    await visitInTurns(snapshot, { family: 'key', ...range }, nextTurn, (key, record) => {
+      ledger.add(decodeRevisionKey(key), crc32c(record, crc32c(key)), key.length + record.length);
+    });
+    ledger.upTo = revision;
+  } finally {
+    snapshot.close();
+  }
+  if (!(await remove((main, sub, tombstone) => ledger.drop(main, sub, tombstone)))) return undefined;
+  return { hash: await ledger.sweep(crc32c(bucketName), compactRevision, nextTurn), revision, compactRevision };
 }
 
 function isAnyAlive(index: KeyIndex, revision: number): boolean {

@@ -1,0 +1,123 @@
+import type { NextTurn } from '../work-in-turns.js';
+import { concatCrc32c, crc32cShift } from './crc32c.js';
+import type { Revision } from './revision.js';
+
+/** The ledger grows and shrinks by blocks of this many entries, so that it is never copied as a whole. */
+const blockBits = 10;
+const blockEntries = 1 << blockBits;
+const entryBytes = 21;
+/** The number of entries that `sweep` handles per event-loop iteration, which is a few milliseconds of work. */
+const entriesPerTurn = 50_000;
+
+/** What the running compaction does with a record. */
+const Mark = { kept: 0, dropped: 1, droppedTombstone: 2 } as const;
+
+interface Block {
+  readonly mains: Float64Array;
+  readonly subs: Uint32Array;
+  readonly checksums: Int32Array;
+  /** The `crc32cShift` of each record's length. */
+  readonly shifts: Int32Array;
+  readonly marks: Uint8Array;
+}
+
+/**
+ * The CRC-32C of each stored record up to some revision, in revision order. The CRC of a concatenation follows from the
+ * CRCs and lengths of its parts, so a compaction can hash these records without reading them again.
+ */
+export class ChecksumLedger {
+  /** The ledger has all stored records up to this revision. */
+  upTo = -1;
+  readonly #blocks: Block[] = [];
+  #size = 0;
+  #dropped = 0;
+
+  /** The memory that the entries take outside the heap, in bytes. */
+  get bytes(): number {
+    return this.#size * entryBytes;
+  }
+
+  /** Adds a record that is newer than all others, with the checksum and length of its hashed bytes. */
+  add({ main, sub }: Revision, checksum: number, length: number): void {
+    const at = this.#size % blockEntries;
+    if (at === 0) this.#blocks.push(newBlock());
+    const block = this.#blocks[this.#size >>> blockBits]!;
+    block.mains[at] = main;
+    block.subs[at] = sub;
+    block.checksums[at] = checksum;
+    block.shifts[at] = crc32cShift(length);
+    block.marks[at] = Mark.kept;
+    this.#size += 1;
+  }
+
+  /** Marks a record for the next `sweep`. Ignores an unknown record, which a corrupt engine may have lost. */
+  drop(main: number, sub: number, tombstone: boolean): void {
+    let low = 0;
+    let high = this.#size;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      const { mains, subs, marks } = this.#blocks[middle >>> blockBits]!;
+      const at = middle % blockEntries;
+      const order = mains[at]! - main || subs[at]! - sub;
+      if (order < 0) low = middle + 1;
+      else if (order > 0) high = middle;
+      else {
+        marks[at] = tombstone ? Mark.droppedTombstone : Mark.dropped;
+        this.#dropped += 1;
+        return;
+      }
+    }
+  }
+
+  /**
+   * Removes the marked records, and returns etcd's hash of the compaction that has dropped them. That hash covers all
+   * records after the previous compaction, and those of the earlier records that remain.
+   *
+   * @param seed The CRC of the bytes that precede the first record.
+   * @param before The revision of the previous compaction.
+   */
+  async sweep(seed: number, before: number, nextTurn: NextTurn): Promise<number> {
+    // Reproduce a quirk of etcd's hash: if no record remains, it covers the earlier ones too, except for the tombstones
+    // that the previous compaction has kept.
+    const isEmptied = this.#dropped === this.#size;
+    let hash = seed;
+    let kept = 0;
+    for (let entry = 0; entry < this.#size; entry += 1) {
+      if (entry % entriesPerTurn === entriesPerTurn - 1) await nextTurn();
+      const { mains, checksums, shifts, marks } = this.#blocks[entry >>> blockBits]!;
+      const at = entry % blockEntries;
+      const [main, mark] = [mains[at]!, marks[at]!];
+      const isHashed = mark === Mark.kept || main > before || (isEmptied && (mark === Mark.dropped || main < before));
+      if (isHashed) hash = concatCrc32c(hash, checksums[at]!, shifts[at]!);
+      if (mark !== Mark.kept) continue;
+      if (kept < entry) this.#move(entry, kept);
+      kept += 1;
+    }
+    this.#size = kept;
+    this.#dropped = 0;
+    this.#blocks.length = Math.ceil(kept / blockEntries);
+    return hash;
+  }
+
+  #move(fromEntry: number, toEntry: number): void {
+    const source = this.#blocks[fromEntry >>> blockBits]!;
+    const target = this.#blocks[toEntry >>> blockBits]!;
+    const from = fromEntry % blockEntries;
+    const to = toEntry % blockEntries;
+    target.mains[to] = source.mains[from]!;
+    target.subs[to] = source.subs[from]!;
+    target.checksums[to] = source.checksums[from]!;
+    target.shifts[to] = source.shifts[from]!;
+    target.marks[to] = Mark.kept;
+  }
+}
+
+function newBlock(): Block {
+  return {
+    mains: new Float64Array(blockEntries),
+    subs: new Uint32Array(blockEntries),
+    checksums: new Int32Array(blockEntries),
+    shifts: new Int32Array(blockEntries),
+    marks: new Uint8Array(blockEntries),
+  };
+}
