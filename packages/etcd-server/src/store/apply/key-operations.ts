@@ -57,7 +57,8 @@ export function checkRange(
 
 const none: readonly KeyState[] = [];
 
-function readsPrevious({ prevKv, ignoreValue, ignoreLease }: etcdserverpb.PutRequest): boolean {
+/** Whether a put needs the key's current record. */
+export function readsPrevious({ prevKv, ignoreValue, ignoreLease }: etcdserverpb.PutRequest): boolean {
   return prevKv || ignoreValue || ignoreLease;
 }
 

@@ -1,6 +1,7 @@
 import { etcdserverpb, mvccpb } from '@tikv-client/etcd-proto';
 import { settled } from '../coroutine.js';
 import type { Coroutine } from '../coroutine.js';
+import { keyToString } from '../key-string.js';
 import type { KeyState } from '../mvcc/key-history.js';
 import { keyRange } from '../mvcc/key-range.js';
 import type { KeyValueStore, WriteTxn } from '../mvcc/key-value-store.js';
@@ -65,6 +66,13 @@ function* allHold({ store, write, budget, meter }: ComparedStore, compares: read
     }
   }
   return true;
+}
+
+/** Returns whether a condition holds, or `undefined` if it is on a range or needs more than the index has. */
+export function holdsInIndex({ store, write }: ComparedStore, compare: Compare): boolean | undefined {
+  if (compare.rangeEnd.length > 0 || needsRecord(compare)) return undefined;
+  const state = store.index.at(keyToString(compare.key), write.revision);
+  return holdsFor(compare, state === undefined ? absent : fromIndex(state));
 }
 
 /** Whether a comparison needs more than the index has. */

@@ -1,7 +1,7 @@
 import { etcdserverpb as rpc, mvccpb } from '@tikv-client/etcd-proto';
 import { systemClock } from '@tikv-client/runtime';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { anonymous, StoreDriver } from '../../../test/store-driver.js';
 import type { Command } from '../command.js';
 import type { StoredResponse, StoredTxn } from './stored-response.js';
@@ -199,6 +199,57 @@ test('a nested transaction may hold as many puts as fit in a request', async () 
   const result = (await driver.apply('txn', rpc.TxnRequest.fromPartial({ success: [nested] }))) as StoredTxn;
   const [inner] = result.responses;
   expect(inner?.kind === 'txn' && inner.response.responses.length).toBe(many);
+});
+
+test('a transaction with one condition and one put has the same effect as with that condition twice', async () => {
+  const key = fc.constantFrom('a', 'b').map(bytes);
+  const number = fc.bigInt(0n, 4n);
+  const { MOD, CREATE, VERSION, VALUE, LEASE } = rpc.Compare_CompareTarget;
+  const { EQUAL, NOT_EQUAL, GREATER, LESS } = rpc.Compare_CompareResult;
+  const rarely = fc.nat(5).map((one) => one === 0);
+  const condition = fc.record({
+    key,
+    rangeEnd: fc.constantFrom('', '', 'c').map(bytes),
+    result: fc.constantFrom(EQUAL, NOT_EQUAL, GREATER, LESS),
+    target: fc.constantFrom(MOD, CREATE, VERSION, VALUE, LEASE),
+    targetUnion: fc.oneof(
+      number.map((modRevision) => ({ $case: 'modRevision', modRevision }) as const),
+      number.map((createRevision) => ({ $case: 'createRevision', createRevision }) as const),
+      number.map((version) => ({ $case: 'version', version }) as const),
+      key.map((value) => ({ $case: 'value', value }) as const),
+    ),
+  });
+  // Lease 8 does not exist.
+  const lease = fc.constantFrom(0n, 7n, 8n);
+  const put = fc.record({ key, value: key, lease, prevKv: rarely, ignoreValue: rarely, ignoreLease: rarely });
+  await fc.assert(
+    fc.asyncProperty(fc.array(fc.tuple(condition, put), { minLength: 12, maxLength: 12 }), async (txns) => {
+      const [short, long] = [await StoreDriver.open(), await StoreDriver.open()];
+      for (const driver of [short, long]) await driver.apply('leaseGrant', { ID: 7n, TTL: 60n });
+      for (const [compare, requestPut] of txns) {
+        const success = [{ request: { $case: 'requestPut', requestPut } } as const];
+        const failure = [requestOf({ kind: 'delete', start: 'b', end: 'c' }, '')];
+        expect(await short.apply('txn', { compare: [compare], success, failure })).toEqual(
+          await long.apply('txn', { compare: [compare, compare], success, failure }),
+        );
+      }
+      expect(await short.store.hashKeys(0n)).toEqual(await long.store.hashKeys(0n));
+      expect(short.store.leaseKeys(7n)).toEqual(long.store.leaseKeys(7n));
+    }),
+    { seed: 20261228, numRuns: 60 },
+  );
+});
+
+test('a compare-and-put looks up its key once, and fetches nothing', async () => {
+  const driver = await StoreDriver.open();
+  const { index, records } = driver.store.state.keys;
+  const spies = [vi.spyOn(index, 'at'), vi.spyOn(records, 'prefetch'), vi.spyOn(records, 'readBytes')];
+  const request = rpc.TxnRequest.fromPartial({
+    compare: [{ key: bytes('a'), target: rpc.Compare_CompareTarget.MOD }],
+    success: [{ request: { $case: 'requestPut', requestPut: { key: bytes('a') } } }],
+  });
+  expect(await driver.apply('txn', request)).toMatchObject({ succeeded: true, header: { revision: 2n } });
+  expect(spies.map(({ mock }) => mock.calls.length)).toEqual([1, 0, 0]);
 });
 
 async function filled(): Promise<StoreDriver> {

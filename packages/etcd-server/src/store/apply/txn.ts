@@ -14,7 +14,7 @@ import type { StoredRange } from '../mvcc/stored-range.js';
 import type { TurnBudget } from '../work-in-turns.js';
 import * as operations from './key-operations.js';
 import type { StoredDeletion, StoredResponse, StoredTxn } from './stored-response.js';
-import { choosePath } from './txn-compare.js';
+import { choosePath, holdsInIndex } from './txn-compare.js';
 import type { TxnPath } from './txn-compare.js';
 
 type TxnRequest = etcdserverpb.TxnRequest;
@@ -48,7 +48,23 @@ export type ExternalRanges = (request: etcdserverpb.RangeRequest) => Promise<Sto
  * @throws RecordMissing if a read-only transaction's revision was compacted meanwhile
  */
 export function runTxn(work: TxnWork, txn: TxnRequest): Awaitable<StoredTxn> {
-  return run(perform(work, txn));
+  return compareAndPut(work, txn) ?? run(perform(work, txn));
+}
+
+/**
+ * Runs the commonest transaction, which Kubernetes sends for each write, without the cost of generators: one condition
+ * holds and one put follows, and neither reads a record. Returns `undefined`, having changed nothing, for any other.
+ */
+function compareAndPut(work: TxnWork, { compare, success }: TxnRequest): StoredTxn | undefined {
+  if (compare.length !== 1 || success.length !== 1) return undefined;
+  const { request } = success[0]!;
+  if (request?.$case !== 'requestPut' || operations.readsPrevious(request.requestPut)) return undefined;
+  if (holdsInIndex(work, compare[0]!) !== true) return undefined;
+  operations.checkPut(work.store, request.requestPut);
+  const { key, value, lease } = request.requestPut;
+  const revision = work.write.put(key, value, lease);
+  const response = { header: headerAt(revision), prevKv: undefined };
+  return { header: headerAt(revision), succeeded: true, responses: [{ kind: 'put', response }] };
 }
 
 /** Deletes keys, and returns their previous values if requested. */
