@@ -231,6 +231,22 @@ test('header blocks longer than a frame are split into several frames', () => {
   expect(seen).toEqual([40_000]);
 });
 
+test('data of up to 16 KiB is written at once as one frame, while the windows allow it', () => {
+  const client = new RawPeer(false);
+  const { sender } = client.connection;
+  const stream = new SilentStream();
+  client.connection.open(stream);
+  client.take();
+  const [head, body] = [Buffer.from('head.'), Buffer.alloc(16_379, 'body')];
+  const expected = Buffer.concat([head, body]);
+  expect(sender.data(stream, head, Buffer.alloc(16_380), false)).toBe(false);
+  // The initial window is one byte short of four frames.
+  expect([1, 2, 3, 4].map(() => sender.data(stream, head, body, false))).toEqual([true, true, true, false]);
+  body.fill(0);
+  const frames = framesOf(client.take()).map(({ type, payload }) => [type, payload.equals(expected)]);
+  expect(frames).toEqual([1, 2, 3].map(() => [0, true]));
+});
+
 test('a connection that has exhausted its stream IDs accepts no more streams', () => {
   const [client, server] = [new RawPeer(false, { firstStreamId: 2 ** 31 - 3 }), new RawPeer(true)];
   const random = new SeededRandom(1);

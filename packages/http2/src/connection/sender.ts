@@ -13,7 +13,7 @@ const largestWindow = 2 ** 31 - 1;
 
 /** The size limit of the output buffer. Further data stays queued in its streams, where backpressure applies. */
 const outputBytes = 256 * 1024;
-/** Data longer than this many bytes is referenced by the output buffer instead of copied into it. */
+/** Queued data longer than this many bytes is referenced by the output buffer instead of copied into it. */
 const copiedBytes = 2048;
 
 export interface SenderEvents {
@@ -140,12 +140,12 @@ export class Sender {
   }
 
   /**
-   * Writes `head` and a short `body` as one DATA frame. Returns false if the data must be queued instead: it is long,
-   * the stream already has a queue, or a window or the socket is full.
+   * Writes `head` and `body` as one DATA frame. Returns false if the data must be queued instead: it exceeds the 16 KiB
+   * that every peer accepts in a frame, the stream already has a queue, or a window or the socket is full.
    */
   data(stream: Stream, head: Buffer, body: Uint8Array, isEnd: boolean): boolean {
     const length = head.length + body.length;
-    const isFree = stream.queue === undefined && length <= copiedBytes && !this.#isFull();
+    const isFree = stream.queue === undefined && length <= defaultFrameBytes && !this.#isFull();
     if (!isFree || length > stream.sendWindow || length > this.#window) return false;
     this.#spend(stream, length);
     const at = this.frame(FrameType.DATA, isEnd ? FrameFlag.END_STREAM : 0, stream.id, length);
