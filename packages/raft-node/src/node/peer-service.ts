@@ -6,11 +6,13 @@ import { removedMessage } from '../peers/peer-link.js';
 import { decodeAddressing, decodeMessages, isDataStream, peerPaths, receiverMetadata } from '../peers/peer-protocol.js';
 import type { PeerAddressing } from '../peers/peer-protocol.js';
 import { receiveSnapshot } from '../peers/snapshot-transfer.js';
+import { EntrySlab } from '../replication/entry-slab.js';
 import type { RaftDriver } from '../replication/raft-driver.js';
 
 /** Creates the gRPC service that a member serves on its peer port. */
 export function peerHandlers(driver: RaftDriver, peerCalls: PeerCalls): Handlers {
   const { peers, snapshots, rateLimitedLogger: logger } = driver;
+  const slab = new EntrySlab();
   return {
     unary: {
       [peerPaths.call]: (request, call) => peerCalls.serve(request, admit(call, driver).from),
@@ -29,7 +31,7 @@ export function peerHandlers(driver: RaftDriver, peerCalls: PeerCalls): Handlers
             if (driver.applier.membership.wasRemoved(from)) {
               throw new StatusError(StatusCode.FAILED_PRECONDITION, removedMessage);
             }
-            for (const message of decodeMessages(batch)) driver.receive(message);
+            for (const message of decodeMessages(batch)) driver.receive(slab.adopt(message, batch));
           },
         };
       },

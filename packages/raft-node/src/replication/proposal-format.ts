@@ -1,5 +1,6 @@
 import { EntryType } from '@tikv-client/raft';
 import type { Entry } from '@tikv-client/raft';
+import { EntrySlab } from './entry-slab.js';
 
 /*
  * The data of a proposal's log entry. The header identifies the call that waits for it. A session is one run of one
@@ -12,14 +13,12 @@ export type ProposalKind = 'state-machine' | 'attributes';
 
 const kinds: readonly ProposalKind[] = ['state-machine', 'attributes'];
 const headerBytes = 13;
-const slabBytes = 16 * 1024;
 
 /** Encodes and recognizes the proposals of one run of one member. */
 export class Session {
   readonly #high: number;
   readonly #low: number;
-  #slab = Buffer.alloc(0);
-  #slabUsed = 0;
+  readonly #slab = new EntrySlab();
 
   constructor(random: { below(bound: number): number }) {
     this.#high = random.below(2 ** 32);
@@ -28,7 +27,7 @@ export class Session {
 
   /** Returns the entry to propose. `payload` is copied. */
   encode(kind: ProposalKind, request: number, payload: Uint8Array): Entry {
-    const bytes = this.#allocate(headerBytes + payload.length);
+    const bytes = this.#slab.allocate(headerBytes + payload.length);
     bytes[0] = kinds.indexOf(kind);
     bytes.writeUInt32LE(this.#high, 1);
     bytes.writeUInt32LE(this.#low, 5);
@@ -45,20 +44,6 @@ export class Session {
   /** Returns the session and request number as text, which is how membership changes carry them. */
   nameOf(request: number): string {
     return `${this.#high.toString(16)}-${this.#low.toString(16)}-${request}`;
-  }
-
-  /**
-   * Allocates from a private slab, because entries are long-lived. In Node's shared buffer pool, each entry would
-   * retain a whole pool block that otherwise holds only short-lived buffers.
-   */
-  #allocate(bytes: number): Buffer {
-    if (bytes > slabBytes / 4) return Buffer.allocUnsafeSlow(bytes);
-    if (this.#slabUsed + bytes > this.#slab.length) {
-      this.#slab = Buffer.allocUnsafeSlow(slabBytes);
-      this.#slabUsed = 0;
-    }
-    this.#slabUsed += bytes;
-    return this.#slab.subarray(this.#slabUsed - bytes, this.#slabUsed);
   }
 }
 
