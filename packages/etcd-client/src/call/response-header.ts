@@ -1,5 +1,4 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
-import { jsonReady } from '@tikv-client/runtime';
 
 /** The header of an etcd response. A field that the server omitted is 0. */
 export interface ResponseHeader {
@@ -21,11 +20,45 @@ export type WithHeader<Result> = Result & {
 
 /** Converts the header of a decoded message. */
 export function headerOf({ header }: { readonly header: etcdserverpb.ResponseHeader | undefined }): ResponseHeader {
-  const { clusterId = 0n, memberId = 0n, revision = 0n, raftTerm = 0n } = header ?? {};
-  return jsonReady({ clusterId, memberId, revision, raftTerm });
+  return new Header(header);
 }
 
-/** Adds the header to a result, and prepares the result for `JSON.stringify`. */
+/**
+ * Adds the header to a result, and makes `JSON.stringify` write the result's bigints as strings. Objects inside the
+ * result need their own `toJSON`: unlike `jsonReady`, this does not search for them, because every call passes here.
+ */
 export function withHeader<T extends object>(result: T, header: ResponseHeader): WithHeader<T> {
-  return Object.defineProperty(jsonReady(result), 'header', { value: header }) as WithHeader<T>;
+  Object.defineProperty(result, 'toJSON', hiddenToJson);
+  return Object.defineProperty(result, 'header', { value: header }) as WithHeader<T>;
+}
+
+/** A class, because inheriting `toJSON` is much cheaper than defining it on each header. */
+class Header implements ResponseHeader {
+  readonly clusterId: bigint;
+  readonly memberId: bigint;
+  readonly revision: bigint;
+  readonly raftTerm: bigint;
+
+  constructor(header: etcdserverpb.ResponseHeader | undefined) {
+    this.clusterId = header?.clusterId ?? 0n;
+    this.memberId = header?.memberId ?? 0n;
+    this.revision = header?.revision ?? 0n;
+    this.raftTerm = header?.raftTerm ?? 0n;
+  }
+
+  toJSON(): object {
+    return bigintsAsStrings(this);
+  }
+}
+
+const hiddenToJson: PropertyDescriptor = {
+  configurable: true,
+  value(this: object): object {
+    return bigintsAsStrings(this);
+  },
+};
+
+function bigintsAsStrings(fields: object): object {
+  const entries: [string, unknown][] = Object.entries(fields);
+  return Object.fromEntries(entries.map(([name, value]) => [name, typeof value === 'bigint' ? String(value) : value]));
 }

@@ -54,6 +54,10 @@ export class WatchPosition {
     if (response.events.length === 0 && this.#fragments.length === 0) {
       return response.fragment ? undefined : this.#advance(response.header?.revision ?? 0n, [], response);
     }
+    // Nearly every response is complete and new, and needs none of the copies below.
+    if (!response.fragment && this.#fragments.length === 0 && revisionOf(response.events[0]) >= this.#next) {
+      return this.#advance(revisionOf(response.events.at(-1)), response.events, response);
+    }
     const events = [...this.#fragments, ...response.events];
     // Hold back only the last revision, which may continue in the next fragment.
     const whole = response.fragment
