@@ -3,6 +3,7 @@ import { resolveCommit } from './against/build-commit.js';
 import type { AlternatedRun } from './against/run-against.js';
 import { benches } from './benches/registry.js';
 import type { BenchCode } from './benches/registry.js';
+import { moderateRate } from './measure/kubernetes-plan.js';
 import { serverNames } from './measure/settings.js';
 import type { Settings } from './measure/settings.js';
 
@@ -28,6 +29,7 @@ const flags = {
   operations: { type: 'string' },
   'value-bytes': { type: 'string' },
   size: { type: 'string' },
+  rate: { type: 'string' },
   servers: { type: 'string' },
   against: { type: 'string' },
   help: { type: 'boolean', short: 'h', default: false },
@@ -46,7 +48,7 @@ Measures these packages and comparable programs side by side. Without a name, ru
 
 ${lines.join('\n')}
 
-  --seconds N       Seconds to measure each contender in each round (default: 3; 10 for kubernetes)
+  --seconds N       Seconds to measure each contender in each round (default: 3; 20 for kubernetes)
   --rounds N        Number of rounds; the tables show medians (default: 3; 1 for kubernetes)
   --in-flight N,…   Concurrent calls, 1 to 256 (default: 64 for client-go, regions and etcd; 1,256 for etcd-tikv;
                     otherwise 1,64,256)
@@ -54,7 +56,9 @@ ${lines.join('\n')}
   --value-bytes N   Value size in the client-go and transactions benchmarks (default: 100)
   --operations X,…  Run only these operations, in benchmarks that list operations
   --size N,…        Sizes of the kubernetes benchmark, in percent of 100,000 objects and 1,000 watchers (default: 10,100)
-  --servers X,…     Servers of the kubernetes benchmark: ${serverNames.join(', ')} (default: all)
+  --rate N          Updates per second in the steady operations of the kubernetes benchmark (default: ${moderateRate})
+  --servers X,…     Servers of the kubernetes benchmark, and of etcd's footprint and growth operations:
+                    ${serverNames.join(', ')} (default: all)
   --against COMMIT  Build that commit outside the checkout, alternate its rounds with this checkout's, and compare them
 
 The full etcd benchmark takes about an hour:
@@ -88,6 +92,7 @@ export async function parseCommandLine(args: readonly string[]): Promise<Command
       valueBytes: values['value-bytes'] === undefined ? undefined : wholeNumber('--value-bytes', values['value-bytes']),
       operations: chosen && new Set(chosen),
       sizes: wholeNumbers('--size', values.size, 500),
+      rate: values.rate === undefined ? undefined : wholeNumber('--rate', values.rate),
       servers: servers && serverNames.filter((server) => servers.includes(server)),
     };
     const roundFlags = Object.entries({ ...passed, rounds: '1', ...(chosen && { operations: chosen.join() }) });

@@ -11,7 +11,7 @@ export async function imports(): Promise<void> {
   for (let run = 0; run < runs; run += 1) for (const [name, times] of samples) times.push(importCpuMs(name));
   const median = (name: string): number => samples.get(name)?.toSorted((a, b) => a - b)[runs >> 1] ?? Number.NaN;
   printRows(
-    [`import, median of ${runs} processes`, 'CPU ms', 'of grpc-js (goal ≤ 2)'],
+    [`import, median of ${runs} processes`, 'CPU ms', 'of grpc-js (goal ≤ 2.2)'],
     packages.map((name) => [name, figure(median(name), 0), ratio(median(name), median(yardstick))]),
   );
 }

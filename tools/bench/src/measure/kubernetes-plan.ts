@@ -1,21 +1,29 @@
-/** The operations of the Kubernetes benchmark, in the order in which they run. */
-export const kubernetesOperations = ['mix', 'events', 'burst'] as const;
-export type KubernetesOperation = (typeof kubernetesOperations)[number];
+/** The loads that the load generator can send. */
+export type KubernetesLoad = 'steady' | 'mix' | 'events' | 'burst';
+
+/** The updates per second of `mix`, which saturate a core that three members share. */
+export const saturatingRate = 300;
+/** The default updates per second of `steady`. At size 10, three members of etcd then use about a third of a core. */
+export const moderateRate = 80;
 
 /** What the benchmark passes to its load generator. */
 export interface KubernetesPlan {
   readonly endpoints: readonly string[];
+  /** The folder with the client's certificate, if the endpoints require mutual TLS. */
+  readonly certificates: string | undefined;
   readonly pids: readonly number[];
   readonly tikvPid: number | undefined;
-  /** The file in which the Node servers record their event-loop stalls. Undefined for etcd, which has no event loop. */
+  /** The file in which the Node servers record their event-loop stalls. Undefined if they run without the probe. */
   readonly stallFile: string | undefined;
   /** In percent of the full size. */
   readonly size: number;
   readonly seconds: number;
-  readonly operations: readonly KubernetesOperation[];
+  /** The updates per second of `steady`. */
+  readonly rate: number;
+  readonly loads: readonly KubernetesLoad[];
 }
 
-/** What the load generator measured for one operation. */
+/** What the load generator measured for one load. */
 export interface KubernetesFigures {
   readonly cpuMs: number;
   readonly tikvCpuMs: number | undefined;

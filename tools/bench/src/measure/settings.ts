@@ -15,7 +15,9 @@ export interface Settings {
   readonly operations?: ReadonlySet<string> | undefined;
   /** The sizes of the Kubernetes-shaped benchmark, in percent. Undefined: its defaults. */
   readonly sizes?: readonly number[] | undefined;
-  /** The servers of the Kubernetes-shaped benchmark. Undefined: all. */
+  /** The updates per second of its steady mix. Undefined: its default. */
+  readonly rate?: number | undefined;
+  /** The servers of that benchmark, and of the footprint and growth operations. Undefined: all. */
   readonly servers?: readonly ServerName[] | undefined;
 }
 

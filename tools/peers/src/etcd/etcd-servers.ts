@@ -62,12 +62,15 @@ export class EtcdServers {
     return this.#members.flatMap(({ process: { pid } }) => (pid === undefined ? [] : [pid]));
   }
 
-  /** Resolves when every member has logged that it serves clients. */
-  static async start(program: EtcdProgram, size: number): Promise<EtcdServers> {
+  /**
+   * Resolves when every member has logged that it serves clients. With `mutualTls`, peers use TLS, and both they and the
+   * clients of the TLS endpoints must present a certificate.
+   */
+  static async start(program: EtcdProgram, size: number, { mutualTls = false } = {}): Promise<EtcdServers> {
     const folder = mkdtempSync(join(tmpdir(), 'peers-etcd-'));
     await writeCertificates(folder);
     const ports = await freePorts(3 * size);
-    const peerUrl = (place: number): string => `http://127.0.0.1:${ports[size + place]}`;
+    const peerUrl = (place: number): string => `${mutualTls ? 'https' : 'http'}://127.0.0.1:${ports[size + place]}`;
     const cluster = Array.from({ length: size }, (_, place) => `m${place}=${peerUrl(place)}`).join(',');
     const storage = await program.startStorage?.();
     const servers = new EtcdServers(program, folder, storage);
@@ -85,6 +88,7 @@ export class EtcdServers {
         'initial-advertise-peer-urls': peerUrl(place),
         'bcrypt-cost': '4',
         'watch-progress-notify-interval': '1s',
+        ...(mutualTls && mutualTlsFlags(folder)),
       };
       servers.#members.push({ endpoint, secureEndpoint, flags, process: servers.#spawn(flags) });
     }
@@ -155,6 +159,17 @@ export class EtcdServers {
     await Promise.all(this.#members.map((member) => untilReady(member.process, this.#program.name)));
     await Promise.all(this.#members.map(({ endpoint }) => untilVersionKnown(endpoint)));
   }
+}
+
+function mutualTlsFlags(folder: string): EtcdFlags {
+  return {
+    'client-cert-auth': 'true',
+    'trusted-ca-file': join(folder, 'ca.crt'),
+    'peer-client-cert-auth': 'true',
+    'peer-trusted-ca-file': join(folder, 'ca.crt'),
+    'peer-cert-file': join(folder, 'server.crt'),
+    'peer-key-file': join(folder, 'server.key'),
+  };
 }
 
 export function untilReady(child: ChildProcess, name: string): Promise<void> {

@@ -1,3 +1,4 @@
+import { dirname } from 'node:path';
 import { EtcdServers } from '../../../../peers/src/etcd/etcd-servers.js';
 import type { EtcdProgram } from '../../../../peers/src/etcd/etcd-servers.js';
 import { engineNames, ourProgram } from '../../../../peers/src/etcd/our-program.js';
@@ -11,6 +12,8 @@ export interface Cluster {
   readonly name: string;
   /** The `host:port` addresses that clients call. */
   readonly endpoints: readonly string[];
+  /** Set if `endpoints` require mutual TLS: the folder with `ca.crt`, `root.crt` and `root.key`. */
+  readonly certificates?: string | undefined;
   /** The processes behind `endpoints`. Their CPU time is reported as the server's. */
   readonly pids: readonly number[];
   /** Processes that clients do not call. Their CPU time is reported separately. */
@@ -30,13 +33,25 @@ export function programs(engines: readonly (typeof engineNames)[number][] = engi
 }
 
 /** Starts a cluster of etcd or `etcd-raft`, with all members pinned to the CPU core that is reserved for servers. */
-export async function startMembers({ name, command }: EtcdProgram, members: number): Promise<Cluster> {
+export async function startMembers(
+  { name, command }: EtcdProgram,
+  members: number,
+  { mutualTls = false } = {},
+): Promise<Cluster> {
   const [program = name, ...args] = pinned(command, 1);
-  const servers = await EtcdServers.start({ name, command: [program, ...args] }, members);
+  const servers = await EtcdServers.start({ name, command: [program, ...args] }, members, { mutualTls });
   const { endpoints, pids } = servers;
   const syncs = (endpoint: string): Promise<number> =>
     readMetric(endpoint, 'etcd_disk_wal_fsync_duration_seconds_count');
-  return { name, endpoints, pids, countCommits: () => Promise.all(endpoints.map(syncs)), stop: () => servers.stop() };
+  const secure = endpoints.map((endpoint) => servers.secure(endpoint));
+  return {
+    name,
+    endpoints: mutualTls ? secure.map(({ url }) => new URL(url).host) : endpoints,
+    certificates: mutualTls ? dirname(secure[0]!.authority) : undefined,
+    pids,
+    countCommits: () => Promise.all(endpoints.map(syncs)),
+    stop: () => servers.stop(),
+  };
 }
 
 /** Returns the value of a metric without labels, or NaN if the server lacks it. */

@@ -1,7 +1,7 @@
 import { engineNames } from '../../../../peers/src/etcd/our-program.js';
 import { hasGo } from '../../measure/go-build.js';
 import { inRotation } from '../../measure/rounds.js';
-import type { Settings } from '../../measure/settings.js';
+import type { ServerName, Settings } from '../../measure/settings.js';
 import { say } from '../../measure/tables.js';
 import { programs, startMembers } from './clusters.js';
 import type { Cluster } from './clusters.js';
@@ -33,7 +33,9 @@ export const etcd = {
       compared.push(...(await compare(tool, load, widths(inFlights, connections), settings)));
     }
     if (compared.length > 1) summarize(compared);
-    for (const probe of probes.filter(isChosen)) await runProbe(probe, programs(), settings);
+    const isProbed = (server: ServerName): boolean => settings.servers?.includes(server) !== false;
+    const probed = programs(engineNames.filter(isProbed)).slice(isProbed('etcd') ? 0 : 1);
+    for (const probe of probes.filter(isChosen)) await runProbe(probe, probed, settings);
   },
 };
 

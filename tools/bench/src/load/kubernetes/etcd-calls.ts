@@ -1,8 +1,11 @@
 import { kvMethods, maintenanceMethods, watchMethods } from '@tikv-client/etcd-proto';
 import type { DeepPartial, Method, mvccpb } from '@tikv-client/etcd-proto';
 import { createHttp2Transport } from '@tikv-client/http2';
-import type { Channel, ClientStream } from '@tikv-client/http2';
+import type { Channel, ChannelTls, ClientStream } from '@tikv-client/http2';
 import { systemClock } from '@tikv-client/runtime';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { KubernetesPlan } from '../../measure/kubernetes-plan.js';
 
 const timeoutMs = 60_000;
 
@@ -18,6 +21,7 @@ interface WatchLayout {
 /** Plain gRPC calls to a cluster. Nothing is retried, so every failure is visible. */
 export class EtcdCalls {
   readonly #endpoints: readonly string[];
+  readonly #tls: ChannelTls | undefined;
   readonly #transport = createHttp2Transport();
   readonly #channels: Channel[];
   #next = 0;
@@ -25,7 +29,8 @@ export class EtcdCalls {
   /** The number of calls that failed and of streams that ended early. */
   failures = 0;
 
-  constructor(endpoints: readonly string[]) {
+  constructor({ endpoints, certificates }: KubernetesPlan) {
+    this.#tls = certificates === undefined ? undefined : readTls(certificates);
     this.#endpoints = endpoints;
     this.#channels = endpoints.map((endpoint) => this.#open(endpoint));
   }
@@ -121,8 +126,13 @@ export class EtcdCalls {
    * stalled server.
    */
   #open(endpoint: string): Channel {
-    return this.#transport.open(endpoint, { keepaliveTimeMs: 86_400_000, connectTimeoutMs: timeoutMs });
+    return this.#transport.open(endpoint, { tls: this.#tls, keepaliveTimeMs: 86_400_000, connectTimeoutMs: timeoutMs });
   }
+}
+
+function readTls(folder: string): ChannelTls {
+  const read = (name: string): Buffer => readFileSync(join(folder, name));
+  return { ca: read('ca.crt'), cert: read('root.crt'), key: read('root.key') };
 }
 
 function encode<Request>({ request }: Method<Request, unknown>, fields: DeepPartial<Request>): Uint8Array {

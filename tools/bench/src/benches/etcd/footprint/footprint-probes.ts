@@ -1,11 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import type { EtcdClient } from '@tikv-client/etcd-client';
-import { inParallel, nameOf, valueBytes } from './probe.js';
+import { inParallel, nameOf, putAll, valueBytes } from './probe.js';
 import type { Probe } from './probe.js';
 
 const keyCount = 200_000;
 const objectCount = 100_000;
+/** The size of a small key, and of its value. */
+const smallBytes = 32;
 
 const empty: Probe = {
   operation: 'footprint-empty',
@@ -52,6 +54,21 @@ const keys: Probe = {
   },
 };
 
+const smallKeys: Probe = {
+  operation: 'footprint-small-keys',
+  rows: [
+    { title: 'RSS added by a million small keys, MiB', digits: 0, target: '≤ 0.5 × on RocksDB' },
+    { title: 'CPU to put them, s', digits: 2 },
+  ],
+  async run(member, settle) {
+    const names = Array.from({ length: 1_000_000 }, (_, index) => nameOf(index).padEnd(smallBytes, '-'));
+    const before = member.residentMiB;
+    const putMs = await member.cpuMsOf(() => putAll(member.connect(), names, smallBytes));
+    await settle();
+    return [member.residentMiB - before, putMs / 1000];
+  },
+};
+
 function memoryOf(objects: string, create: (client: EtcdClient, index: number) => Promise<unknown>): Probe {
   return {
     operation: `footprint-${objects}`,
@@ -75,6 +92,7 @@ function emptyNodeMiB(): number {
 export const footprintProbes: readonly Probe[] = [
   empty,
   keys,
+  smallKeys,
   memoryOf('watches', (client, index) => client.watch(nameOf(index))),
   memoryOf('leases', (client) => client.leases.grant(3600)),
 ];

@@ -39,9 +39,9 @@ export const valueBytes = 256;
 
 const putsPerTxn = 100;
 
-/** Stores a value of `valueBytes` under each key. */
-export async function putAll(client: EtcdClient, keys: readonly string[]): Promise<void> {
-  const value = new Uint8Array(valueBytes);
+/** Stores a value of `bytes` bytes under each key. */
+export async function putAll(client: EtcdClient, keys: readonly string[], bytes = valueBytes): Promise<void> {
+  const value = new Uint8Array(bytes);
   await inParallel(Math.ceil(keys.length / putsPerTxn), 8, (txn) => {
     const some = keys.slice(txn * putsPerTxn, (txn + 1) * putsPerTxn);
     return client.txn({ success: some.map((key) => operation.put(key, value)) });
