@@ -9,15 +9,13 @@ const entryBytes = 21;
 /** The number of entries that `sweep` handles per event-loop iteration, which is a few milliseconds of work. */
 const entriesPerTurn = 50_000;
 
-/** What the running compaction does with a record. */
-const Mark = { kept: 0, dropped: 1, droppedTombstone: 2 } as const;
-
 interface Block {
   readonly mains: Float64Array;
   readonly subs: Uint32Array;
   readonly checksums: Int32Array;
   /** The `crc32cShift` of each record's length. */
   readonly shifts: Int32Array;
+  /** 1 for the records that the running compaction has dropped. */
   readonly marks: Uint8Array;
 }
 
@@ -30,7 +28,6 @@ export class ChecksumLedger {
   upTo = -1;
   readonly #blocks: Block[] = [];
   #size = 0;
-  #dropped = 0;
 
   /** The memory that the entries take outside the heap, in bytes. */
   get bytes(): number {
@@ -46,12 +43,12 @@ export class ChecksumLedger {
     block.subs[at] = sub;
     block.checksums[at] = checksum;
     block.shifts[at] = crc32cShift(length);
-    block.marks[at] = Mark.kept;
+    block.marks[at] = 0;
     this.#size += 1;
   }
 
   /** Marks a record for the next `sweep`. Ignores an unknown record, which a corrupt engine may have lost. */
-  drop(main: number, sub: number, tombstone: boolean): void {
+  drop(main: number, sub: number): void {
     let low = 0;
     let high = this.#size;
     while (low < high) {
@@ -62,8 +59,7 @@ export class ChecksumLedger {
       if (order < 0) low = middle + 1;
       else if (order > 0) high = middle;
       else {
-        marks[at] = tombstone ? Mark.droppedTombstone : Mark.dropped;
-        this.#dropped += 1;
+        marks[at] = 1;
         return;
       }
     }
@@ -77,24 +73,19 @@ export class ChecksumLedger {
    * @param before The revision of the previous compaction.
    */
   async sweep(seed: number, before: number, nextTurn: NextTurn): Promise<number> {
-    // Reproduce a quirk of etcd's hash: if no record remains, it covers the earlier ones too, except for the tombstones
-    // that the previous compaction has kept.
-    const isEmptied = this.#dropped === this.#size;
     let hash = seed;
     let kept = 0;
     for (let entry = 0; entry < this.#size; entry += 1) {
       if (entry % entriesPerTurn === entriesPerTurn - 1) await nextTurn();
       const { mains, checksums, shifts, marks } = this.#blocks[entry >>> blockBits]!;
       const at = entry % blockEntries;
-      const [main, mark] = [mains[at]!, marks[at]!];
-      const isHashed = mark === Mark.kept || main > before || (isEmptied && (mark === Mark.dropped || main < before));
-      if (isHashed) hash = concatCrc32c(hash, checksums[at]!, shifts[at]!);
-      if (mark !== Mark.kept) continue;
+      const isKept = marks[at] === 0;
+      if (isKept || mains[at]! > before) hash = concatCrc32c(hash, checksums[at]!, shifts[at]!);
+      if (!isKept) continue;
       if (kept < entry) this.#move(entry, kept);
       kept += 1;
     }
     this.#size = kept;
-    this.#dropped = 0;
     this.#blocks.length = Math.ceil(kept / blockEntries);
     return hash;
   }
@@ -108,7 +99,7 @@ export class ChecksumLedger {
     target.subs[to] = source.subs[from]!;
     target.checksums[to] = source.checksums[from]!;
     target.shifts[to] = source.shifts[from]!;
-    target.marks[to] = Mark.kept;
+    target.marks[to] = 0;
   }
 }
 

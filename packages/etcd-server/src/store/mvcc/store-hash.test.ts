@@ -124,6 +124,15 @@ test('an interrupted compaction remembers no hash, and does not distort the next
   await expectEtcdHash(driver, 4);
 });
 
+test('a member that has installed a snapshot forgets the checksums of records that were compacted meanwhile', async () => {
+  const [ahead, behind] = [await StoreDriver.open(), await StoreDriver.open()];
+  for (const driver of [ahead, behind]) await driver.applyAll([put, compact(2n)]).then(() => driver.store.compacted());
+  await ahead.applyAll([put, compact(3n), putAll(['b'])]);
+  await ahead.store.compacted();
+  await behind.store.restore(5n, ahead.store.snapshot().chunks);
+  await expectEtcdHash(behind, 4);
+});
+
 test('the remembered checksums count as memory until their records are removed', async () => {
   const [driver, rereading] = [(await counted(false)).driver, (await counted(true)).driver];
   const extraBytes = async (commands: readonly Command[]): Promise<number> => {

@@ -69,6 +69,8 @@ export async function hashKeys(
  * Runs the physical compaction at `revision`, and returns the hash that etcd computes during it. Reads only the records
  * that `ledger` does not have yet. If this fails or returns `undefined`, the ledger must be discarded.
  *
+ * The quirk in `hashKeys` does not apply, because a compaction always keeps the last record of `revision`.
+ *
  * @param remove Removes the obsolete records and reports each. Resolves to false if it was stopped early.
  */
 export async function hashCompaction(
@@ -88,7 +90,7 @@ export async function hashCompaction(
   } finally {
     snapshot.close();
   }
-  if (!(await remove((main, sub, tombstone) => ledger.drop(main, sub, tombstone)))) return undefined;
+  if (!(await remove((main, sub) => ledger.drop(main, sub)))) return undefined;
   return { hash: await ledger.sweep(crc32c(bucketName), compactRevision, nextTurn), revision, compactRevision };
 }
 
