@@ -55,7 +55,11 @@ export function* everyOrder<Item extends Line>(lines: readonly Item[]): Orders<I
  * The sample steps through the numbered orders from a random start. The stride is coprime to their number, so no order
  * repeats, and near the golden section, which spreads the sample evenly.
  */
-export function* sampleOrders<Item extends Line>(lines: readonly Item[], count: number, random: Random): Orders<Item> {
+export function* sampleOrders<Item extends Line>(
+  lines: readonly Item[],
+  count: number,
+  random: Random,
+): Generator<readonly Item[], void, unknown> {
   const total = countOrders(lines);
   let stride = (total * 618_033_988_749_895n) / 10n ** 15n + below(total / BigInt(count) ** 2n + 1n, random);
   while (greatestCommonDivisor(stride, total) !== 1n) stride++;
