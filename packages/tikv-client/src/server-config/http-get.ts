@@ -1,5 +1,4 @@
 import { once } from 'node:events';
-import { request as httpRequest } from 'node:http';
 import type { Socket } from 'node:net';
 import { connectToHost } from '@tikv-client/runtime';
 import { parseAddress, resolveAddressMap, secureHttpSocket } from '@tikv-client/transport';
@@ -22,8 +21,10 @@ export function systemHttpGet(tls: ChannelTls | undefined): HttpGet {
     const socket = await connect(target, authority, tls, signal);
     // The socket does any encryption, so the request on it is plain HTTP.
     const connection = { protocol: 'http:', createConnection: () => socket };
+    // From Node 22 on, an `import` of `node:http` also loads undici, which takes tens of milliseconds.
+    const http = process.getBuiltinModule('node:http');
     return new Promise((resolve, reject) => {
-      const request = httpRequest(target, { ...connection, signal, headers }, (response) => {
+      const request = http.request(target, { ...connection, signal, headers }, (response) => {
         const chunks: Uint8Array[] = [];
         let size = 0;
         response.on('data', (chunk: Uint8Array) => {

@@ -1,5 +1,4 @@
 import { types } from 'node:util';
-import { createServer } from 'node:http';
 import { TLSSocket } from 'node:tls';
 import type { IncomingMessage, Server as HttpServer, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
@@ -22,6 +21,8 @@ export function createHttpFront(
   options: HttpFrontOptions,
   deps: { readonly clock: Clock; readonly logger: Logger },
 ): HttpServer {
+  // From Node 22 on, an `import` of `node:http` also loads undici, which takes tens of milliseconds.
+  const { createServer } = process.getBuiltinModule('node:http');
   const server = createServer({ maxHeaderSize: maxHeadBytes }, (request, response) => {
     serve(handler, options, request, response).catch((error: unknown) => {
       deps.logger.warn('an HTTP handler failed', { url: request.url, error });
