@@ -57,7 +57,9 @@ export class MixedCluster {
         ],
       });
       this.#values.set(key('done'), base64('yes'));
-      await member.call('kv/compaction', { revision: Number(header.revision) - 3, physical: true });
+      const revision = Number(header.revision) - 3;
+      await member.call('kv/compaction', { revision, physical: true });
+      if (this.#hasHashes) await compareCompactionHashes(members, revision);
       await member.call('auth/role/add', { name: `role-${lease}` });
       this.#roles.push(`role-${lease}`);
     }
@@ -93,4 +95,17 @@ export class MixedCluster {
     }
     strictEqual(new Set(histories).size, 1, `the members' histories differ:\n${histories.join('\n')}`);
   }
+}
+
+/** Checks that the members remember the same hash for the compaction at `revision`. */
+async function compareCompactionHashes(members: readonly Member[], revision: number): Promise<void> {
+  const hashes = new Set<number>();
+  for (const member of members) {
+    // A linearizable read brings the member up to date first.
+    await member.call('kv/range', { key: base64('any') });
+    const found = await member.call<{ hash: number; compact_revision: string }>('maintenance/hashkv', { revision });
+    // A member that has received the compaction in a snapshot remembers no hash for it.
+    if (Number(found.compact_revision) < revision) hashes.add(found.hash);
+  }
+  strictEqual(hashes.size, 1, `the compaction at revision ${revision} has the hashes [${[...hashes].join(', ')}]`);
 }
