@@ -1,9 +1,10 @@
 // Bundles packages to ESM and CommonJS in one process, which takes seconds. emit-types.mjs emits the types separately.
 // `node tools/bundle.mjs` builds every package, and `node ../../tools/bundle.mjs .` the current one.
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve, sep } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'tsup';
+import { licenses } from './licenses.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 /**
@@ -108,20 +109,6 @@ async function bundleWhole(folder, [output, source], optional) {
     esbuildPlugins: [{ name: 'inputs', setup: (one) => one.onEnd((result) => void (inputs = result.metafile.inputs)) }],
   });
   writeFileSync(join(outDir, 'LICENSES.txt'), licenses(Object.keys(inputs)));
-}
-
-/** Collects the license notices that must accompany the code of bundled packages. */
-function licenses(files) {
-  const paths = files.map((file) => resolve(file).replaceAll(sep, '/'));
-  const packages = new Set(paths.flatMap((path) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(path) ?? []));
-  return Array.from(packages, (folder) => {
-    const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-    const texts = readdirSync(folder).filter((file) => /^(licen[cs]e|notice)/i.test(file));
-    return [`${name} ${version}: ${license}`, ...texts.map((file) => readFileSync(join(folder, file), 'utf8'))];
-  })
-    .map((parts) => parts.join('\n\n'))
-    .sort()
-    .join(`\n\n${'-'.repeat(80)}\n\n`);
 }
 
 function settings(folder, files) {

@@ -3,10 +3,10 @@
 //   finish-tarballs.ts FOLDER          rewrites the tarballs in FOLDER so that they install without a registry, adds the
 //                                      manual pages that each README links to, and adds the script that installs them
 //   finish-tarballs.ts --base-url URL  rewrites the READMEs in place to link to URL; for a release from a throwaway checkout
-import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { copyFileSync, mkdtempSync, readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { extractTarball, writeFiles, writeTarball } from './tarball.js';
 import { packedManual } from './tidy/src/packed-manual.js';
 import { readRepository } from './tidy/src/repository.js';
 import type { Manifest } from './tidy/src/repository.js';
@@ -18,7 +18,7 @@ const folderByName = new Map(members.map(({ manifest, folder }) => [manifest.nam
 
 if (values['base-url'] !== undefined) {
   for (const { folder } of members.filter(({ packageName }) => packageName !== undefined))
-    write(join(root, folder), packedManual(files, folder, values['base-url']));
+    writeFiles(join(root, folder), packedManual(files, folder, values['base-url']));
 }
 positionals.forEach(finish);
 
@@ -31,17 +31,15 @@ function finish(folder: string): void {
     const source = folderByName.get(manifest.name);
     if (source === undefined) throw new Error(`${file}: ${manifest.name} is not a package of this workspace`);
     const text = `${JSON.stringify(withoutRegistryLookups(manifest, packed), undefined, 2)}\n`;
-    write(join(scratch, 'package'), new Map([...packedManual(files, source), ['package.json', text]]));
-    // ustar is the format that npm writes.
-    tar(scratch, '--format=ustar', '-czf', `../${file}`, 'package');
-    rmSync(scratch, { recursive: true });
+    writeFiles(join(scratch, 'package'), new Map([...packedManual(files, source), ['package.json', text]]));
+    writeTarball(scratch, file);
   }
   copyFileSync(join(root, 'tools/install/install-tarballs.mjs'), join(folder, 'install.mjs'));
 }
 
 function unpack(folder: string, file: string) {
   const scratch = mkdtempSync(join(folder, 'unpacked-'));
-  tar(scratch, '-xzf', `../${file}`);
+  extractTarball(scratch, file);
   return {
     file,
     scratch,
@@ -68,17 +66,4 @@ function withoutRegistryLookups(manifest: Manifest, packed: ReadonlySet<string>)
       ...Object.fromEntries(own.map(([name]) => [name, { optional: true }])),
     },
   };
-}
-
-/** Pass relative paths: GNU tar takes the drive letter of a Windows path for a host name. */
-function tar(cwd: string, ...args: string[]): void {
-  // COPYFILE_DISABLE keeps macOS from adding its metadata files.
-  execFileSync('tar', args, { cwd, env: { ...process.env, COPYFILE_DISABLE: '1' } });
-}
-
-function write(folder: string, pages: ReadonlyMap<string, string>): void {
-  for (const [path, text] of pages) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
-  }
 }

@@ -57,9 +57,11 @@ const jobs = {
     rmSync(folder, { recursive: true, force: true });
     const commands = packCommands(folder, args);
     for (const [name, command] of Object.entries(commands)) await step(name, command);
-    process.stdout.write(
-      `In your project, run this with npm, pnpm or yarn:\n  node "${join(folder, 'install.mjs')}" npm\n`,
-    );
+    const installer = join(folder, 'install.mjs');
+    if (existsSync(installer))
+      process.stdout.write(`In your project, run this with npm, pnpm or yarn:\n  node "${installer}" npm\n`);
+    if ('pack etcd3' in commands)
+      process.stdout.write(`To replace etcd3 with its tarball in ${folder}, see docs/etcd-client/from-etcd3.md\n`);
   },
   async start() {
     await bundle({ scope: 'programs' });

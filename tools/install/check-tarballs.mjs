@@ -63,23 +63,28 @@ export async function checkPnpm(folder, packed) {
 export async function checkYarn(folder, packed, yarn) {
   const using = (...command) => npx('--yes', `--package=${yarn}`, '--', ...command);
   createProject(folder);
-  const upstream = (await run(folder, npm('config', 'get', 'registry'))).trim();
   await withScopeRegistry(async (registry) => {
-    createProject(folder, {
-      '.npmrc': `@tikv-client:registry=${registry}\n`,
-      '.yarnrc': `registry "${upstream}"\ndisable-self-update-check true\ncache-folder "./cache"\n`,
-      '.yarnrc.yml': {
-        npmRegistryServer: upstream,
-        npmScopes: { 'tikv-client': { npmRegistryServer: registry } },
-        unsafeHttpWhitelist: ['127.0.0.1'],
-        enableTelemetry: false,
-        globalFolder: './cache',
-      },
-    });
+    createProject(folder, await registrySettings(folder, registry));
     await run(folder, using('node', join(packed, 'install.mjs'), 'yarn'));
   });
   await runDemo(folder, using('yarn', 'run', 'tikv-harness', ...shortDemo));
   await runUserProgram(folder, using('yarn', 'node'));
+}
+
+/** The files that point npm, pnpm and Yarn at `registry` for our scope, and at npm's registry for the rest. */
+export async function registrySettings(folder, registry) {
+  const upstream = (await run(folder, npm('config', 'get', 'registry'))).trim();
+  return {
+    '.npmrc': `@tikv-client:registry=${registry}\n`,
+    '.yarnrc': `registry "${upstream}"\ndisable-self-update-check true\ncache-folder "./cache"\n`,
+    '.yarnrc.yml': {
+      npmRegistryServer: upstream,
+      npmScopes: { 'tikv-client': { npmRegistryServer: registry } },
+      unsafeHttpWhitelist: ['127.0.0.1'],
+      enableTelemetry: false,
+      globalFolder: './cache',
+    },
+  };
 }
 
 export function checkCount(packed) {
@@ -88,7 +93,7 @@ export function checkCount(packed) {
 }
 
 /** Runs `install` with the URL of a registry for our scope, and fails if that registry receives a request. */
-async function withScopeRegistry(install) {
+export async function withScopeRegistry(install) {
   const requests = [];
   const server = createServer((request, response) => {
     requests.push(request.url);
@@ -114,7 +119,7 @@ function loadBothWays(entries) {
     import assert from 'node:assert/strict';
     import { createRequire } from 'node:module';
     const require = createRequire(import.meta.url);
-    const names = (module) => Object.keys(module).filter((name) => name !== 'default' && name !== '__esModule').sort();
+    const names = (module) => Object.keys(module).filter((name) => !/^(default|__esModule|module.exports)$/.test(name)).sort();
     for (const entry of ${JSON.stringify(entries)}) {
       const esm = await import(entry);
       assert.match(require.resolve(entry), /\\.cjs$/, entry + ' has no CommonJS build');

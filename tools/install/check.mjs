@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { node, root } from '../commands.mjs';
 import { checkGitInstall, checkNpx, snapshotRepository } from './check-git.mjs';
+import { checkNpmOverride, checkPnpmOverride, checkYarnOverride } from './check-override.mjs';
 import { checkDocumentedCommands, checkRootManifest } from './check-sources.mjs';
 import { checkCount, checkNpm, checkPnpm, checkYarn } from './check-tarballs.mjs';
 import { packCommands } from './pack.mjs';
@@ -15,6 +16,7 @@ const concurrency = 2;
 const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'installations-')));
 const repository = shared(() => snapshotRepository(scratch));
 const defaultTarballs = shared(() => pack('default', ['--no-rocksdb']));
+const etcd3Tarball = shared(() => pack('etcd3', ['etcd3']));
 const allTarballs = shared(async () => {
   const packed = await pack(
     'all',
@@ -31,14 +33,16 @@ const defaultChecks = {
   lint: async () => run(root, node('tools/install/lint-tarballs.mjs', await allTarballs())),
   npx: async (folder) => checkNpx(folder, await repository()),
   npm: async (folder) => checkNpm(folder, await defaultTarballs()),
+  'etcd3-npm': async (folder) => checkNpmOverride(folder, await etcd3Tarball()),
+  'etcd3-pnpm': async (folder) => checkPnpmOverride(folder, await etcd3Tarball()),
   manifest: checkRootManifest,
   docs: checkDocumentedCommands,
 };
 // Yarn downloads every dependency again, so these run only by name. The workflow has a job for them.
 const checks = {
   ...defaultChecks,
-  'yarn-4': async (folder) => checkYarn(folder, await defaultTarballs(), '@yarnpkg/cli-dist@4.19.0'),
-  'yarn-1': async (folder) => checkYarn(folder, await defaultTarballs(), 'yarn@1.22.22'),
+  'yarn-4': (folder) => checkWithYarn(folder, '@yarnpkg/cli-dist@4.19.0'),
+  'yarn-1': (folder) => checkWithYarn(folder, 'yarn@1.22.22'),
 };
 
 const queue = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(defaultChecks);
@@ -60,6 +64,11 @@ async function work() {
       process.exitCode = 1;
     }
   }
+}
+
+async function checkWithYarn(folder, yarn) {
+  await checkYarnOverride(`${folder}-etcd3`, await etcd3Tarball(), yarn);
+  await checkYarn(folder, await defaultTarballs(), yarn);
 }
 
 async function pack(name, selection) {

@@ -2,9 +2,10 @@ import { node, pnpm } from '../commands.mjs';
 import { publishedPackages, toolkitSubpath } from './workspace.mjs';
 
 const rocksDb = '@tikv-client/engine-rocksdb';
+const etcd3 = '@tikv-client/etcd3';
 
 /** Every package is one of these or their dependency. */
-const defaultSelection = ['@tikv-client/etcd-tikv', '@tikv-client/test-harness', '@tikv-client/tikv-cli'];
+const defaultSelection = [etcd3, '@tikv-client/etcd-tikv', '@tikv-client/test-harness', '@tikv-client/tikv-cli'];
 
 /** Returns an error message if `args` has a name that is not a package. pnpm ignores one as long as another matches. */
 export function unknownPackages(args) {
@@ -19,9 +20,17 @@ export function unknownPackages(args) {
 export function packCommands(folder, args) {
   const named = args.filter((argument) => argument !== '--no-rocksdb');
   const selection = named.length > 0 ? named : defaultSelection;
+  const others = selection.filter((name) => name !== etcd3 && name !== toolkitSubpath(etcd3));
+  return {
+    ...(others.length > 0 && withDependencies(folder, others, args.includes('--no-rocksdb'))),
+    ...(others.length < selection.length && { 'pack etcd3': node('--import', 'tsx', 'tools/pack-etcd3.mjs', folder) }),
+  };
+}
+
+function withDependencies(folder, selection, omitsRocksDb) {
   const filters = selection.map((name) => `--filter-prod=${name}...`);
   // pnpm selects optional peer dependencies too, and RocksDB's binaries are larger than everything else together.
-  if (args.includes('--no-rocksdb')) filters.push(`--filter-prod=!${rocksDb}`);
+  if (omitsRocksDb) filters.push(`--filter-prod=!${rocksDb}`);
   return {
     pack: pnpm(
       '--reporter=silent',

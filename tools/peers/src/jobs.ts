@@ -11,6 +11,7 @@ import { runEtcdClient } from './etcd/run-etcd-client.js';
 import { runRobustness } from './etcd/suites/run-robustness.js';
 import { runEtcdSuite } from './etcd/suites/run-suite.js';
 import { runEtcd3Contention } from './etcd/run-etcd3-contention.js';
+import { runEtcd3Dependents } from './etcd/etcd3-dependents/run-etcd3-dependents.js';
 import { runEtcd3 } from './etcd/run-etcd3.js';
 import { runEtcd } from './etcd/run-etcd.js';
 import { runFlags } from './etcd/run-flags.js';
@@ -122,6 +123,12 @@ export const jobs: readonly Job[] = [
     about: 'etcd3 and etcd-client contend for locks and elections',
     lane: 'etcd',
     run: runEtcd3Contention,
+  },
+  {
+    name: 'etcd3-dependents',
+    about: 'libraries that depend on etcd3, on @tikv-client/etcd3',
+    lane: 'etcd',
+    run: runEtcd3Dependents,
   },
   { name: 'jetcd', about: 'the Java client jetcd, compared with etcd', lane: 'etcd', run: runJetcd },
   { name: 'etcd-client-py', about: 'a Python client, compared with etcd', lane: 'etcd', run: runEtcdClientPy },

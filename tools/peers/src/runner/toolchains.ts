@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
+  appendFileSync,
   cpSync,
   existsSync,
   mkdirSync,
@@ -153,11 +154,25 @@ export function installNpm(folder: string): NodeJS.Require {
   const out = join(cacheFolder, folder);
   onceFor(folder, '', () => {
     cpSync(join(programsFolder, folder), out, { recursive: true });
-    const manifest = readFileSync(join(peersFolder, '../../package.json'), 'utf8');
-    const { packageManager } = JSON.parse(manifest) as { readonly packageManager: string };
-    run('npx', ['--yes', packageManager, `--dir=${out}`, 'install', '--frozen-lockfile', '--ignore-scripts'], '.');
+    pnpmInstall(out, '--frozen-lockfile');
   });
   return createRequire(join(out, 'package.json'));
+}
+
+/**
+ * Copies a folder to `out` and installs its npm packages there, with `overrides` in place of some. The other packages
+ * keep their locked versions.
+ */
+export function installNpmWithOverrides(folder: string, out: string, overrides: Record<string, string>): void {
+  cpSync(join(programsFolder, folder), out, { recursive: true });
+  appendFileSync(join(out, 'pnpm-workspace.yaml'), `overrides: ${JSON.stringify(overrides)}\n`);
+  pnpmInstall(out, '--no-frozen-lockfile', '--prefer-offline');
+}
+
+function pnpmInstall(project: string, ...flags: string[]): void {
+  const manifest = readFileSync(join(peersFolder, '../../package.json'), 'utf8');
+  const { packageManager } = JSON.parse(manifest) as { readonly packageManager: string };
+  run('npx', ['--yes', packageManager, `--dir=${project}`, 'install', ...flags, '--ignore-scripts'], '.');
 }
 
 /** Installs a major version of Node and returns the path of its binary. */

@@ -1,0 +1,1 @@
+pmOnFail: ignore
