@@ -1389,6 +1389,9 @@ importers:
       '@tikv-client/etcd-proto':
         specifier: workspace:^
         version: link:../../packages/etcd-proto
+      '@tikv-client/etcd3':
+        specifier: workspace:^
+        version: link:../../packages/etcd3
       '@tikv-client/http2':
         specifier: workspace:^
         version: link:../../packages/http2

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ourProgram } from '../../../peers/src/etcd/our-program.js';
 import { buildGo } from '../measure/go-build.js';
@@ -15,17 +16,26 @@ const watchesPerKey = 100;
 const watchedKeys = 4;
 /** The number of calls or events in the warm-up. */
 const warmOperations = Number(process.env['BENCH_WARM_OPERATIONS'] ?? 20_000);
-const goals: Readonly<Record<string, number>> = { etcd3: 0.2, clientv3: 1 };
+const ourEtcd3 = '@tikv-client/etcd3';
+/** The commit of `--against` may be older than the package. */
+const hasOurEtcd3 = existsSync(new URL('../../../../packages/etcd3', import.meta.url));
+/** The most CPU time that one of our clients should need, relative to another client. */
+const goals = [
+  { ours: 'etcd-client', other: 'etcd3', maxRatio: 0.2, operations },
+  { ours: 'etcd-client', other: 'clientv3', maxRatio: 1, operations },
+  { ours: ourEtcd3, other: 'etcd3', maxRatio: 0.33, operations: ['get', 'put'] },
+];
 
-/** Compares the CPU time of `etcd-client`, `etcd3` and clientv3 on one server. */
+/** Compares the CPU time of `etcd-client`, `@tikv-client/etcd3`, `etcd3` and clientv3 on one server. */
 export const etcdClient = {
   operations,
   async run(settings: Settings): Promise<void> {
     const go = buildGo('go-etcd-client');
     const clients: Readonly<Record<string, readonly string[]>> = {
       'etcd-client': script('client-etcd'),
-      etcd3: script('client-etcd3'),
+      etcd3: script('client-etcd3', 'etcd3'),
       ...(go === undefined ? {} : { clientv3: [go] }),
+      ...(hasOurEtcd3 ? { [ourEtcd3]: script('client-etcd3', ourEtcd3) } : {}),
     };
     const folder = process.env['ETCD_BIN'];
     const server = await startMembers(
@@ -48,8 +58,10 @@ export const etcdClient = {
           }));
           const results = await inRotation(contenders, settings.rounds);
           printTable(`${operation} on ${server.name}, ${inFlight} in flight`, results);
-          for (const { name, clientMicros } of results.slice(1)) {
-            say(`of ${name}: client CPU ${ratio(results[0]!.clientMicros, clientMicros)} (goal ≤ ${goals[name]})`);
+          const micros = new Map(results.map(({ name, clientMicros }) => [name, clientMicros]));
+          for (const { ours, other, maxRatio } of goals.filter((goal) => goal.operations.includes(operation))) {
+            if (!micros.has(ours) || !micros.has(other)) continue;
+            say(`${ours} of ${other}: client CPU ${ratio(micros.get(ours)!, micros.get(other)!)} (goal ≤ ${maxRatio})`);
           }
         }
       }

@@ -1,6 +1,8 @@
-// Load with the npm client etcd3. See `runEtcdClientLoad` for the arguments.
-import { Etcd3 } from 'etcd3';
+// Load with etcd3's API, from the package that the first argument names. See `runEtcdClientLoad` for the others.
 import { runEtcdClientLoad } from '../measure/etcd-client-load.js';
+
+const [name] = process.argv.splice(2, 1);
+const { Etcd3 } = name === 'etcd3' ? await import('etcd3') : await import('@tikv-client/etcd3');
 
 await runEtcdClientLoad((hosts) => {
   const client = new Etcd3({ hosts });
