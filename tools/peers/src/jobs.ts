@@ -44,6 +44,7 @@ import { runRealEtcd, runRealEtcdLarge } from './etcd/real-tikv/run-real-etcd.js
 import { runSoak } from './tikv/txn/soak.js';
 import { runSql } from './sql/run-sql.js';
 import { runSuites, runSuitesOnTidb } from './sql/run-suites.js';
+import { runTwoServers } from './sql/run-two-servers.js';
 import { loadCaseLists, selected } from './tikv/case-lists.js';
 import { peers } from './tikv/peers.js';
 import type { Peer } from './tikv/peers.js';
@@ -211,6 +212,7 @@ export const jobs: readonly Job[] = [
   { name: 'mysql', about: 'the harness on MySQL', lane: 'other', run: () => runSql('mysql') },
   { name: 'sql-suites', about: 'the suites of the harness on MariaDB', lane: 'other', run: () => runSuites('mariadb') },
   { name: 'mysql-suites', about: 'the suites of the harness on MySQL', lane: 'other', run: () => runSuites('mysql') },
+  { name: 'sql-two-servers', about: 'the harness on MariaDB against MySQL', lane: 'other', run: runTwoServers },
   {
     name: 'tidb-suites',
     about: 'the suites of the harness on the TiDB at TIDB_URL',

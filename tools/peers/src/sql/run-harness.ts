@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { OrdersResult } from '@tikv-client/sql-test';
 
 /** The harness's package folder, which is also its working directory. */
 export const harnessFolder = fileURLToPath(new URL('../../../../packages/test-harness', import.meta.url));
@@ -11,6 +12,7 @@ export interface HarnessResult {
   readonly title: string;
   readonly outcome: string;
   readonly reason?: string;
+  readonly orders?: OrdersResult;
   readonly failure?: { readonly kind: string; readonly message: string };
 }
 

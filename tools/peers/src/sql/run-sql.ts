@@ -10,7 +10,7 @@ import { sandboxCases } from './sandbox-cases.js';
 import { scheduleCases } from './schedule-cases.js';
 import { workloadCases } from './workload-cases.js';
 import { sessionCases } from './session-cases.js';
-import type { SqlCase, SqlPlace } from './sql-case.js';
+import { judge } from './sql-case.js';
 
 /** Runs the checks of the SQL test harness on a real server. */
 export async function runSql(product: DatabaseProduct): Promise<PeerResult> {
@@ -28,14 +28,4 @@ export async function runSql(product: DatabaseProduct): Promise<PeerResult> {
   const verdicts: Verdict[] = [];
   for (const one of cases) verdicts.push(await judge(one, { server, process }));
   return summary({ name: product, about: '' }, server.version.split('-')[0] ?? '', verdicts);
-}
-
-async function judge(one: SqlCase, place: SqlPlace): Promise<Verdict> {
-  const { id } = one;
-  try {
-    await one.run(place);
-    return { id, outcome: 'passed' };
-  } catch (error) {
-    return { id, outcome: 'failed', detail: error instanceof Error ? error.message : String(error) };
-  }
 }

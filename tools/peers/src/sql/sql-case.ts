@@ -1,4 +1,5 @@
 import type { SqlServer } from '@tikv-client/sql-session';
+import type { Verdict } from '../runner/peer-result.js';
 import type { DatabaseServer } from './database-server.js';
 
 export interface SqlPlace {
@@ -7,7 +8,17 @@ export interface SqlPlace {
 }
 
 /** A check on a real server. It throws if it fails. */
-export interface SqlCase {
+export interface SqlCase<Place = SqlPlace> {
   readonly id: string;
-  run(place: SqlPlace): Promise<void>;
+  run(place: Place): Promise<void>;
+}
+
+export async function judge<Place>(one: SqlCase<Place>, place: Place): Promise<Verdict> {
+  const { id } = one;
+  try {
+    await one.run(place);
+    return { id, outcome: 'passed' };
+  } catch (error) {
+    return { id, outcome: 'failed', detail: error instanceof Error ? error.message : String(error) };
+  }
 }
