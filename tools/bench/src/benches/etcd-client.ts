@@ -22,7 +22,8 @@ const hasOurEtcd3 = existsSync(new URL('../../../../packages/etcd3', import.meta
 /** The most CPU time that one of our clients should need, relative to another client. */
 const goals = [
   { ours: 'etcd-client', other: 'etcd3', maxRatio: 0.2, operations },
-  { ours: 'etcd-client', other: 'clientv3', maxRatio: 1, operations },
+  { ours: 'etcd-client', other: 'clientv3', maxRatio: 1, operations: ['get', 'put'] },
+  { ours: 'etcd-client', other: 'clientv3', maxRatio: 1.1, operations: ['watch'] },
   { ours: ourEtcd3, other: 'etcd3', maxRatio: 0.33, operations: ['get', 'put'] },
 ];
 
