@@ -113,7 +113,7 @@ export class SqlSession implements Session {
     if (Array.isArray(stepOptions))
       throw InvalidArgumentError.of(
         'options',
-        'an object (placeholders are not supported: write the values into the statement)',
+        'an object (for ? placeholders, pass the values as { parameters: [...] })',
         stepOptions,
       );
     if (this.#ended !== undefined) throw new SessionError(this.name, this.#ended);

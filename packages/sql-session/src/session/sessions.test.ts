@@ -90,7 +90,7 @@ describe('sessions', () => {
   it('reject an array of placeholder values', async () => {
     await using s = await openSessions(new ScriptedServer(), ['A']);
     // @ts-expect-error -- the call of a JavaScript user who knows mysql2
-    expect(() => s.A.start('SELECT ?', [1])).toThrow('placeholders are not supported');
+    expect(() => s.A.start('SELECT ?', [1])).toThrow('pass the values as { parameters: [...] }');
   });
 
   it('can drop a response on purpose, and reconnect', async () => {
