@@ -71,6 +71,10 @@ export interface OrderResult {
   readonly events: readonly OrderEvent[];
   readonly choices: readonly Choice[];
   readonly endsInWait: boolean;
+  /** Whether a statement that was blocked at the end may have taken effect. The final state is then not read. */
+  readonly hasUncancelledWait: boolean;
+  /** Whether a session failed and skipped its remaining lines. */
+  readonly hasStoppedSession: boolean;
   /** The first rule that did not hold. */
   readonly broken?: { readonly rule: QueryLine; readonly expected: string; readonly actual: string } | undefined;
 }
@@ -126,7 +130,14 @@ class OrderRun {
     if (this.#options.purpose === 'observe') {
       if (isSettled) await this.#readFinalState();
     } else if (!this.#hasStoppedSession && !endsInWait) for (const rule of this.#order.finally) await this.#check(rule);
-    return { events: this.#events, choices: this.#choices, endsInWait, broken: this.#broken };
+    return {
+      events: this.#events,
+      choices: this.#choices,
+      endsInWait,
+      hasUncancelledWait: !isSettled,
+      hasStoppedSession: this.#hasStoppedSession,
+      broken: this.#broken,
+    };
   }
 
   async #setUp(): Promise<void> {
@@ -137,7 +148,14 @@ class OrderRun {
     await observer.query(`USE ${database}`);
     await this.#sandbox.open(signal);
     for (const statement of this.#sandbox.prepare) await observer.query(statement, { signal });
-    for (const line of this.#order.setup) await observer.query(this.#statementOf(line), { signal });
+    for (const line of this.#order.setup) {
+      const outcome = await observer.query(this.#statementOf(line), { signal }).then(
+        (result): StepOutcome => ({ ok: true, result }),
+        (error: unknown): StepOutcome => ({ ok: false, error }),
+      );
+      const isExpected = fits(outcome, setupExpectations(line), this.#values, this.#sandbox.shown);
+      if (!outcome.ok && !isExpected) throw outcome.error;
+    }
   }
 
   /** Returns false if a statement that was blocked at the end may have taken effect. */
@@ -190,8 +208,7 @@ class OrderRun {
     const expected = this.#expectedOf(about.line);
     const isExpected = fits(outcome, expected, this.#values, shown);
     // Captured values differ between runs, so the event shows the expectation with its `$name` placeholders.
-    const captures =
-      isExpected && expected.some((one) => one.type === 'rows' && describeExpectations([one]).includes('$'));
+    const captures = isExpected && expected.some(isCapture);
     const result = captures ? describeExpectations(expected) : describeOutcome(outcome, shown);
     this.#events.push({ ...about, outcome, result, captures });
     if (outcome.ok || isExpected || this.#options.purpose === 'observe') return true;
@@ -245,6 +262,16 @@ class OrderRun {
     const variant = line?.variants.findLast(({ when }) => when.every((fact) => facts.includes(fact)));
     return variant?.expected ?? [{ type: 'done' }];
   }
+}
+
+/** A setup line's expectations if they affect an order, because they accept an error or capture a value. */
+export function setupExpectations({ variants }: QueryLine): readonly Expectation[] {
+  const expected = variants.findLast(({ when }) => when.length === 0)?.expected ?? [];
+  return expected.some((one) => one.type === 'error' || isCapture(one)) ? expected : [];
+}
+
+function isCapture(expected: Expectation): boolean {
+  return expected.type === 'rows' && expected.rows.flat().some(({ kind }) => kind === 'name');
 }
 
 /** The sessions' names, in order of their first lines. */

@@ -16,6 +16,13 @@ export interface OrderCoverage {
   readonly tried: number;
   /** How many of them ended while a statement was still blocked. */
   readonly endedInWait: number;
+  /** How many of the others had a session that failed, rolled back and skipped its remaining lines. */
+  readonly stoppedByError: number;
+  /**
+   * How many orders had a wait that no lock view confirmed. If that statement was only slow, possible orders were left
+   * out.
+   */
+  readonly withInferredWait: number;
   /** Whether the search has tried every possible order, or its whole sample. */
   readonly isFinished: boolean;
 }
@@ -43,15 +50,32 @@ export async function walkOrders(
   const isSample = upperBound > maxOrders;
   const random = new SeededRandom(String(seed)).fork('orders');
   const orders = isSample ? sampleOrders(written.lines, maxOrders, random) : everyOrder(written.lines);
-  let coverage: OrderCoverage = { upperBound, isSample, tried: 0, endedInWait: 0, isFinished: false };
+  let coverage: OrderCoverage = {
+    upperBound,
+    isSample,
+    tried: 0,
+    endedInWait: 0,
+    stoppedByError: 0,
+    withInferredWait: 0,
+    isFinished: false,
+  };
   onProgress?.(coverage);
   for (let next = orders.next(); next.done !== true;) {
     const { result, stop = false } = await visit({ ...written, lines: next.value });
     next = orders.next(result.choices);
-    const endedInWait = coverage.endedInWait + Number(result.endsInWait);
-    coverage = { ...coverage, tried: coverage.tried + 1, endedInWait, isFinished: next.done === true };
+    coverage = { ...withOrder(coverage, result), isFinished: next.done === true };
     onProgress?.(coverage);
     if (stop) break;
   }
   return coverage;
+}
+
+function withOrder(coverage: OrderCoverage, { events, endsInWait, hasStoppedSession }: OrderResult): OrderCoverage {
+  return {
+    ...coverage,
+    tried: coverage.tried + 1,
+    endedInWait: coverage.endedInWait + Number(endsInWait),
+    stoppedByError: coverage.stoppedByError + Number(hasStoppedSession && !endsInWait),
+    withInferredWait: coverage.withInferredWait + Number(events.some(({ wait }) => wait?.kind === 'unknown')),
+  };
 }
