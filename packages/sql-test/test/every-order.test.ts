@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { systemClock } from '@tikv-client/runtime';
 import { parseSchedule, runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
-import type { SqlServer } from '@tikv-client/sql-session';
+import type { SqlResult, SqlServer } from '@tikv-client/sql-session';
 import { describe, expect, test } from 'vitest';
 import type { TestResult } from '../src/suite/result.js';
 import { interleavingTest } from '../src/suites/isolation/interleaving-test.js';
@@ -189,7 +189,94 @@ B: ${set(1, 2)} => waits for A (row)
   });
 });
 
+describe('setup lines', () => {
+  const server = (offset: number): LockingServer =>
+    new LockingServer((sql) => {
+      if (sql === 'DROP TABLE old') return sqlError(1051);
+      return sql === 'SELECT seven' ? valueOf(7) : sql === get(7) ? valueOf(offset) : undefined;
+    });
+
+  test('capture values, also in the saved schedule', async () => {
+    const text = 'setup: SELECT seven => $id\nA: SELECT v FROM t WHERE id = $id';
+    const schedule = (await compare(text, server(1), server(2))).orders?.groups?.[0]?.schedule;
+    expect(schedule).toContain('setup: SELECT seven => $id\n');
+    await runSchedule(server(1), schedule!);
+  });
+
+  test('may fail with an error that they expect', async () => {
+    const text = `setup: DROP TABLE old => error 1051\nA: ${get(7)}`;
+    expect((await compare(text, server(1), server(1))).orders?.summary).toBe('the same in 1 order');
+  });
+
+  test('that fail otherwise leave no claim that the servers are the same', async () => {
+    const { outcome, orders } = await compare(`setup: DROP TABLE old\nA: ${get(7)}`, server(1), server(1));
+    expect([outcome, orders?.summary]).toEqual(['failed', 'no order was completed']);
+  });
+});
+
+describe('the example shows a difference', () => {
+  const resultsOf = async (sql: string, ours: Partial<SqlResult>, theirs: Partial<SqlResult>): Promise<unknown> => {
+    const server = (result: Partial<SqlResult>): SqlServer => new LockingServer(responding(sql, () => result));
+    return (await compare(session('A', sql), server(ours), server(theirs))).orders?.groups?.[0]?.example[0]?.results;
+  };
+  const rows = (...last: number[]): Partial<SqlResult> => ({
+    columns: ['v'],
+    rows: [...Array.from({ length: 100 }, (_, v) => v), ...last].map((v) => ({ v })),
+  });
+
+  test("in a query's warnings", async () => {
+    expect(await resultsOf(get(1), valueOf(1), { ...valueOf(1), warnings: 2 })).toEqual(['1', '1, 2 warnings']);
+  });
+
+  test('in the order of a long result', async () => {
+    expect(await resultsOf('SELECT v FROM t ORDER BY v', rows(200, 300), rows(300, 200))).toEqual([
+      'from row 101 of 102: (200), (300)',
+      'from row 101 of 102: (300), (200)',
+    ]);
+  });
+
+  test('in how often a row of a long result repeats', async () => {
+    expect(await resultsOf(get(1), rows(5), rows())).toEqual([
+      '5, and 100 rows that both have',
+      '100 rows that both have',
+    ]);
+  });
+});
+
+describe('a comparison reports what it could not compare:', () => {
+  test('the rows of a query that also reads the clock', async () => {
+    const text = session('A', 'SELECT NOW()', 'SELECT v, NOW() FROM t');
+    expect((await compare(text, new LockingServer(), new LockingServer())).warnings).toEqual([
+      expect.stringMatching(/^the rows of "A: SELECT v, NOW\(\) FROM t" are not compared/),
+    ]);
+  });
+
+  test('the orders that a wait without a lock view may have hidden', async () => {
+    const blind = (): SqlServer => Object.assign(new LockingServer(), { onPoll: () => undefined });
+    const text = session('A', 'BEGIN', set(1, 1)) + session('B', set(1, 2), get(1));
+    const { orders, warnings } = await compare(text, blind(), blind());
+    expect(orders).toMatchObject({
+      summary: expect.stringMatching(/^the same in 6 orders; .*no lock view confirmed a wait in \d/) as string,
+      isExhaustive: false,
+    });
+    expect(warnings).toContainEqual(expect.stringContaining(`"B: ${set(1, 2)}" counts as blocked`));
+  });
+
+  test('the tables after a blocked statement that could not be cancelled', async () => {
+    const unkillable = Object.assign(new LockingServer(), { kill: () => Promise.reject(sqlError(1095)) });
+    const text = session('A', 'BEGIN', set(1, 1)) + session('B', set(1, 2));
+    expect((await compare(text, unkillable, new LockingServer(), { maxOrders: 1 })).warnings).toEqual([
+      expect.stringMatching(/\(first\), a blocked statement could not be cancelled/),
+    ]);
+  });
+});
+
 describe('the speed of a server is not a difference:', () => {
+  test('a lost connection that the client notices before or after it sends', async () => {
+    const server = (errno: number): SqlServer => new LockingServer(responding(get(1), () => sqlError(errno)));
+    expect((await compare(session('A', get(1)), server(2006), server(2013))).orders?.groups).toEqual([]);
+  });
+
   test('a slow statement', async () => {
     const slow = new LockingServer(responding(set(1, 2), (_, server) => polled(server, 3)));
     expect((await compare(writers, new LockingServer(), slow)).orders?.groups).toEqual([]);
@@ -274,6 +361,26 @@ describe('both servers are cleaned up', () => {
     expect([...first.schemas, ...second.schemas]).toEqual([]);
   });
 
+  test('after an interrupt during shrinking, and that difference is kept', async () => {
+    const interrupt = new AbortController();
+    let runs = 0;
+    const second = new LockingServer(
+      responding(get(1), () => {
+        // The first ten runs confirm the difference.
+        if (++runs === 11) interrupt.abort();
+        return valueOf(7);
+      }),
+    );
+    const { orders } = await compare(session('A', get(2), get(1)), new LockingServer(), second, {
+      signal: interrupt.signal,
+    });
+    expect(orders).toMatchObject({
+      summary: 'different in 1 of the first 1 of at most 1 order',
+      groups: [{ verdict: 'differs', file: 'file-1' }],
+    });
+    expect([...second.schemas]).toEqual([]);
+  });
+
   test('after an error, which names its server', async () => {
     const [first, second] = [new LockingServer(), new LockingServer(responding('CALL prepare', () => sqlError(1305)))];
     const { reason } = await compare(`setup: CALL prepare\n${writers}`, first, second);
@@ -306,6 +413,14 @@ describe('one server', () => {
       'failed',
       { summary: 'a rule is violated in order 2', isExhaustive: false },
     ]);
+  });
+
+  test('orders in which a session fails are counted, because their finally: lines are not checked', async () => {
+    const server = new LockingServer(responding(set(1, 2), () => sqlError(1213)));
+    const text = `${session('A', set(1, 1))}${session('B', set(1, 2))}finally: ${get(1)} => 3`;
+    expect((await check(text, server)).orders?.summary).toBe(
+      'the rules hold in all 2 orders; finally: was not checked in 2 orders in which a session failed',
+    );
   });
 
   test('orders that end in a wait are counted, because their finally: lines are not checked', async () => {

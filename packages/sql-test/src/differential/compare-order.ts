@@ -28,12 +28,17 @@ export interface Disagreement {
   readonly key: string;
 }
 
+const connectionClosed = 2006;
+const connectionLost = 2013;
+
 /** Applies the rules of `compareRuns` to an event that happened at about `now`, in milliseconds since the Unix epoch. */
 export function observe(event: OrderEvent, now: number): Observation {
   const { outcome, text } = event;
   if (outcome === undefined) return { ...event, kind: 'waits', fingerprint: 'waits', isVolatile: false };
   if (!outcome.ok) {
-    const kind = `error ${outcome.error instanceof SqlError ? outcome.error.errno : 0}`;
+    const errno = outcome.error instanceof SqlError ? outcome.error.errno : 0;
+    // Which of these two the client reports depends only on when it notices the closed socket.
+    const kind = `error ${errno === connectionClosed ? connectionLost : errno}`;
     return { ...event, kind, fingerprint: kind, isVolatile: false };
   }
   if (outcome.result.columns.length > 0 && volatile.test(text))

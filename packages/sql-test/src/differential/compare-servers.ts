@@ -28,7 +28,7 @@ export interface CompareServersOptions extends WalkOptions, Omit<OrderRunnerOpti
   readonly clock: Clock;
   /** Receives a group each time it is found or gains an order. `key` identifies the group. */
   readonly onGroup: (key: string, group: OrderGroup) => void;
-  /** Receives each error that suggests a mistake in the schedule, because both servers returned it. */
+  /** Receives each error that suggests a mistake in the schedule, and each result that could not be compared. */
   readonly onWarning?: ((warning: string) => void) | undefined;
 }
 
@@ -95,12 +95,19 @@ class Comparison {
     const result = await this.#run(0, order);
     const round = this.#roundOf(result, await this.#run(1, order));
     this.#warnOfCommonErrors(round);
+    this.#warnOfUncomparedSteps(round);
     const example = await this.#repeat(order, [round], confirmingRounds, (key) => this.#groups.has(key));
     if (example === undefined) return { result };
-    const known = this.#groups.get(example.key) ?? (await this.#describe(example));
-    const group = { ...known, orders: known.orders + 1 };
-    this.#groups.set(example.key, group);
-    this.#options.onGroup(example.key, group);
+    let shown = example;
+    try {
+      if (example.verdict === 'differs' && !this.#groups.has(example.key)) shown = await this.#shrink(example);
+    } finally {
+      // The difference is confirmed, so report it even if shrinking is interrupted or fails.
+      const known = this.#groups.get(example.key) ?? this.#describe(shown);
+      const group = { ...known, orders: known.orders + 1 };
+      this.#groups.set(example.key, group);
+      this.#options.onGroup(example.key, group);
+    }
     return { result };
   }
 
@@ -124,9 +131,8 @@ class Comparison {
     }
   }
 
-  async #describe(found: Example): Promise<OrderGroup> {
-    const { verdict } = found;
-    const example = verdict === 'differs' ? await this.#shrink(found) : found;
+  #describe(example: Example): OrderGroup {
+    const { verdict } = example;
     const steps = sideBySide(example);
     const schedule = verdict === 'differs' ? writeExample(this.#schedule, example, this.#names[1]) : undefined;
     return { verdict, step: steps.at(-1)!.step, orders: 0, example: steps, schedule };
@@ -152,15 +158,33 @@ class Comparison {
     return (await reproduce(smallest, shown?.rounds ?? [], confirmingRounds)) ?? found;
   }
 
-  #run(side: 0 | 1, order: Order): Promise<OrderResult> {
+  async #run(side: 0 | 1, order: Order): Promise<OrderResult> {
     this.currentServer = this.#names[side];
-    return this.#runners[side].run(order);
+    const result = await this.#runners[side].run(order);
+    if (result.hasUncancelledWait)
+      this.#options.onWarning?.(
+        `on ${this.#names[side]}, a blocked statement could not be cancelled at the end of an order, so that order's tables are not compared`,
+      );
+    return result;
   }
 
   #roundOf(ours: OrderResult, theirs: OrderResult): Round {
     const now = this.#options.clock.now();
     const observed = ({ events }: OrderResult): readonly Observation[] => events.map((event) => observe(event, now));
     return [observed(ours), observed(theirs)];
+  }
+
+  #warnOfUncomparedSteps(round: Round): void {
+    for (const { text, wait, fingerprint } of round.flat()) {
+      if (wait?.kind === 'unknown')
+        this.#options.onWarning?.(
+          `"${text}" counts as blocked, but may only be slow: no lock view reports its wait (the user may lack the PROCESS privilege)`,
+        );
+      if (fingerprint === 'volatile' && /\bfrom\b/i.test(text))
+        this.#options.onWarning?.(
+          `the rows of "${text}" are not compared, because it reads the time, a random value or the server's identity; move that into a separate query`,
+        );
+    }
   }
 
   /** Two servers agree on a typo too, and the comparison would then prove nothing. */

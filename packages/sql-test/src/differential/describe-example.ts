@@ -3,7 +3,7 @@ import { describeOutcome, describeValue, writeEvent, writeOrder } from '@tikv-cl
 import type { Order } from '@tikv-client/sql-schedule/internal';
 import type { SqlResult } from '@tikv-client/sql-session';
 import type { OrderGroup } from '../suite/result.js';
-import { describeAnswer } from '../suite/answer.js';
+import { describeAnswer, warned } from '../suite/answer.js';
 import { shorten } from '../suite/show.js';
 import { isSteady } from './compare-order.js';
 import type { Disagreement, Observation, Round } from './compare-order.js';
@@ -42,12 +42,29 @@ function resultOf({ text, outcome, result, isLate, captures }: Observation, othe
   // `result` has the schedule's names for its schemas, but neither captured values nor the number of warnings.
   if (!outcome.ok || outcome.result.columns.length === 0 || captures === true)
     return describeAnswer(text, outcome, false).answer ?? '';
-  if (result.length <= maxTextLength || other?.outcome?.ok !== true) return shorten(result, maxTextLength);
-  const theirs = new Set(other.outcome.result.rows.map(keyOf));
-  const rows = outcome.result.rows.filter((row) => !theirs.has(keyOf(row)));
-  const common = `${outcome.result.rows.length - rows.length} rows that both have`;
-  if (rows.length === 0) return common;
-  return `${shorten(describeOutcome({ ok: true, result: { ...outcome.result, rows } }), maxTextLength)}, and ${common}`;
+  const shown =
+    result.length <= maxTextLength || other?.outcome?.ok !== true
+      ? shorten(result, maxTextLength)
+      : differingRows(outcome.result, other.outcome.result);
+  return `${shown}${warned(outcome.result.warnings)}`;
+}
+
+function differingRows(ours: SqlResult, theirs: SqlResult): string {
+  const describe = (rows: SqlResult['rows']): string =>
+    shorten(describeOutcome({ ok: true, result: { ...ours, rows } }), maxTextLength);
+  const keys = theirs.rows.map(keyOf);
+  const unmatched = new Map<string, number>();
+  for (const key of keys) unmatched.set(key, (unmatched.get(key) ?? 0) + 1);
+  const rows = ours.rows.filter((row) => {
+    const key = keyOf(row);
+    const count = unmatched.get(key) ?? 0;
+    unmatched.set(key, count - 1);
+    return count <= 0;
+  });
+  const common = `${ours.rows.length - rows.length} rows that both have`;
+  if (rows.length > 0) return `${describe(rows)}, and ${common}`;
+  const moved = ours.rows.length === keys.length ? ours.rows.findIndex((row, at) => keyOf(row) !== keys[at]) : -1;
+  return moved < 0 ? common : `from row ${moved + 1} of ${keys.length}: ${describe(ours.rows.slice(moved))}`;
 }
 
 function keyOf(row: SqlResult['rows'][number]): string {

@@ -16,11 +16,14 @@ export function describeProgress({ tried, upperBound, isSample }: OrderCoverage,
 
 /** The result of checking a schedule's rules on one server. */
 export function checkedOrders(coverage: OrderCoverage, isViolated: boolean): OrdersResult {
-  const { endedInWait, tried } = coverage;
-  const unchecked =
-    endedInWait === 0 ? '' : `; finally: was not checked in ${orders(endedInWait)} that ended in a wait`;
+  const { endedInWait, stoppedByError, tried } = coverage;
   if (isViolated) return resultOf(coverage, `a rule is violated in order ${format(tried)}`);
-  return resultOf(coverage, `the rules hold in ${scopeOf(coverage)}${unchecked}`);
+  return resultOf(
+    coverage,
+    `the rules hold in ${scopeOf(coverage)}`,
+    endedInWait > 0 && `finally: was not checked in ${orders(endedInWait)} that ended in a wait`,
+    stoppedByError > 0 && `finally: was not checked in ${orders(stoppedByError)} in which a session failed`,
+  );
 }
 
 /** The result of comparing two servers. */
@@ -47,20 +50,27 @@ export function comparedOrders(
     varying > 0 && `results vary between runs in ${format(varying)}`,
     coverage.endedInWait > 0 && `${format(coverage.endedInWait)} ended in a wait`,
   ];
-  return { ...resultOf(coverage, parts.filter((part) => part !== false).join('; ')), servers, groups };
+  return { ...resultOf(coverage, ...parts), servers, groups };
 }
 
-function resultOf({ upperBound, tried, isSample, isFinished }: OrderCoverage, summary: string): OrdersResult {
-  return { summary, upperBound: String(upperBound), tried, isExhaustive: isFinished && !isSample };
+function resultOf(coverage: OrderCoverage, ...parts: readonly (string | false)[]): OrdersResult {
+  const { upperBound, tried, isSample, isFinished, withInferredWait } = coverage;
+  const doubt =
+    withInferredWait > 0 &&
+    `no lock view confirmed a wait in ${orders(withInferredWait)}, so possible orders may have been left out`;
+  const summary =
+    tried === 0 ? 'no order was completed' : [...parts, doubt].filter((part) => part !== false).join('; ');
+  return { summary, upperBound: String(upperBound), tried, isExhaustive: isFinished && !isSample && doubt === false };
 }
 
-function scopeOf({ tried, upperBound, isSample, isFinished }: OrderCoverage, saysAll = true): string {
+function scopeOf({ tried, upperBound, isSample, isFinished, withInferredWait }: OrderCoverage, saysAll = true): string {
   if (!isFinished) return `the first ${format(tried)} of at most ${orders(upperBound)}`;
   if (isSample) {
     const percent = Number((BigInt(tried) * 10_000n) / upperBound) / 100;
     const share = percent === 0 ? 'less than 0.01' : percent;
     return `${format(tried)} sampled orders (${share}% of at most ${format(upperBound)})`;
   }
+  if (withInferredWait > 0) return orders(tried);
   const impossible = upperBound > tried ? ` (the other ${format(upperBound - BigInt(tried))} cannot occur)` : '';
   return `${saysAll && tried > 1 ? 'all ' : ''}${orders(tried)}${impossible}`;
 }

@@ -42,6 +42,7 @@ function rowsOf(statement: string, { columns, rows }: SqlResult): readonly strin
   return /\border\s+by\b/i.test(statement) ? texts : texts.toSorted();
 }
 
-function warned(warnings: number): string {
+/** The suffix of a result that has warnings, such as `, 2 warnings`. */
+export function warned(warnings: number): string {
   return warnings === 0 ? '' : `, ${warnings} ${warnings === 1 ? 'warning' : 'warnings'}`;
 }

@@ -1,4 +1,4 @@
-import type { Schedule } from '@tikv-client/sql-schedule';
+import type { OrderCoverage, Schedule } from '@tikv-client/sql-schedule';
 import { countOrders, orderToCompare } from '@tikv-client/sql-schedule/internal';
 import { compareServers, namesOf } from '../../differential/compare-servers.js';
 import { comparedOrders, describeBound, describeProgress } from '../../differential/describe-orders.js';
@@ -41,6 +41,12 @@ export function twoServerTest(
       const groups = new Map<string, OrderGroup>();
       let files = 0;
       let first: OrderGroup | undefined;
+      let covered: OrderCoverage | undefined;
+      const update = (coverage: OrderCoverage): void => {
+        const result = comparedOrders(coverage, names, [...groups.values()]);
+        first = result.groups?.[0];
+        report(result, `${describeProgress(coverage, maxOrders)}${files === 0 ? '' : ', found a difference'}`);
+      };
       await compareServers(servers, schedule, {
         database: `${t.schema}_order`,
         maxOrders,
@@ -54,11 +60,12 @@ export function twoServerTest(
         onGroup(key, group) {
           const file = groups.get(key)?.file ?? (group.schedule && write(group.schedule, ++files));
           groups.set(key, { ...group, file });
+          // If shrinking was interrupted or failed, no progress report follows for this order.
+          if (covered !== undefined) update({ ...covered, tried: covered.tried + 1 });
         },
         onProgress(coverage) {
-          const result = comparedOrders(coverage, names, [...groups.values()]);
-          first = result.groups?.[0];
-          report(result, `${describeProgress(coverage, maxOrders)}${files === 0 ? '' : ', found a difference'}`);
+          covered = coverage;
+          update(coverage);
         },
       });
       if (first === undefined || first.verdict === 'varies') return t.expect.holds(true, 'the servers agree');
