@@ -14,6 +14,12 @@ const cases: [name: string, before: string, after: string, removed: string[]][] 
   ['a parameter', 'export function f(a: 1, b?: 2): void', 'export function f(a: 1): void', ['f(argument 2)']],
   ['a union member', "export type A = 'a' | 'b'", "export type A = 'a'", ['A = b']],
   ['nothing by indentation in a literal', 'export type A = `a\n b`', 'export type A = `a\n    b`', []],
+  [
+    'nothing when a union with a boolean discriminant gains a field',
+    'export type A = { ok: true } | { ok: false }',
+    'export type A = ({ ok: true } | { ok: false }) & { more: 1 }',
+    [],
+  ],
   ['an object input', 'export type A = string | Date', 'export type A = string', ['A = Date']],
   ['a primitive input', 'export type A = string | number', 'export type A = string', ['A = number']],
   [

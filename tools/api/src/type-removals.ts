@@ -139,8 +139,9 @@ class Comparison {
         const other = candidate.getProperty(property.name);
         if (other === undefined) continue;
         const value = checker.getTypeOfSymbol(property);
-        points +=
-          unionMembers(value).every((one) => one.isLiteral()) && value === checker.getTypeOfSymbol(other) ? 1000 : 1;
+        const isDiscriminant =
+          (value.flags & ts.TypeFlags.BooleanLiteral) !== 0 || unionMembers(value).every((one) => one.isLiteral());
+        points += isDiscriminant && value === checker.getTypeOfSymbol(other) ? 1000 : 1;
       }
       return points;
     };
