@@ -48,9 +48,12 @@ async function tidb(pathOf: (location: string) => string): Promise<SqlServer> {
 
 /**
  * A bucket whose objects are files in `folder`. With a `status`, it rejects every upload, and resets the connection of
- * one that did not wait for 100 Continue.
+ * one that did not wait for 100 Continue. With `losesResponse`, it stores an upload and then resets the connection.
  */
-async function bucket(folder: string, status?: number): Promise<string> {
+async function bucket(
+  folder: string,
+  { status, losesResponse = false }: { readonly status?: number; readonly losesResponse?: boolean } = {},
+): Promise<string> {
   const server = createServer((request, response) => {
     if (status !== undefined) request.destroy();
     else
@@ -59,7 +62,8 @@ async function bucket(folder: string, status?: number): Promise<string> {
         mkdirSync(dirname(path), { recursive: true });
         if (request.method === 'DELETE') rmSync(path);
         else writeFileSync(path, body);
-        response.end();
+        if (losesResponse && request.method === 'PUT') response.destroy();
+        else response.end();
       });
   }).listen(0, '127.0.0.1');
   if (status !== undefined)
@@ -132,8 +136,17 @@ test('every import test passes with its files in a bucket, and deletes them', as
   expect(readdirSync(folder, { recursive: true, withFileTypes: true }).filter((one) => one.isFile())).toEqual([]);
 });
 
+test('an upload whose response is lost is deleted too', async () => {
+  const folder = newFolder();
+  const dataFolder = await bucket(folder, { losesResponse: true });
+  expect(endings(await run(await tidb((path) => path), { dataFolder }, first))).toEqual([
+    expect.stringMatching(/^failed cannot upload /),
+  ]);
+  expect(readdirSync(folder, { recursive: true, withFileTypes: true }).filter((one) => one.isFile())).toEqual([]);
+});
+
 test('a rejected upload fails the test with its status and the right region, and without credentials', async () => {
-  const dataFolder = await bucket(newFolder(), 301);
+  const dataFolder = await bucket(newFolder(), { status: 301 });
   expect(endings(await run(await tidb((path) => path), { dataFolder }, first))).toEqual([
     expect.stringMatching(
       /^failed cannot upload \S+\/rows.csv: HTTP 301 Moved; add region=eu-west-1 to the bucket's URL$/,

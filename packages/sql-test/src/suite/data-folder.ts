@@ -84,11 +84,13 @@ export class DataFolder {
     const bucket = parseS3Url(url);
     const existed = this.#uploads.has(key);
     // Register the deletion first, because an upload that is still in flight when the test stops may take effect.
-    this.#uploads.set(key, () => deleteObject(bucket, key, this.#clock));
+    const remove = (): Promise<void> => deleteObject(bucket, key, this.#clock);
+    this.#uploads.set(key, remove);
     try {
       await putObject(bucket, key, path, this.#clock, signal);
     } catch (error) {
-      if (!existed && !signal.aborted) this.#uploads.delete(key);
+      // The object exists if only the response was lost. Usually it does not, so a failed deletion is not reported.
+      if (!existed && !signal.aborted) this.#uploads.set(key, () => remove().catch(() => undefined));
       throw error;
     }
   }
