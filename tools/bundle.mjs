@@ -1,6 +1,15 @@
 // Bundles packages to ESM and CommonJS in one process, which takes seconds. emit-types.mjs emits the types separately.
 // `node tools/bundle.mjs` builds every package, and `node ../../tools/bundle.mjs .` the current one.
-import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'tsup';
@@ -12,6 +21,11 @@ const root = join(dirname(fileURLToPath(import.meta.url)), '..');
  * it is resolving and reading hundreds of files.
  */
 const selfContained = new Set(['@tikv-client/etcd-raft']);
+/**
+ * A large CommonJS dependency. Node scans the whole source of a CommonJS file that an ES module imports, to find its
+ * exports. For this one, that is a quarter of the cost of importing `tikv-client`.
+ */
+const largeCommonJs = 'sorted-btree';
 const asked = process.argv.slice(2).map((folder) => resolve(folder));
 await Promise.all((asked.length > 0 ? asked : everyPackage()).map(bundle));
 
@@ -25,7 +39,11 @@ async function bundle(folder) {
   const { name, exports, bin = {}, peerDependencies } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
   const entries = Object.values(exports).filter((entry) => typeof entry === 'object');
   const modules = entries.map((entry) => [entry.import.default, entry.source]);
-  const programs = Object.values(bin).map((file) => [file, file.replace('/dist/', '/src/').replace(/\.js$/, '.ts')]);
+  // The file that `bin` names is the launcher, which loads `program.js` beside it.
+  const programs = Object.values(bin).map((file) => [
+    `${dirname(file)}/program.js`,
+    file.replace('/dist/', '/src/').replace(/\.js$/, '.ts'),
+  ]);
   clean(join(folder, 'dist'));
   // A program runs as an ES module, so it needs no CommonJS build. It shares the library's chunks unless it is
   // self-contained.
@@ -35,6 +53,10 @@ async function bundle(folder) {
     './internal' in exports ? bundleSharedCjs(folder, modules) : bundleAs('cjs', folder, modules),
     ...whole.map((program) => bundleWhole(folder, program, Object.keys(peerDependencies ?? {}))),
   ]);
+  for (const file of Object.values(bin)) {
+    copyFileSync(join(root, 'tools/command-launcher.mjs'), join(folder, file));
+    chmodSync(join(folder, file), 0o755);
+  }
 }
 
 /** Chunk names are content hashes, so stale chunks would otherwise remain and be published. */
@@ -51,12 +73,26 @@ async function bundleAs(format, folder, files) {
     sourcemap: true,
     // Dependencies are not bundled. They are imported from the user's installation.
     skipNodeModulesBundle: true,
+    // `noExternal` only lets the plugin see the import.
+    ...(format === 'esm' && { noExternal: [largeCommonJs], esbuildPlugins: [importThroughStub(folder)] }),
     esbuildOptions(options) {
       // The package already contains its sources.
       options.sourcesContent = false;
       if (format === 'cjs') useOnlyCommonJs(options);
     },
   });
+}
+
+/** Imports `largeCommonJs` through a short CommonJS file, whose plain `require` bundlers still follow. */
+function importThroughStub(folder) {
+  const path = `./${largeCommonJs}.cjs`;
+  const writeStub = () => {
+    mkdirSync(join(folder, 'dist'), { recursive: true });
+    // Node would recognize `module.exports = require(…)` as a re-export, and scan its target too.
+    writeFileSync(join(folder, 'dist', path), `const all = require('${largeCommonJs}');\nmodule.exports = all;\n`);
+    return { path, external: true };
+  };
+  return { name: 'stub', setup: (one) => one.onResolve({ filter: new RegExp(`^${largeCommonJs}$`) }, writeStub) };
 }
 
 /** Replaces the syntax of ES modules that Jest, the main user of the CommonJS build, cannot run. */
