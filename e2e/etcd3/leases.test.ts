@@ -101,6 +101,48 @@ describe('a lock', () => {
     expect((await run(client.leaseClient.leaseLeases())).leases).toEqual([]);
   });
 
+  test('is not acquired if its lease is lost before the response arrives', async () => {
+    const client = connect('client', {
+      defaultCallOptions: ({ method }) => {
+        if (method === 'txn') etcd().cutOff({ host: 'client', oneWay: 'answers' });
+        return {};
+      },
+    });
+    const outcome = client
+      .lock('l')
+      .ttl(2)
+      .acquire()
+      .catch((error: unknown) => error);
+    await pass(5_000);
+    await run(connect('other').lock('l').acquire());
+    etcd().heal();
+    expect(await run(outcome)).toBeInstanceOf(EtcdLockFailedError);
+  });
+
+  test('is not released by earlier work of the same object that has lost it', async () => {
+    const client = connect();
+    const lock = client.lock('l');
+    const finishers: (() => void)[] = [];
+    const work = () => new Promise<void>((resolve) => finishers.push(resolve));
+    const first = lock.do(work);
+    await until(() => finishers.length === 1);
+    await run(client.leaseClient.leaseRevoke({ ID: (await lock.leaseId()) as string }));
+    const second = lock.do(work);
+    await until(() => finishers.length === 2);
+    finishers[0]?.();
+    await run(first);
+    await expect(run(client.lock('l').acquire())).rejects.toBeInstanceOf(EtcdLockFailedError);
+    finishers[1]?.();
+    await run(second);
+    expect(await run(client.get('l'))).toBeNull();
+  });
+
+  test('can be acquired from a mock whose grant has no TTL', async () => {
+    const client = connect();
+    client.mock({ exec: async <T>() => ({ ID: '1', succeeded: true }) as T });
+    expect(await run(client.lock('l').do(() => 'done'))).toBe('done');
+  });
+
   test('is not kept if its transaction got no response', async () => {
     const client = connect('client', {
       defaultCallOptions: ({ method }) => {

@@ -63,7 +63,7 @@ export class Lease extends Emitter<LeaseEvents> {
       return ID;
     });
     this.#id.then(
-      async () => (autoKeepAlive === false ? undefined : this.#keepAlive(await granted, requestedAt)),
+      async () => (autoKeepAlive === false ? undefined : this.#keepAlive(await granted, ttl, requestedAt)),
       (error: Error) => {
         if (this.revoked()) return;
         this.release();
@@ -126,10 +126,11 @@ export class Lease extends Emitter<LeaseEvents> {
   }
 
   /** Hands the lease to the client's renewer. That renews it immediately, which `etcd3` does too. */
-  async #keepAlive({ ID, TTL }: ILeaseGrantResponse, requestedAt: number): Promise<void> {
+  async #keepAlive({ ID, TTL }: ILeaseGrantResponse, requestedTtl: number, requestedAt: number): Promise<void> {
     const connection = this.#connection;
     const { clock } = connection;
-    const leftMs = (): number => requestedAt + Number(TTL) * 1000 - clock.monotonic();
+    // A mock's response may have no TTL.
+    const leftMs = (): number => requestedAt + Number(TTL ?? requestedTtl) * 1000 - clock.monotonic();
     for (let timeoutMs = firstRenewalTimeoutMs; !this.revoked(); timeoutMs = Math.min(timeoutMs * 2, leftMs())) {
       this.notify('keepaliveFired');
       try {

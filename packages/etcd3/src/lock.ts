@@ -29,7 +29,7 @@ export class Lock {
     return this;
   }
 
-  /** Acquires the lock without waiting. Rejects with `EtcdLockFailedError` if it is held. */
+  /** Acquires the lock without waiting. Rejects with `EtcdLockFailedError` if it is held, or lost meanwhile. */
   async acquire(): Promise<this> {
     const keys = this.#keys;
     const lease = keys.lease(this.#ttl);
@@ -39,7 +39,9 @@ export class Lock {
       await lease.grant();
       const take = keys.if(this.#key, 'Create', '==', 0).then(lease.put(this.#key).value(''));
       const { succeeded } = await take.options(this.#options).commit();
-      if (!succeeded) throw new EtcdLockFailedError(`Failed to acquire a lock on ${this.#key.toString()}`);
+      // If the response took longer than the TTL, another client may hold the lock by now.
+      if (!succeeded || lease.revoked())
+        throw new EtcdLockFailedError(`Failed to acquire a lock on ${this.#key.toString()}`);
     } catch (error) {
       // A transaction without a response may have taken the key. If the revocation fails too, the lease expires.
       const revoked = lease.revoke(this.#options).catch(() => {});
@@ -64,14 +66,16 @@ export class Lock {
   /** Acquires the lock, runs `work`, and releases the lock even if `work` fails. */
   async do<Result>(work: () => Result | Promise<Result>): Promise<Result> {
     await this.acquire();
+    // If this lease is lost, `#lease` can become that of a later holder, which must keep the lock.
+    const lease = this.#lease;
     let result: Result;
     try {
       result = await work();
     } catch (error) {
-      await this.release().catch(() => {});
+      await lease?.revoke(this.#options).catch(() => {});
       throw error;
     }
-    await this.release();
+    await lease?.revoke(this.#options);
     return result;
   }
 }
