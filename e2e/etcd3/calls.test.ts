@@ -4,7 +4,7 @@ import type { CallContext } from '@tikv-client/etcd3';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { useSimulatedCluster } from './simulated.js';
 
-const { etcd, connect, run } = useSimulatedCluster();
+const { etcd, connect, run, pass } = useSimulatedCluster();
 
 describe('a call', () => {
   test('survives the loss of any member', async () => {
@@ -71,8 +71,21 @@ describe('a call', () => {
       await expect(run(client.stm().transact((tx) => tx.put('k')))).rejects.toBeInstanceOf(ConfigError);
       const auth = { username: 'u', password: 'p', callOptions: () => options };
       await expect(run(connect('client', { auth }).put('k'))).rejects.toBeInstanceOf(ConfigError);
+      await expect(run(connect('client', { auth }).watch().key('k').create())).rejects.toBeInstanceOf(ConfigError);
     }
     expect(await run(other.get('k'))).toBeNull();
+  });
+
+  test.each<[string, (client: etcd3.Etcd3) => PromiseLike<unknown>]>([
+    ['a watch', (client) => client.watch().key('k').create()],
+    ['a software transaction', (client) => client.stm().transact((tx) => tx.get('k'))],
+    ['a call that etcd rejected', (client) => client.put('').catch(() => {})],
+  ])('is not limited by the deadline of a login that was made for %s', async (_name, logIn) => {
+    const callOptions = { deadline: etcd().clock.now() + 1_000 };
+    const client = connect('client', { auth: { username: 'u', password: 'p', callOptions } });
+    await run(logIn(client));
+    await pass(2_000);
+    expect(await run(client.get('k'))).toBeNull();
   });
 
   test('with a missing password or an invalid number is rejected', async () => {

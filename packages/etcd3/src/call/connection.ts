@@ -1,4 +1,4 @@
-import { createEtcdClient } from '@tikv-client/etcd-client';
+import { EtcdError as ClientEtcdError, createEtcdClient } from '@tikv-client/etcd-client';
 import type { EtcdClient, EtcdClientDeps } from '@tikv-client/etcd-client';
 import { systemClock } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
@@ -36,7 +36,7 @@ export class Connection implements ICallable {
   readonly #client: EtcdClient;
   readonly #unsupported: UnsupportedOptions;
   readonly #defaults: CallOptionsFactory | undefined;
-  /** Set until a call has succeeded, which shows that the client has a token. */
+  /** Set until the first login is over, or has been left to work that `exec` does not see. */
   #auth: IOptions['auth'];
   #isClosed = false;
   #lastInSeries: Promise<unknown> = Promise.resolve();
@@ -68,6 +68,7 @@ export class Connection implements ICallable {
       this.#auth = undefined;
       return unary.fromResponse(response) as Response;
     } catch (error) {
+      if (error instanceof ClientEtcdError) this.#auth = undefined;
       throw fromClientError(error, service);
     }
   }
@@ -76,12 +77,8 @@ export class Connection implements ICallable {
   timeoutMs(context: CallContext, options: CallOptions | undefined): number | undefined {
     if (options === undefined && this.#defaults === undefined && this.#auth === undefined) return undefined;
     let deadline = this.#deadline({ ...resolve(this.#defaults, context), ...options });
-    if (this.#auth !== undefined) {
-      const { username: name, password, callOptions } = this.#auth;
-      const login = { service: 'Auth', method: 'authenticate', isStream: false, params: { name, password } } as const;
-      const loginDeadline = this.#deadline({ ...resolve(callOptions, login) });
-      if (loginDeadline !== undefined) deadline = Math.min(deadline ?? Infinity, loginDeadline);
-    }
+    const loginDeadline = this.#loginDeadline();
+    if (loginDeadline !== undefined) deadline = Math.min(deadline ?? Infinity, loginDeadline);
     if (deadline === undefined) return undefined;
     const leftMs = deadline - this.clock.now();
     if (leftMs <= 0) throw new GRPCDeadlineExceededError('4 DEADLINE_EXCEEDED: the deadline passed before the call');
@@ -92,6 +89,7 @@ export class Connection implements ICallable {
   client(service: ServiceName): EtcdClient {
     if (this.#isClosed) throw new ClientClosedError(service);
     if (this.mock !== undefined) throw new GRPCNotImplementedError(`a mock cannot serve this use of ${service}`);
+    this.#auth = undefined;
     return this.#client;
   }
 
@@ -99,6 +97,7 @@ export class Connection implements ICallable {
   clientForStream(context: CallContext, options?: CallOptions): EtcdClient {
     const deadline = this.#deadline({ ...resolve(this.#defaults, context), ...options });
     if (deadline !== undefined) this.#unsupported.ignore(`deadline of the stream ${context.method}`);
+    this.#loginDeadline();
     return this.client(context.service);
   }
 
@@ -112,6 +111,14 @@ export class Connection implements ICallable {
   close(): void {
     this.#isClosed = true;
     this.#client.close();
+  }
+
+  /** Checks the options of the first login, and returns their deadline. */
+  #loginDeadline(): number | undefined {
+    if (this.#auth === undefined) return undefined;
+    const { username: name, password, callOptions } = this.#auth;
+    const login = { service: 'Auth', method: 'authenticate', isStream: false, params: { name, password } } as const;
+    return this.#deadline({ ...resolve(callOptions, login) });
   }
 
   #deadline({ deadline, ...rest }: CallOptions): number | undefined {

@@ -29,7 +29,7 @@ export interface IOptions {
   credentials?:
     | { rootCertificate: Buffer; privateKey?: Buffer | undefined; certChain?: Buffer | undefined }
     | undefined;
-  /** The user and password. The deadline in `callOptions` limits calls until the first one has succeeded. */
+  /** The user and password. The deadline in `callOptions` limits calls until etcd responds to one, or a stream starts. */
   auth?: { username: string; password: string; callOptions?: CallOptionsFactory | undefined } | undefined;
   /** The options of every call. A call's own options override them. */
   defaultCallOptions?: CallOptionsFactory | undefined;
