@@ -65,6 +65,11 @@ test.each([
   expect(() => convert(options)).toThrow(ConfigError);
 });
 
+test('a channel option that is null has its default', () => {
+  const grpcOptions = { 'grpc.max_receive_message_length': null, 'grpc.ssl_target_name_override': null };
+  expect(convert({ grpcOptions })).toEqual(convert({}));
+});
+
 test('each option that has no effect is reported once', () => {
   const warnings: string[] = [];
   const unsupported = new UnsupportedOptions((message) => warnings.push(message));

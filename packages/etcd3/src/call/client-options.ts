@@ -64,7 +64,7 @@ function userOf(auth: IOptions['auth'], unsupported: UnsupportedOptions): Pick<E
 function channelOf(grpcOptions: object, unsupported: UnsupportedOptions): Channel & { serverName?: string } {
   const channel: { -readonly [Name in keyof Channel]: Channel[Name] } & { serverName?: string } = {};
   for (const [name, value] of Object.entries(grpcOptions) as [string, unknown][]) {
-    if (value === undefined) continue;
+    if (value === undefined || value === null) continue;
     if (name === 'grpc.ssl_target_name_override') channel.serverName = value as string;
     else if (name === 'grpc.default_authority') channel.authority = value as string;
     // etcd closes a connection whose pings are less than 5 s apart.
