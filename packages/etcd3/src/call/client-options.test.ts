@@ -5,8 +5,17 @@ import type { IOptions } from './options.js';
 import { UnsupportedOptions } from './unsupported-options.js';
 
 const [ca, key, cert] = ['ca', 'key', 'cert'].map((name) => Buffer.from(name)) as [Buffer, Buffer, Buffer];
-const convert = (options: object, unsupported = new UnsupportedOptions(() => {})) =>
-  toClientOptions({ hosts: 'a:1', ...options } as IOptions, unsupported);
+const convert = (options: object, unsupported = new UnsupportedOptions(() => {}), env = {}) =>
+  toClientOptions({ hosts: 'a:1', ...options } as IOptions, unsupported, env);
+
+test("grpc-js's variable for ciphers is honoured, and the one for roots is rejected where it would apply", () => {
+  const hosts = 'https://a:1';
+  expect(convert({ hosts }, undefined, { GRPC_SSL_CIPHER_SUITES: 'HIGH' }).tls?.ciphers).toBe('HIGH');
+  const env = { GRPC_DEFAULT_SSL_ROOTS_FILE_PATH: 'roots.pem' };
+  expect(() => convert({ hosts }, undefined, env)).toThrow('GRPC_DEFAULT_SSL_ROOTS_FILE_PATH');
+  expect(convert({ credentials: { rootCertificate: ca } }, undefined, env).tls?.ca).toBe(ca);
+  expect(convert({}, undefined, env).tls).toBeUndefined();
+});
 
 test.each([
   ['http://a:1', ['a:1'], false],

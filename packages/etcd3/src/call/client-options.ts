@@ -5,10 +5,16 @@ import type { UnsupportedOptions } from './unsupported-options.js';
 
 type Channel = NonNullable<EtcdClientOptions['channel']>;
 
+type Environment = Readonly<Record<string, string | undefined>>;
+
 const maxInt32 = 2 ** 31 - 1;
 
 /** Converts `etcd3`'s options to those of `etcd-client`. Throws a `ConfigError` for one that must not be ignored. */
-export function toClientOptions(options: Partial<IOptions>, unsupported: UnsupportedOptions): EtcdClientOptions {
+export function toClientOptions(
+  options: Partial<IOptions>,
+  unsupported: UnsupportedOptions,
+  env: Environment,
+): EtcdClientOptions {
   const { hosts = '127.0.0.1:2379', credentials, auth, grpcOptions, dialTimeout, ...rest } = options;
   unsupported.check({ ...rest, defaultCallOptions: undefined }, '');
   const list = typeof hosts === 'string' ? [hosts] : hosts;
@@ -20,9 +26,15 @@ export function toClientOptions(options: Partial<IOptions>, unsupported: Unsuppo
   if (tls === undefined && serverName !== undefined) {
     throw new ConfigError('grpcOptions.grpc.ssl_target_name_override', 'needs credentials or https:// hosts');
   }
+  if (tls !== undefined && tls.ca === undefined && env['GRPC_DEFAULT_SSL_ROOTS_FILE_PATH']) {
+    throw new ConfigError(
+      'credentials.rootCertificate',
+      'must be given, because GRPC_DEFAULT_SSL_ROOTS_FILE_PATH is set and is not supported',
+    );
+  }
   return {
     endpoints: list.flatMap(endpointsOf),
-    tls: tls && { ...tls, serverName },
+    tls: tls && { ...tls, serverName, ciphers: env['GRPC_SSL_CIPHER_SUITES'] || undefined },
     channel: { ...channel, ...(dialTimeout ? { connectTimeoutMs: clamp(dialTimeout, 1, 600_000) } : {}) },
     ...userOf(auth, unsupported),
   };

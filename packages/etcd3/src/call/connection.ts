@@ -45,7 +45,7 @@ export class Connection implements ICallable {
     const { clock = systemClock, logger } = deps;
     this.clock = clock;
     this.#unsupported = logger === undefined ? processWarnings : new UnsupportedOptions((text) => logger.warn(text));
-    const clientOptions = toClientOptions(options, this.#unsupported);
+    const clientOptions = toClientOptions(options, this.#unsupported, process.env);
     this.#defaults = options.defaultCallOptions ?? undefined;
     if (options.auth?.callOptions) this.#auth = options.auth;
     for (const fixed of [this.#defaults, this.#auth?.callOptions]) if (typeof fixed === 'object') this.#deadline(fixed);
