@@ -27,5 +27,6 @@ export { connectToHost, lookupAddress, lookupHost } from './system/names/system-
 export { systemClock } from './system/system-clock.js';
 export { createSystemDisk } from './system/system-disk.js';
 export type { SystemDiskOptions } from './system/system-disk.js';
+export { systemEnvironment } from './system/system-environment.js';
 export { systemRandom } from './system/system-random.js';
 export { runWithin, waitWithin } from './wait.js';

@@ -1,6 +1,6 @@
 import { EtcdError as ClientEtcdError, createEtcdClient } from '@tikv-client/etcd-client';
 import type { EtcdClient, EtcdClientDeps } from '@tikv-client/etcd-client';
-import { systemClock } from '@tikv-client/runtime';
+import { systemClock, systemEnvironment } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
 import { ClientClosedError, GRPCDeadlineExceededError, GRPCNotImplementedError } from '../errors.js';
 import type { CallContext, ServiceName } from '../rpc/call-context.js';
@@ -45,7 +45,7 @@ export class Connection implements ICallable {
     const { clock = systemClock, logger } = deps;
     this.clock = clock;
     this.#unsupported = logger === undefined ? processWarnings : new UnsupportedOptions((text) => logger.warn(text));
-    const clientOptions = toClientOptions(options, this.#unsupported, process.env);
+    const clientOptions = toClientOptions(options, this.#unsupported, systemEnvironment());
     this.#defaults = options.defaultCallOptions ?? undefined;
     if (options.auth?.callOptions) this.#auth = options.auth;
     for (const fixed of [this.#defaults, this.#auth?.callOptions]) if (typeof fixed === 'object') this.#deadline(fixed);
