@@ -180,6 +180,19 @@ test('unlabelled statements before the first session are setup', () => {
   ).toBe(wanted);
 });
 
+test.each([
+  ['### Bug report\n\nIt hangs.\n\n### How to repeat', 'Bug report: It hangs.'],
+  ['## Summary:\n\nIt hangs.', 'Summary: It hangs.'],
+  ['## A lost update', 'A lost update'],
+  ['## A lost update\n### How to repeat', 'A lost update'],
+])('the title of %j has no Markdown markup', (top, title) => {
+  expect(readScheduleFile(`${top}\n\ns1> begin;\ns2> select 1;\n`).schedule.title).toBe(title);
+});
+
+test('empty comments add nothing to the title', () => {
+  expect(readScheduleFile('####\n# Two\n#\n# buyers\nA: BEGIN').schedule.title).toBe('Two buyers');
+});
+
 test('a schedule is unchanged, unless a line has several statements', () => {
   const schedule = '# title\nA: BEGIN; -- now\n\nB: SELECT 1\n  FROM t';
   expect(readReport(schedule)).toBe(schedule);

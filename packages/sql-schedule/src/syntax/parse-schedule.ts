@@ -107,7 +107,7 @@ export function parseSchedule(text: string): Schedule {
     const line = withSessionInFront(raw);
     if (line === '') continue;
     if (/^(?:#|--\s)/.test(line)) {
-      if (entries.length === 0) title.push(line.replace(/^(?:#|--)/, '').trim());
+      if (entries.length === 0) title.push(line);
       continue;
     }
     const [code] = splitComment(line);
@@ -121,7 +121,19 @@ export function parseSchedule(text: string): Schedule {
     entry.until = number;
     readPart(entry, number, head === null ? code : (head[2] ?? ''));
   }
-  return assemble(title.join(' '), entries);
+  return assemble(titleOf(title), entries);
+}
+
+/** Joins the comments at the top. A Markdown heading (`## …`) labels the text below it, and is dropped if there is none. */
+function titleOf(comments: readonly string[]): string {
+  const parts = comments
+    .map((line) => ({ isHeading: line.startsWith('##'), text: line.replace(/^(?:#+|--)/, '').trim() }))
+    .filter(({ text }) => text !== '');
+  const last = parts.findLastIndex(({ isHeading }, at) => !isHeading || at === 0);
+  return parts
+    .slice(0, last + 1)
+    .map(({ isHeading, text }, at) => (isHeading && at < last && !/[.:?!]$/.test(text) ? `${text}:` : text))
+    .join(' ');
 }
 
 /** Rejects pasted client output, which would otherwise continue the statement above. */

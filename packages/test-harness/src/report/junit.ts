@@ -84,7 +84,7 @@ function addCase(suite: XMLElement, { test, mark }: Case): void {
   const element = add(suite, 'testcase', {
     classname: test.suite,
     name: `${test.id} ${test.title}`,
-    time: test.durationMs / 1000,
+    time: Math.round(test.durationMs) / 1000,
     file: failure?.source?.file ?? failure?.place?.replace(/:\d+$/, ''),
   });
   if (mark !== undefined) add(element, mark.name, mark.attributes, mark.text);

@@ -125,6 +125,10 @@ test("a test's notes are in every report", () => {
   expect(reports.map((text) => text.includes('120 transfers'))).toEqual([true, true, true]);
 });
 
+test('JUnit times are rounded to milliseconds', () => {
+  expect(renderJunit(run([{ ...failed('x', []), durationMs: 14_164.158_992 }]))).toContain('time="14.164"');
+});
+
 test('JUnit XML is well-formed and keeps any text', () => {
   const text = 'a ]]> b ]]> <c d="&amp;"> \u001b[31m \0 \uffff \ud800 😀';
   const failure = { kind: 'assertion', message: text, steps: [], expected: text, actual: text } as const;
