@@ -1,6 +1,7 @@
 // Shared with sibling packages of this workspace. Not public API: it may change in any release.
 export { isolationLevels } from './isolation/isolation-profiles.js';
 export { countOrders } from './orders/enumerate-orders.js';
+export { searchOrders } from './orders/find-failing-order.js';
 export { orderOf, orderToCompare } from './orders/order-of.js';
 export { OrderRunner } from './orders/order-runner.js';
 export type { OrderRunnerOptions } from './orders/order-runner.js';

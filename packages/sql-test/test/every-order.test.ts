@@ -398,6 +398,8 @@ describe('both servers are cleaned up', () => {
 });
 
 describe('one server', () => {
+  const dirtyCopy = `${session('A', set(1, 1), set(1, 0))}${session('B', `${get(1)} => $b`, 'UPDATE t SET v = $b WHERE id = 2')}finally: ${get(2)} => 0`;
+
   test('the rules are checked in every order', async () => {
     const { outcome, orders } = await check(`${writers}finally: ${get(1)} => 1 or 2`, new LockingServer());
     expect([outcome, orders?.summary]).toEqual([
@@ -407,12 +409,34 @@ describe('one server', () => {
   });
 
   test('a violation stops the search', async () => {
-    const text = `${session('A', set(1, 1), set(1, 0))}${session('B', `${get(1)} => $b`, 'UPDATE t SET v = $b WHERE id = 2')}finally: ${get(2)} => 0`;
-    const { outcome, orders } = await check(text, new LockingServer());
+    const { outcome, orders } = await check(dirtyCopy, new LockingServer());
     expect([outcome, orders]).toMatchObject([
       'failed',
       { summary: 'a rule is violated in order 2', isExhaustive: false },
     ]);
+  });
+
+  test.each([
+    ['an interrupt', 'skipped'],
+    ['a lost connection', 'failed'],
+  ])('a violation is still reported if %s stops its shrinking', async (cause, outcome) => {
+    const interrupt = new AbortController();
+    let runs = 0;
+    const server = new LockingServer((sql) => {
+      // Two serial orders and two of the search run first. The test's own schema is not counted.
+      if (!/^CREATE DATABASE \w+_order /.test(sql) || ++runs < 5) return undefined;
+      if (cause === 'a lost connection') return sqlError(2013);
+      interrupt.abort();
+      return undefined;
+    });
+    const result = await check(dirtyCopy, server, { signal: interrupt.signal });
+    expect([result.outcome, result.orders?.summary]).toEqual([outcome, 'a rule is violated in order 2']);
+  });
+
+  test('a connection that is lost while a rule is checked is an error, not a violation', async () => {
+    const server = new LockingServer(responding(get(2), () => sqlError(2013)));
+    const { failure } = await check(dirtyCopy, server);
+    expect(failure).toMatchObject({ kind: 'error', message: expect.stringContaining('2013') });
   });
 
   test('orders in which a session fails are counted, because their finally: lines are not checked', async () => {

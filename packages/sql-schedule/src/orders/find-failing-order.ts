@@ -68,10 +68,19 @@ export interface FoundOrder {
  * A failure is shrunk as long as it still fails concurrently and passes serially. Rejects with ScheduleSyntaxError if
  * the schedule has no rule or only one session, and with SandboxError as `runSchedule` does.
  */
-export async function findFailingOrder(
+export function findFailingOrder(
   server: SqlServer,
   text: string | Schedule,
   options: FindFailingOrderOptions = {},
+): Promise<FoundOrder> {
+  return searchOrders(server, text, options);
+}
+
+/** As `findFailingOrder`. `onShrink` receives the coverage of an exhaustive search before its failure is shrunk. */
+export async function searchOrders(
+  server: SqlServer,
+  text: string | Schedule,
+  options: FindFailingOrderOptions & { readonly onShrink?: ((coverage: OrderCoverage) => void) | undefined },
 ): Promise<FoundOrder> {
   checkServer(server);
   const { orders, seed = 1, exhaustive = false, onProgress } = options;
@@ -105,6 +114,7 @@ export async function findFailingOrder(
   const tried = coverage?.tried ?? (await tryRandomOrders(written, orders ?? 100, seed, visit));
   const found = { orders: tried, ...(coverage && { coverage }) };
   if (failed === undefined) return found;
+  if (coverage !== undefined) options.onShrink?.(coverage);
   const smallest = await shrink(failed, runner, options.maxShrinkRuns ?? options.maxPlays);
   return { ...found, failure: failureOf(smallest, false) };
 }

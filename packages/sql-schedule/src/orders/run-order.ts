@@ -228,8 +228,10 @@ class OrderRun {
     const outcome = await this.#observe(this.#statementOf(rule));
     const { shown } = this.#sandbox;
     const expected = this.#expectedOf(rule);
-    if (!fits(outcome, expected, this.#values, shown))
-      this.#broken ??= { rule, expected: describeExpectations(expected), actual: describeOutcome(outcome, shown) };
+    if (fits(outcome, expected, this.#values, shown)) return;
+    // A lost connection shows nothing about the rule.
+    if (!outcome.ok && outcome.error instanceof SqlError && outcome.error.class === 'connection') throw outcome.error;
+    this.#broken ??= { rule, expected: describeExpectations(expected), actual: describeOutcome(outcome, shown) };
   }
 
   async #readFinalState(): Promise<void> {

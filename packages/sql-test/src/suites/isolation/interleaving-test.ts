@@ -1,6 +1,6 @@
-import { findFailingOrder, parseSchedule, runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
+import { parseSchedule, runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
 import type { Schedule } from '@tikv-client/sql-schedule';
-import { countOrders, orderOf } from '@tikv-client/sql-schedule/internal';
+import { countOrders, orderOf, searchOrders } from '@tikv-client/sql-schedule/internal';
 import { checkedOrders, describeBound, describeProgress } from '../../differential/describe-orders.js';
 import { ExpectationError } from '../../suite/expectations.js';
 import { defineOrdersTest } from './orders-test.js';
@@ -44,20 +44,17 @@ export function interleavingTest(
       const database = `${t.schema}_order`;
       options.onUndo?.(`DROP DATABASE IF EXISTS ${database}`);
       const seed = t.random.below(2 ** 32);
-      const {
-        orders: tried,
-        failure,
-        coverage,
-      } = await findFailingOrder(server, schedule, {
+      const { orders: tried, failure } = await searchOrders(server, schedule, {
         database,
         orders,
         exhaustive,
         seed,
         ...options,
         onProgress: (sofar) => report(checkedOrders(sofar, false), describeProgress(sofar, orders)),
+        // Report the violation now, because shrinking may be interrupted or fail.
+        onShrink: (covered) => report(checkedOrders(covered, true), 'shrinking a violation'),
         onRun: exhaustive ? () => t.restartTimeout() : undefined,
       });
-      if (coverage !== undefined) report(checkedOrders(coverage, failure !== undefined), 'finishing');
       t.note(`${tried} ${tried === 1 ? 'interleaving' : 'interleavings'} tried`);
       const held = failure === undefined ? tried : tried - 1;
       for (let order = 1; order <= held; order++) t.expect.holds(true, `the rules hold in interleaving ${order}`);
