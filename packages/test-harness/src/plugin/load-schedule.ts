@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, extname } from 'node:path';
 import { InvalidArgumentError } from '@tikv-client/errors';
 import { describeSandbox, parseSchedule, planSandbox, ScheduleSyntaxError } from '@tikv-client/sql-schedule';
@@ -50,7 +50,7 @@ export function smallestOf(path: string): string {
 }
 
 /** The path, beside the schedule, of the order that shows a difference between two servers. `number` starts at 1. */
-export function differenceOf(path: string, number: number): string {
+function differenceOf(path: string, number: number): string {
   return `${path.slice(0, -extname(path).length)}.difference-${number}.txt`;
 }
 
@@ -103,7 +103,11 @@ export function loadSchedule(path: string): ScheduleModule {
           writeFileSync(differenceOf(path, number), difference);
           return differenceOf(path, number);
         };
-        return [loading(path, () => twoServerTest(id, schedule, { allow, maxOrders, write }), lineOf)];
+        // The files of an earlier run would be mistaken for results of this one.
+        const onStart = (): void => {
+          for (let number = 1; existsSync(differenceOf(path, number)); number++) rmSync(differenceOf(path, number));
+        };
+        return [loading(path, () => twoServerTest(id, schedule, { allow, maxOrders, onStart, write }), lineOf)];
       }
       const exhaustive = values['run.allOrders'] === true;
       const orders = exhaustive ? maxOrders : values['run.interleavings'];

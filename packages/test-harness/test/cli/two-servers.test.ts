@@ -31,6 +31,16 @@ test('two servers that agree are the same in all orders, and the upper bound is 
   expect(existsSync(join(folder, 'same.difference-1.txt'))).toBe(false);
 });
 
+test('the saved differences of a file whose test does not run are kept', async () => {
+  await using first = await startImportServer();
+  await using second = await startImportServer();
+  for (const name of ['chosen.txt', 'other.txt']) write(name, inserts);
+  write('other.difference-1.txt', 'from another shard');
+  const command = `run @chosen.txt @other.txt --tests chosen --against ${withoutUser(second)}`;
+  expect((await call(command, { TIDB_URL: first.url })).code).toBe(0);
+  expect(read('other.difference-1.txt')).toBe('from another shard');
+});
+
 test('a difference is shown side by side in every report, and saved as a schedule that replays', async () => {
   await using first = await startImportServer();
   await using second = await startImportServer();

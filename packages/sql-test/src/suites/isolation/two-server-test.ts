@@ -12,6 +12,8 @@ import type { ScheduleSource } from './schedule-reporter.js';
 export interface TwoServerTestOptions extends ScheduleSource {
   /** Above this many orders, a sample of this size is tried. */
   readonly maxOrders: number;
+  /** Called before the first order runs. */
+  readonly onStart?: () => void;
   /** Saves the schedule of the difference with this number, from 1, and returns the file's path. */
   readonly write: (text: string, number: number) => string;
 }
@@ -23,7 +25,7 @@ export interface TwoServerTestOptions extends ScheduleSource {
 export function twoServerTest(
   id: string,
   schedule: Schedule,
-  { maxOrders, write, ...source }: TwoServerTestOptions,
+  { maxOrders, onStart, write, ...source }: TwoServerTestOptions,
 ): OrdersTest {
   const { title, needs } = schedule;
   return defineOrdersTest({
@@ -38,6 +40,7 @@ export function twoServerTest(
       const names = namesOf(servers);
       const missing = needs.filter((capability) => !servers[1].has(capability));
       if (missing.length > 0) t.skip(`${names[1]} does not support ${missing.join(', ')}`);
+      onStart?.();
       const groups = new Map<string, OrderGroup>();
       let files = 0;
       let first: OrderGroup | undefined;

@@ -115,8 +115,7 @@ function planRun(invocation: RunInvocation): Plan {
   if (!tests.some(({ suite }) => suite === 'workloads'))
     rejectFlags(config, settings, { 'run.duration': 'applies only to the "workloads" suite, which is not selected' });
   const against = args.some(isSchedulePath) ? planAgainst(config, io) : undefined;
-  const compares = against !== undefined;
-  const interleaves = !compares && (interleavings !== undefined || values['run.allOrders']);
+  const interleaves = against === undefined && (interleavings !== undefined || values['run.allOrders']);
   const source = planSqlTests(config, {
     target: planSqlTarget(choice, config, 'SQL tests'),
     against,
@@ -124,7 +123,7 @@ function planRun(invocation: RunInvocation): Plan {
     scale: values['run.scale'],
     extraTimeMs:
       values['run.duration'] ?? (interleavings === undefined ? 0 : interleavings * interleavingMs + shrinkingMs),
-    findings: scheduleFindings(files.filter(isScheduleModule), { writesAnswers, interleaves, compares, replay }),
+    findings: scheduleFindings(files.filter(isScheduleModule), { writesAnswers, interleaves, replay }),
   });
   // A replay uploads nothing, even if the environment names a bucket.
   return { ...plan, source: choice.kind === 'replay' ? source : { ...source, files: planDataFolder(values, io) } };

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { differenceOf, smallestOf } from '../../plugin/load-schedule.js';
+import { smallestOf } from '../../plugin/load-schedule.js';
 import type { ScheduleModule } from '../../plugin/load-schedule.js';
 import type { Findings } from './plan.js';
 
@@ -9,12 +9,10 @@ export function scheduleFindings(
   {
     writesAnswers,
     interleaves,
-    compares,
     replay,
   }: {
     readonly writesAnswers: boolean;
     readonly interleaves: boolean;
-    readonly compares: boolean;
     readonly replay: string;
   },
 ): Findings {
@@ -25,8 +23,6 @@ export function scheduleFindings(
       if (writesAnswers) for (const path of paths) originals.set(path, readFileSync(path, 'utf8'));
       // Delete the schedules that an earlier run wrote, which would be mistaken for results of this run.
       if (interleaves) for (const path of paths) rmSync(smallestOf(path), { force: true });
-      for (const path of compares ? paths : [])
-        for (let number = 1; existsSync(differenceOf(path, number)); number++) rmSync(differenceOf(path, number));
     },
     describe: () =>
       describePastes(schedules) +
