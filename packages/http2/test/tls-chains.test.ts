@@ -14,7 +14,8 @@ import type { CertificateSpec, Issued } from './issue-certificate.js';
 
 const path = '/a.Service/Call';
 const pemOf = (certificates: readonly Issued[]): string => certificates.map(({ cert }) => cert).join('');
-const own = issue('own', { extensions: [extensions.host(hostName)] });
+const issued = issue('own', { extensions: [extensions.host(hostName)] });
+const own = { cert: issued.cert, key: issued.key };
 const other = issue('other', { extensions: [extensions.host(hostName)] });
 
 async function listen(options: Omit<ServerOptions, 'address'>) {
