@@ -72,7 +72,6 @@ test.for(everyEngine)('small keys on %s raise NOSPACE at the heap budget, and it
 test('a store that only the tombstones of its last revision fill takes the write that frees them', async () => {
   await start({ heapLimitBytes: small });
   await fill((number) => put(`${number}`.padStart(600, '0')));
-  await served.applyBatch([{ kind: 'put', request: rpc.PutRequest.fromPartial({ key: bytes('x'.repeat(2_000)) }) }]);
   await deleteAndCompact();
   await disarm();
   const { header } = await put('advances');
