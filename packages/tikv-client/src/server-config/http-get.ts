@@ -16,13 +16,14 @@ const maxBodyBytes = 4 * 1024 * 1024;
 /** An `HttpGet` over Node's HTTP client. It uses one connection per request, so that nothing stays open. */
 export function systemHttpGet(tls: ChannelTls | undefined): HttpGet {
   return async (url, signal, authority) => {
+    // From Node 22 on, an `import` of `node:http` also loads undici, which takes tens of milliseconds.
+    // Node 21 and 22.0 to 22.2 have no `getBuiltinModule`.
+    const http = process.getBuiltinModule?.('node:http') ?? (await import('node:http'));
     const target = new URL(url);
     const headers = { host: authority ?? target.host };
     const socket = await connect(target, authority, tls, signal);
     // The socket does any encryption, so the request on it is plain HTTP.
     const connection = { protocol: 'http:', createConnection: () => socket };
-    // From Node 22 on, an `import` of `node:http` also loads undici, which takes tens of milliseconds.
-    const http = process.getBuiltinModule('node:http');
     return new Promise((resolve, reject) => {
       const request = http.request(target, { ...connection, signal, headers }, (response) => {
         const chunks: Uint8Array[] = [];

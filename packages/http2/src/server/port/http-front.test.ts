@@ -2,7 +2,7 @@ import { silentLogger, systemClock } from '@tikv-client/runtime';
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { createHttpFront } from './http-front.js';
 
 // An HTTP watch must survive minutes without changes, and a client that polls every five seconds must not race with the
@@ -14,7 +14,7 @@ test('the inactivity timeout is 60 s before a request and disabled during the re
     allowed.push(socket?.timeout);
     yield Buffer.from('late');
   }
-  const front = createHttpFront(
+  const front = await createHttpFront(
     { http: async () => ({ status: 200, body: body() }) },
     { maxBodyBytes: 10, handshakeTimeoutMs: 10_000 },
     { clock: systemClock, logger: silentLogger },
@@ -36,7 +36,7 @@ test('the inactivity timeout is 60 s before a request and disabled during the re
 
 // Tokens that list many groups, and domain-wide cookies, exceed Node's default limit.
 test('headers may take 1 MiB, and longer ones are rejected as too large', async () => {
-  const front = createHttpFront(
+  const front = await createHttpFront(
     { http: async ({ headers }) => ({ status: 200, body: String(headers['cookie']?.length) }) },
     { maxBodyBytes: 10, handshakeTimeoutMs: 10_000 },
     { clock: systemClock, logger: silentLogger },
@@ -54,4 +54,12 @@ test('headers may take 1 MiB, and longer ones are rejected as too large', async 
   expect(await statusOf(1_000_000)).toBe('HTTP/1.1 200 OK');
   expect(await statusOf(1_100_000)).toBe('HTTP/1.1 431 Request Header Fields Too Large');
   await new Promise((resolve) => server.close(resolve));
+});
+
+test('is created on a version of Node without process.getBuiltinModule', async () => {
+  vi.stubGlobal('process', Object.create(process, { getBuiltinModule: { value: undefined } }));
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const limits = { maxBodyBytes: 10, handshakeTimeoutMs: 10_000 };
+  const front = await createHttpFront({}, limits, { clock: systemClock, logger: silentLogger });
+  expect(front.keepAliveTimeout).toBe(600_000);
 });

@@ -16,13 +16,14 @@ export interface HttpFrontOptions {
 /**
  * Creates the HTTP/1.1 server of a port. It does not listen itself, and receives sockets through `emit('connection')`.
  */
-export function createHttpFront(
+export async function createHttpFront(
   { http: handler, upgrade }: Pick<Handlers, 'http' | 'upgrade'>,
   options: HttpFrontOptions,
   deps: { readonly clock: Clock; readonly logger: Logger },
-): HttpServer {
+): Promise<HttpServer> {
   // From Node 22 on, an `import` of `node:http` also loads undici, which takes tens of milliseconds.
-  const { createServer } = process.getBuiltinModule('node:http');
+  // Node 21 and 22.0 to 22.2 have no `getBuiltinModule`.
+  const { createServer } = process.getBuiltinModule?.('node:http') ?? (await import('node:http'));
   const server = createServer({ maxHeaderSize: maxHeadBytes }, (request, response) => {
     serve(handler, options, request, response).catch((error: unknown) => {
       deps.logger.warn('an HTTP handler failed', { url: request.url, error });

@@ -1,3 +1,4 @@
+import type { Server as HttpServer } from 'node:http';
 import { createServer as createNetServer, isIP } from 'node:net';
 import type { Server as NetServer, Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
@@ -39,7 +40,10 @@ export function createPortListener(createFront: CreateHttp2Front, deps: PortList
   return {
     listen: async (handlers: Handlers, options: ServerOptions): Promise<Server> => {
       checkHandlers(handlers);
-      const server = new PortServer(createFront, handlers, resolveServerOptions(options), clock, logger);
+      const resolved = resolveServerOptions(options);
+      const limits = { maxBodyBytes: resolved.maxHttpBodyBytes, handshakeTimeoutMs: resolved.handshakeTimeoutMs };
+      const http = await createHttpFront(handlers, limits, { clock, logger });
+      const server = new PortServer(createFront, handlers, resolved, { http, clock, logger });
       await server.listen();
       return server;
     },
@@ -73,7 +77,7 @@ class PortServer implements Server {
   readonly #net: NetServer;
   readonly #tls: TlsPort | undefined;
   readonly #h2: Http2Front;
-  readonly #http: ReturnType<typeof createHttpFront>;
+  readonly #http: HttpServer;
   readonly #logger: Logger;
   #address = '';
   #closing: Promise<void> | undefined;
@@ -90,16 +94,14 @@ class PortServer implements Server {
     createFront: CreateHttp2Front,
     handlers: Handlers,
     options: ResolvedServerOptions,
-    clock: Clock,
-    logger: Logger,
+    { http, clock, logger }: { readonly http: HttpServer; readonly clock: Clock; readonly logger: Logger },
   ) {
     this.#options = options;
     this.#clock = clock;
     this.#logger = logger;
     const arrivals = new Arrivals(clock);
     this.#h2 = createFront(handlers, options, { clock, logger, arrivals });
-    const limits = { maxBodyBytes: options.maxHttpBodyBytes, handshakeTimeoutMs: options.handshakeTimeoutMs };
-    this.#http = createHttpFront(handlers, limits, { clock, logger });
+    this.#http = http;
     const { tls, handshakeTimeoutMs } = options;
     this.#tls = tls === undefined ? undefined : new TlsPort(tls, { clock, logger, handshakeTimeoutMs });
     this.#net = createNetServer({ noDelay: true }, (socket) => {
