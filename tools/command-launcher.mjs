@@ -16,7 +16,14 @@ try {
   // The command runs without a cache, for example on a read-only file system or for a user without a home directory.
 }
 // Node writes the cache at exit, which a killed server never reaches.
-void import('./program.js').then(() => module.flushCompileCache?.());
+void import('./program.js').then(() => module.flushCompileCache?.(), throwUncaught);
+
+/** A mere rejection would exit with code 0 under `--unhandled-rejections=warn`. */
+function throwUncaught(error) {
+  process.nextTick(() => {
+    throw error;
+  });
+}
 
 /** The cache holds code, so it avoids Node's default location, which any user can create in the temporary directory. */
 function enableCompileCache() {

@@ -40,7 +40,7 @@ function makeDirectory(path: string, mode: number): string {
 /** Returns the lines that the launcher and its program print. */
 function launch(environment: Readonly<Record<string, string>> = {}, preload = fakeCache): string[] {
   writeFileSync(join(folder, 'preload.cjs'), preload);
-  const options = { cwd: folder, env: { HOME: home, ...environment }, encoding: 'utf8' } as const;
+  const options = { cwd: folder, env: { HOME: home, ...environment }, encoding: 'utf8', stdio: 'pipe' } as const;
   return execFileSync(process.execPath, ['--require=./preload.cjs', 'main.js'], options).trim().split('\n');
 }
 
@@ -80,6 +80,11 @@ test("creates nothing in another user's home directory", () => {
   if (statSync(home).uid === 0) chownSync(home, 1000, 1000);
   expect(launch({}, `${fakeCache} process.geteuid = () => ${statSync(home).uid + 1};`)).toEqual(['program']);
   expect(readdirSync(home)).toEqual([]);
+});
+
+test('fails if the program cannot be loaded, even if unhandled rejections only warn', () => {
+  writeFileSync(join(folder, 'program.js'), `import 'missing-dependency';`);
+  expect(() => launch({ NODE_OPTIONS: '--unhandled-rejections=warn' })).toThrow('missing-dependency');
 });
 
 test('runs the program if the directory cannot be created', () => {
