@@ -65,7 +65,10 @@ export const workloadCases = (product: DatabaseProduct): readonly SqlCase[] => [
   {
     id: 'commits that are not flushed are lost with the server',
     async run() {
-      match(findingsOf(await killed(product, 0)), /acknowledged rows lost/);
+      // The server writes its log once a second, so a crash just after such a write loses nothing.
+      let findings = '';
+      for (let crashes = 0; crashes < 5 && findings === ''; crashes++) findings = findingsOf(await killed(product, 0));
+      match(findings, /acknowledged rows lost/);
     },
   },
   {
