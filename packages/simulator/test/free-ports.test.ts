@@ -1,10 +1,9 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import type { Server } from 'node:net';
 import { SeededRandom } from '@tikv-client/runtime';
 import type { Random } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
-import { createTcpProxy, freePorts } from '../src/index.js';
+import { createTcpProxy, freePorts, reservePort } from '../src/index.js';
 
 /** The lowest port that `freePorts` returns. */
 const firstPort = 10_000;
@@ -26,7 +25,12 @@ test('no port is in the ephemeral range', async () => {
 });
 
 test('a port that is in use is skipped', async () => {
-  const [server, taken] = await listenInRange();
+  // Other tests hold reservations, so only a port that was just reserved is known to have none.
+  const reserved = await reservePort();
+  const taken = reserved.port;
+  const server = createServer().listen(taken, '127.0.0.1');
+  await once(server, 'listening');
+  reserved.release();
   expect(await isGiven(taken)).toBe(false);
   server.close();
   await once(server, 'close');
@@ -54,16 +58,4 @@ async function isGiven(port: number): Promise<boolean> {
   const [given] = await freePorts(1, { random });
   expect(draws).toEqual([]);
   return given === port;
-}
-
-/** Listens on a port in the range without reserving it. */
-async function listenInRange(): Promise<[Server, port: number]> {
-  for (let port = firstPort; ; port += 1) {
-    const server = createServer().listen(port, '127.0.0.1');
-    const isUp = await once(server, 'listening').then(
-      () => true,
-      () => false,
-    );
-    if (isUp) return [server, port];
-  }
 }
