@@ -524,7 +524,7 @@ importers:
         specifier: workspace:^
         version: link:../kvproto
       '@tikv-client/percolator':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../percolator
       '@tikv-client/runtime':
         specifier: workspace:^
@@ -596,13 +596,13 @@ importers:
         specifier: workspace:^
         version: link:../etcd-proto
       '@tikv-client/etcd-server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../etcd-server
       '@tikv-client/raft-node':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../raft-node
       '@tikv-client/replication':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../replication
       '@tikv-client/runtime':
         specifier: workspace:^
@@ -654,7 +654,7 @@ importers:
         specifier: workspace:^
         version: link:../etcd-proto
       '@tikv-client/replication':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../replication
       '@tikv-client/runtime':
         specifier: workspace:^
@@ -718,10 +718,10 @@ importers:
         specifier: workspace:^
         version: link:../etcd-proto
       '@tikv-client/etcd-server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../etcd-server
       '@tikv-client/replication':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../replication
       '@tikv-client/runtime':
         specifier: workspace:^
@@ -851,7 +851,7 @@ importers:
         specifier: workspace:^
         version: link:../raft
       '@tikv-client/replication':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../replication
       '@tikv-client/runtime':
         specifier: workspace:^
@@ -1019,7 +1019,7 @@ importers:
         specifier: workspace:^
         version: link:../simulator
       '@tikv-client/sql-session':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sql-session
       '@tikv-client/text-file':
         specifier: workspace:^
@@ -1059,16 +1059,16 @@ importers:
         specifier: workspace:^
         version: link:../simulator
       '@tikv-client/sql-schedule':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sql-schedule
       '@tikv-client/sql-session':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sql-session
       '@tikv-client/workflow':
         specifier: workspace:^
         version: link:../workflow
       '@tikv-client/workloads':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../workloads
     devDependencies:
       '@tikv-client/tidb-import-mock':
@@ -1105,13 +1105,13 @@ importers:
         specifier: workspace:^
         version: link:../simulator
       '@tikv-client/sql-schedule':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sql-schedule
       '@tikv-client/sql-session':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sql-session
       '@tikv-client/sql-test':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sql-test
       '@tikv-client/text-file':
         specifier: workspace:^
@@ -1123,7 +1123,7 @@ importers:
         specifier: workspace:^
         version: link:../workflow
       '@tikv-client/workloads':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../workloads
       cli-table3:
         specifier: 'catalog:'
@@ -1240,7 +1240,7 @@ importers:
         specifier: workspace:^
         version: link:../kvproto
       '@tikv-client/pd-client':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../pd-client
       '@tikv-client/rawkv':
         specifier: workspace:^
