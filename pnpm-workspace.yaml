@@ -1,4 +1,4 @@
-# The root is listed so that changesets gives it the version of the packages.
+# The root is listed so that changesets gives it a version, which names the release.
 packages: ['.', 'packages/*', 'tools/*', 'e2e', 'examples']
 pmOnFail: ignore
 allowBuilds: { bcrypt: false, '@parcel/watcher': false, esbuild: true, protobufjs: false, '@bufbuild/buf': false }

@@ -17,11 +17,6 @@ import { licenses } from './licenses.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 /**
- * Servers that tests start by the dozen. Bundling their dependencies cuts the startup cost to a third, because most of
- * it is resolving and reading hundreds of files.
- */
-const selfContained = new Set(['@tikv-client/etcd-raft']);
-/**
  * A large CommonJS dependency. Node scans the whole source of a CommonJS file that an ES module imports, to find its
  * exports. For this one, that is a quarter of the cost of importing `tikv-client`.
  */
@@ -36,7 +31,8 @@ function everyPackage() {
 }
 
 async function bundle(folder) {
-  const { name, exports, bin = {}, peerDependencies } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  const { exports, bin = {}, peerDependencies, selfContained } = manifest;
   const entries = Object.values(exports).filter((entry) => typeof entry === 'object');
   const modules = entries.map((entry) => [entry.import.default, entry.source]);
   // The file that `bin` names is the launcher, which loads `program.js` beside it.
@@ -46,8 +42,9 @@ async function bundle(folder) {
   ]);
   clean(join(folder, 'dist'));
   // A program runs as an ES module, so it needs no CommonJS build. It shares the library's chunks unless it is
-  // self-contained.
-  const [shared, whole] = selfContained.has(name) ? [[], programs] : [programs, []];
+  // self-contained, which suits a server that tests start by the dozen: bundling its dependencies cuts the startup
+  // cost to a third, because most of it is resolving and reading hundreds of files.
+  const [shared, whole] = selfContained ? [[], programs] : [programs, []];
   await Promise.all([
     bundleAs('esm', folder, [...modules, ...shared]),
     './internal' in exports ? bundleSharedCjs(folder, modules) : bundleAs('cjs', folder, modules),

@@ -111,6 +111,14 @@ const jobs = {
     await step('site', node(vitepress, 'build', 'docs'));
     process.stdout.write('The site is in docs/.vitepress/dist. To browse it, run: npm run docs serve\n');
   },
+  async 'release:version'() {
+    await install();
+    await step('versions', node('tools/release/version.mjs'));
+  },
+  async 'release:publish'() {
+    await install();
+    await step('publish', node('tools/release/publish.mjs', ...args));
+  },
   async format() {
     await install();
     await step('format', installedProgram('oxfmt', 'oxfmt', '.'));
