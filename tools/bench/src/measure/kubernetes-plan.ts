@@ -3,8 +3,8 @@ export type KubernetesLoad = 'steady' | 'mix' | 'events' | 'burst';
 
 /** The updates per second of `mix`, which saturate a core that three members share. */
 export const saturatingRate = 300;
-/** The default updates per second of `steady`. At size 10, three members of etcd then use about a third of a core. */
-export const moderateRate = 80;
+/** The default updates per second of `steady`. At size 10, three members of etcd then use a fifth to a third of a core, by host. */
+export const moderateRate = 130;
 
 /** What the benchmark passes to its load generator. */
 export interface KubernetesPlan {
