@@ -1,8 +1,10 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { SimulatedClock } from '@tikv-client/runtime';
+import { expect, onTestFinished, test } from 'vitest';
 import { ServerProcess } from '../src/index.js';
 
 /** A program that prints its process ID and runs until it is terminated. */
@@ -47,9 +49,47 @@ test('killing a shell command also kills the processes that it started', async (
 });
 
 test('a server that cannot start reports why', async () => {
-  const server = new ServerProcess({ command: ['./no-such-server'] });
-  await expect.poll(() => server.running).toBe(false);
+  const server = new ServerProcess({ command: ['./no-such-server'], readyLine: /up/ });
+  await server.kill();
+  expect(server.running).toBe(false);
   expect(server.output).toContain('ENOENT');
+  await expect(server.untilReady()).rejects.toThrow('did not start');
+});
+
+test.each([true, false])(
+  'each start has its ready line, and a paused server stops (detached: %s)',
+  async (detached) => {
+    await using server = new ServerProcess({ command: [process.execPath, '-e', program], readyLine: /^up/, detached });
+    await once(server.child.stdout!, 'data');
+    expect(await server.untilReady()).toBe(`up ${server.child.pid}`);
+    server.pause();
+    await server.stopWith('SIGTERM');
+    expect(server.output).toContain('bye');
+    server.start();
+    expect(await server.untilReady()).toBe(`up ${server.child.pid}`);
+  },
+);
+
+test('output that arrives after the exit is part of the error', async () => {
+  // The subshell prints only after this process has reaped the shell. The clock never ends the wait for it.
+  const command = '(while kill -0 $$ 2>/dev/null; do :; done; echo late) & exit 3';
+  const server = new ServerProcess({ command, readyLine: /up/ }, { clock: new SimulatedClock() });
+  await expect(server.untilReady()).rejects.toThrow('exited with 3: late');
+});
+
+test('a log file keeps the output of all starts, and only an unrequested exit is a crash', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'server-process-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const [logFile, crashes] = [join(folder, 'log'), [] as string[]];
+  const command = 'echo out; echo error >&2; exit 3';
+  const server = new ServerProcess({ command, logFile, onCrash: (cause) => crashes.push(cause) });
+  await once(server.child, 'exit');
+  server.start();
+  await once(server.child, 'exit');
+  expect(readFileSync(logFile, 'utf8')).toBe('out\nerror\n'.repeat(2));
+  server.start();
+  await server.kill();
+  expect(crashes).toEqual(['exited with 3', 'exited with 3']);
 });
 
 function stateOf(pid: string): string {
