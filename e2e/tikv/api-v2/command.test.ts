@@ -1,9 +1,9 @@
-import { spawn } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { commands, keyspaceMethods, keyspacepb, kvrpcpb, pdMethods } from '@tikv-client/kvproto';
 import type { DeepPartial, Method } from '@tikv-client/kvproto';
 import { systemClock } from '@tikv-client/runtime';
+import { ServerProcess } from '@tikv-client/simulator';
 import { createGrpcTransport } from '@tikv-client/transport';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { text } from '../rawkv/raw-setup.js';
@@ -21,19 +21,13 @@ async function startCommand(...args: string[]): Promise<Ready> {
     process.env['TEST_BUILT_PACKAGES'] === '1'
       ? [join(home, 'dist/cli/main.js')]
       : ['--conditions=source', '--import', 'tsx', join(home, 'src/cli/main.ts')];
-  const child = spawn(process.execPath, [...program, ...args], {
-    stdio: ['ignore', 'pipe', 'inherit'],
+  const server = new ServerProcess({
+    command: [process.execPath, ...program, ...args],
+    detached: false,
+    readyLine: /^\{"pd":/,
   });
-  const exited = new Promise((resolve) => child.once('exit', resolve));
-  onTestFinished(async () => {
-    child.kill('SIGTERM');
-    await exited;
-  });
-  const line = await new Promise<string>((resolve, reject) => {
-    child.stdout.once('data', (bytes: Buffer) => resolve(bytes.toString()));
-    child.once('exit', (code) => reject(new Error(`the command ended with ${code}`)));
-  });
-  return JSON.parse(line) as Ready;
+  onTestFinished(() => server.stop());
+  return JSON.parse(await server.untilReady()) as Ready;
 }
 
 async function call<Req, Res>(address: string, method: Method<Req, Res>, request: DeepPartial<Req>): Promise<Res> {
