@@ -1,11 +1,10 @@
 // Writes the fixtures with a released server: `tsx write-fixtures.ts BUILT_CHECKOUT OUTPUT_FOLDER`.
 // docs/internals/compatibility.md has the full procedure.
 import { deepStrictEqual } from 'node:assert';
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { createInterface } from 'node:readline';
+import { ServerProcess } from '@tikv-client/simulator';
 import { dataDirectories, memberFlags, passwords } from './fixture-settings.js';
 import { writeHead, writeTail } from './history.js';
 import { JsonClient } from './json-client.js';
@@ -39,18 +38,11 @@ for (const { name, engine, tailFlags } of dataDirectories) {
 writeFileSync(join(output, 'contents.json'), `${JSON.stringify(expected, undefined, 1)}\n`);
 
 async function withServer(flags: string[], signal: NodeJS.Signals, use: (endpoint: string) => Promise<void>) {
-  const server = spawn(process.execPath, [program, ...flags], { cwd: output, stdio: ['ignore', 'inherit', 'pipe'] });
-  const exited = once(server, 'exit');
+  const command = [process.execPath, program, ...flags] as const;
+  const server = new ServerProcess({ command, cwd: output, detached: false, readyLine: /serving client traffic/ });
   try {
-    const endpoint = await new Promise<string>((ready, reject) => {
-      createInterface(server.stderr).on('line', (line) => {
-        if (line.includes('serving client traffic')) ready((JSON.parse(line) as { address: string }).address);
-      });
-      server.once('exit', (code) => reject(new Error(`the server exited with code ${code}`)));
-    });
-    await use(endpoint);
+    await use((JSON.parse(await server.untilReady()) as { address: string }).address);
   } finally {
-    server.kill(signal);
-    await exited;
+    await server.stopWith(signal);
   }
 }
