@@ -1,34 +1,29 @@
 import { etcdserverpb, maintenanceMethods } from '@tikv-client/etcd-proto';
 import { systemClock } from '@tikv-client/runtime';
-import { freePorts } from '@tikv-client/simulator';
+import { freePorts, ServerProcess } from '@tikv-client/simulator';
 import { callMethod, createGrpcTransport } from '@tikv-client/transport';
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 interface MemberProcess {
   readonly endpoint: string;
-  readonly args: readonly string[];
-  child: ChildProcess | undefined;
+  readonly server: ServerProcess;
 }
 
 /** Members of an etcd cluster that are killed and started again on their data. */
 export class MemberProcesses {
-  readonly #command: readonly string[];
   readonly #folder: string;
   readonly #members: readonly MemberProcess[];
 
-  private constructor(command: readonly string[], folder: string, members: readonly MemberProcess[]) {
-    this.#command = command;
+  private constructor(folder: string, members: readonly MemberProcess[]) {
     this.#folder = folder;
     this.#members = members;
   }
 
   /** Starts the members. `more` has additional flags. */
   static async start(
-    command: readonly string[],
+    [program, ...first]: readonly string[],
     size: number,
     more: Readonly<Record<string, string>> = {},
   ): Promise<MemberProcesses> {
@@ -49,11 +44,12 @@ export class MemberProcesses {
         'initial-cluster': cluster,
         ...more,
       };
-      return { endpoint, args: Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`), child: undefined };
+      const args = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`);
+      const options = { detached: false, readyLine: /ready to serve client requests/ };
+      return { endpoint, server: new ServerProcess({ command: [program!, ...first, ...args], ...options }) };
     });
-    const started = new MemberProcesses(command, folder, members);
-    await Promise.all(members.map((_, place) => started.startAgain(place)));
-    return started;
+    await Promise.all(members.map(({ server }) => server.untilReady()));
+    return new MemberProcesses(folder, members);
   }
 
   get endpoints(): readonly string[] {
@@ -81,38 +77,20 @@ export class MemberProcesses {
 
   /** Returns the current and peak memory of a member's process, in bytes. It works only on Linux. */
   memory(place: number): { readonly now: number; readonly most: number } {
-    const status = readFileSync(`/proc/${this.#members[place]?.child?.pid}/status`, 'utf8');
+    const status = readFileSync(`/proc/${this.#members[place]?.server.child.pid}/status`, 'utf8');
     const field = (name: string): number => Number(new RegExp(`${name}:\\s+(\\d+) kB`).exec(status)?.[1]) * 1_024;
     return { now: field('VmRSS'), most: field('VmHWM') };
   }
 
-  async kill(place: number): Promise<void> {
-    const member = this.#members[place]!;
-    const { child } = member;
-    member.child = undefined;
-    if (child === undefined || child.exitCode !== null) return;
-    const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()));
-    child.kill('SIGKILL');
-    await ended;
+  kill(place: number): Promise<void> {
+    return this.#members[place]!.server.kill();
   }
 
   /** Restarts a member, and resolves when it reports that it serves clients. */
-  startAgain(place: number): Promise<void> {
-    const member = this.#members[place]!;
-    const [program, ...first] = this.#command;
-    const child = spawn(program!, [...first, ...member.args], { stdio: ['ignore', 'ignore', 'pipe'] });
-    member.child = child;
-    return new Promise((resolve, reject) => {
-      let log = '';
-      child.stderr.on('data', (chunk: Buffer) => {
-        log += chunk.toString();
-        if (log.includes('ready to serve client requests')) resolve();
-        log = log.slice(-2_000);
-      });
-      child.once('exit', (code, signal) => {
-        if (signal !== 'SIGKILL') reject(new Error(`a member ended with ${code ?? signal}: ${log}`));
-      });
-    });
+  async startAgain(place: number): Promise<void> {
+    const { server } = this.#members[place]!;
+    server.start();
+    await server.untilReady();
   }
 
   async stop(): Promise<void> {
