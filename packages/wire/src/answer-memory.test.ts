@@ -59,6 +59,13 @@ describe('copies of the byte strings in a response', () => {
     expect(keys.slice(2).map((key) => key.buffer.byteLength)).toEqual(Array.from({ length: 98 }, () => 20));
   });
 
+  test('a copy that fills its buffer can be transferred', () => {
+    const last = new AnswerMemory(new Uint8Array(300).fill(7)).copy(200, 300);
+    expect(last.buffer.byteLength).toBe(100);
+    const moved = structuredClone(last, { transfer: [last.buffer as ArrayBuffer] });
+    expect([moved.length, last.length]).toEqual([100, 0]);
+  });
+
   test('none is lost when its neighbour is transferred', () => {
     const memory = new AnswerMemory(new Uint8Array(300).fill(7));
     const [first, second] = [memory.copy(0, 100), memory.copy(100, 200)];

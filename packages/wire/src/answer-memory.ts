@@ -37,7 +37,8 @@ export class AnswerMemory {
   copy(start: number, end: number): Uint8Array {
     const length = end - start;
     const isLong = length > maxSharedBytes;
-    if (isLong || (this.#wasLong && end > this.#to)) {
+    // The message's last string would fill a new chunk, which would look like a separate buffer but not be transferable.
+    if (isLong || (end > this.#to && (this.#wasLong || end === this.#message.length))) {
       this.#wasLong = isLong;
       return this.#message.slice(start, end);
     }
