@@ -185,5 +185,5 @@ test('the space quota is logged as the cause too', async () => {
 test("the budget of the manifests' limits leaves a quarter, and what an empty server takes", () => {
   const mib = 1024 * kib;
   const budget = memoryBudget({ heapLimitBytes: 1024 * mib, memoryLimitBytes: 2048 * mib });
-  expect(budget).toEqual({ heap: 752 * mib, process: 1440 * mib });
+  expect(budget).toEqual({ heap: 744 * mib, process: 1440 * mib });
 });

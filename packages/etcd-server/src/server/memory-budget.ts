@@ -12,8 +12,11 @@ const mib = 1024 * 1024;
 /** The share of a limit that the store may need. The rest is for calls in flight, the Raft log and garbage. */
 const storeShare = 3 / 4;
 
-/** What an empty server takes. */
-const emptyServerBytes: ByMemory = { heap: 16 * mib, process: 96 * mib };
+/**
+ * What a server takes besides its data, with a margin. The heap's figure matters for small limits, because V8 aborts a
+ * process whose heap stays above 80 % of the limit during frequent collections.
+ */
+const emptyServerBytes: ByMemory = { heap: 24 * mib, process: 96 * mib };
 
 /** The share of the heap that the store and one request may take together. */
 const requestShare = 7 / 8;
