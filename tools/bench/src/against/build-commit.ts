@@ -47,6 +47,9 @@ export function buildCommit(commit: string): string {
     mkdirSync(join(root, tool, 'cache'), { recursive: true });
     link(join(root, tool, 'cache'), join(tree, tool, 'cache'));
   }
+  // The benchmarks start their servers with the current launcher, which they import by path.
+  const launcher = 'packages/simulator/src/process/server-process.ts';
+  cpSync(join(root, launcher), join(tree, launcher));
   // The current benchmarks may import packages that the commit's own did not.
   for (const folder of readdirSync(join(tree, 'packages'))) {
     const manifest = join(tree, 'packages', folder, 'package.json');

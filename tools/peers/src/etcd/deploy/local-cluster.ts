@@ -8,9 +8,10 @@ import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { freePorts } from '@tikv-client/simulator';
 import { eventually } from '../../runner/eventually.js';
+import { launchDaemon } from '../../runner/launch.js';
+import type { ServerProcess } from '../../runner/launch.js';
 import { writeCertificates } from '../certificates.js';
 import { commandOf } from '../our-program.js';
-import { Daemon } from '../programs/daemon.js';
 import type { Deployment, Environment, Probe } from './deploy-files.js';
 
 /** The client, peer and metrics ports of the deployment files. */
@@ -31,7 +32,7 @@ export class LocalCluster {
   readonly #folder: string;
   readonly #program: Program;
   readonly #addresses: ReadonlyMap<string, string>;
-  readonly #servers = new Map<number, Daemon>();
+  readonly #servers = new Map<number, ServerProcess>();
 
   private constructor(deployment: Deployment, folder: string, program: Program, addresses: Map<string, string>) {
     this.deployment = deployment;
@@ -92,7 +93,7 @@ export class LocalCluster {
   start(member: number, overrides: Environment = {}): void {
     if (this.isRunning(member)) return;
     const { command, env: inherited, id } = this.#program;
-    const daemon = new Daemon(
+    const daemon = launchDaemon(
       this.#host(member),
       this.#folder,
       [...command, ...this.deployment.args.map((argument) => this.#localize(member, argument))],
@@ -103,12 +104,12 @@ export class LocalCluster {
 
   /** Whether the member's process has been started and has not exited. */
   isRunning(member: number): boolean {
-    return this.#servers.get(member)?.isRunning === true;
+    return this.#servers.get(member)?.running === true;
   }
 
   /** The exit code of a member, or `null` if it has none. */
   exitCode(member: number): number | null {
-    return this.#servers.get(member)?.exitCode ?? null;
+    return this.#servers.get(member)?.child.exitCode ?? null;
   }
 
   /** Everything that the member has logged, in all its runs. */
@@ -154,7 +155,7 @@ export class LocalCluster {
 
   /** Sends the signal to the members, by default to all, and waits until they have exited. */
   async stop(signal: NodeJS.Signals, members = this.members): Promise<void> {
-    await Promise.all(members.map(async (member) => this.#servers.get(member)?.end(signal)));
+    await Promise.all(members.map(async (member) => this.#servers.get(member)?.stopWith(signal)));
   }
 
   #host(member: number): string {

@@ -6,7 +6,8 @@ import { parse } from 'yaml';
 import { eventually } from '../../runner/eventually.js';
 import { outputOf, runCases } from '../../runner/run-cases.js';
 import type { Verdict } from '../../runner/peer-result.js';
-import { Daemon } from '../programs/daemon.js';
+import { launchDaemon } from '../../runner/launch.js';
+import type { ServerProcess } from '../../runner/launch.js';
 import { deployFolder, readDeployFile, serverNames } from './deploy-files.js';
 import type { ServerName } from './deploy-files.js';
 import { ports } from './local-cluster.js';
@@ -114,11 +115,11 @@ export async function checkScrapes(clusters: Clusters, folder: string): Promise<
       },
     });
   } finally {
-    await prometheus.end('SIGKILL');
+    await prometheus.kill();
   }
 }
 
-function startPrometheus(address: string, clusters: Clusters, folder: string): Daemon {
+function startPrometheus(address: string, clusters: Clusters, folder: string): ServerProcess {
   const example = parse(readDeployFile('monitoring/prometheus.yaml')) as {
     readonly rule_files: readonly string[];
     readonly scrape_configs: readonly { readonly job_name: ServerName }[];
@@ -139,7 +140,7 @@ function startPrometheus(address: string, clusters: Clusters, folder: string): D
   writeFileSync(join(folder, 'prometheus.yml'), JSON.stringify(config));
   copyFileSync(join(deployFolder, 'monitoring/alerts.yaml'), join(folder, 'alerts.yaml'));
   const flags = ['--config.file=prometheus.yml', '--storage.tsdb.path=data', `--web.listen-address=${address}`];
-  return new Daemon('prometheus', folder, ['prometheus', ...flags]);
+  return launchDaemon('prometheus', folder, ['prometheus', ...flags]);
 }
 
 function readAlerts(): (Rule & Query)[] {

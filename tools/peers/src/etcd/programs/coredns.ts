@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { reservePort } from '@tikv-client/simulator';
 import type { PeerResult } from '../../runner/peer-result.js';
 import { buildGo } from '../../runner/toolchains.js';
-import { Daemon } from './daemon.js';
+import { launchDaemon } from '../../runner/launch.js';
 import { eventually } from '../../runner/eventually.js';
 import { runProgram } from './run-program.js';
 import type { ProgramSurroundings, RunningProgram } from './run-program.js';
@@ -30,7 +30,7 @@ async function startCoreDns(program: string, surroundings: ProgramSurroundings):
     corefile,
     `staging.example:${reserved.port} {\n  bind 127.0.0.1\n  errors\n  etcd {\n    endpoint ${servers}\n  }\n}\n`,
   );
-  const coredns = new Daemon('coredns', folder, [program, '-conf', corefile]);
+  const coredns = launchDaemon('coredns', folder, [program, '-conf', corefile]);
   const resolver = new Resolver({ timeout: 3_000, tries: 1 });
   resolver.setServers([`127.0.0.1:${reserved.port}`]);
 
@@ -61,7 +61,7 @@ async function startCoreDns(program: string, surroundings: ProgramSurroundings):
     afterKill: { 'names follow their keys': () => namesFollow('third', 'second') },
     async stop() {
       resolver.cancel();
-      await coredns.end('SIGKILL');
+      await coredns.kill();
     },
   };
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { freePorts } from '@tikv-client/simulator';
 import type { PeerResult } from '../../runner/peer-result.js';
 import { installFromConda } from '../../runner/toolchains.js';
-import { Daemon } from './daemon.js';
+import { launchDaemon } from '../../runner/launch.js';
 import { eventually } from '../../runner/eventually.js';
 import { runProgram } from './run-program.js';
 import type { ProgramSurroundings, RunningProgram } from './run-program.js';
@@ -25,7 +25,7 @@ async function startSeaweedFs(program: string, { endpoints, folder }: ProgramSur
   );
   const names = ['master.port', 'master.port.grpc', 'volume.port', 'volume.port.grpc', 'filer.port', 'filer.port.grpc'];
   const ports = await freePorts(names.length);
-  const seaweed = new Daemon('seaweedfs', folder, [
+  const seaweed = launchDaemon('seaweedfs', folder, [
     program,
     'server',
     `-dir=${folder}`,
@@ -94,6 +94,6 @@ async function startSeaweedFs(program: string, { endpoints, folder }: ProgramSur
     },
     onOurs: { 'files are kept, written and moved': () => filesGoOn('second', 'first') },
     afterKill: { 'files are kept, written and moved': () => filesGoOn('third', 'second') },
-    stop: () => seaweed.end('SIGKILL'),
+    stop: () => seaweed.kill(),
   };
 }

@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { freePorts } from '@tikv-client/simulator';
 import type { PeerResult } from '../../runner/peer-result.js';
 import { installFromConda } from '../../runner/toolchains.js';
-import { Daemon } from './daemon.js';
+import { launchDaemon } from '../../runner/launch.js';
 import { eventually } from '../../runner/eventually.js';
 import { runProgram } from './run-program.js';
 import type { ProgramSurroundings, RunningProgram } from './run-program.js';
@@ -30,7 +30,7 @@ async function startTraefik(program: string, surroundings: ProgramSurroundings):
   await etcd('put', 'traefik/http/services/backend/loadBalancer/servers/0/url', `http://127.0.0.1:${backendPort}`);
 
   const [port] = await freePorts(1);
-  const traefik = new Daemon('traefik', folder, [
+  const traefik = launchDaemon('traefik', folder, [
     program,
     `--entrypoints.web.address=127.0.0.1:${port}`,
     '--providers.etcd.rootkey=traefik',
@@ -72,7 +72,7 @@ async function startTraefik(program: string, surroundings: ProgramSurroundings):
     onOurs: { 'routes come and go with their keys': () => routesFollow('second', 'first') },
     afterKill: { 'routes come and go with their keys': () => routesFollow('third', 'second') },
     async stop() {
-      await traefik.end('SIGKILL');
+      await traefik.kill();
       backend.closeAllConnections();
       await new Promise((resolve) => backend.close(resolve));
     },

@@ -2,7 +2,8 @@ import { execFile } from 'node:child_process';
 import { chownSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { Daemon } from '../daemon.js';
+import { launchDaemon } from '../../../runner/launch.js';
+import type { ServerProcess } from '../../../runner/launch.js';
 
 const run = promisify(execFile);
 const password = 'secret';
@@ -29,7 +30,7 @@ export class PatroniNode {
   readonly #programs: PatroniPrograms;
   readonly #folder: string;
   readonly #config: string;
-  #daemon: Daemon;
+  readonly #daemon: ServerProcess;
 
   constructor(programs: PatroniPrograms, place: PatroniPlace, endpoints: readonly string[], folder: string) {
     this.place = place;
@@ -40,16 +41,17 @@ export class PatroniNode {
     // JSON is YAML.
     writeFileSync(this.#config, JSON.stringify(settings(programs, place, endpoints, this.#folder), undefined, 2));
     if (nobody.uid !== undefined) chownSync(this.#folder, nobody.uid, nobody.gid);
-    this.#daemon = this.#start();
+    const options = { ...nobody, env: { ...process.env, HOME: this.#folder } };
+    this.#daemon = launchDaemon('patroni', this.#folder, [programs.python, '-m', 'patroni', this.#config], options);
   }
 
   /** Kills only Patroni. Its PostgreSQL keeps running, as after a real Patroni crash. */
   kill(): Promise<void> {
-    return this.#daemon.end('SIGKILL');
+    return this.#daemon.kill();
   }
 
   startAgain(): void {
-    this.#daemon = this.#start();
+    this.#daemon.start();
   }
 
   /** The cluster's members as Patroni reports them. */
@@ -83,14 +85,6 @@ export class PatroniNode {
     for (const end = Date.now() + stopMs; existsSync(lock) && Date.now() < end;) {
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
-  }
-
-  #start(): Daemon {
-    const env = { ...process.env, HOME: this.#folder };
-    return new Daemon('patroni', this.#folder, [this.#programs.python, '-m', 'patroni', this.#config], {
-      ...nobody,
-      env,
-    });
   }
 }
 
