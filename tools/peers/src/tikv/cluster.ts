@@ -1,8 +1,7 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
-import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { Disconnections } from '../runner/disconnections.js';
+import { launch } from '../runner/launch.js';
+import type { ServerProcess } from '../runner/launch.js';
 
 /** PEERS_SERVER names another server program to run the peers against, such as a development bundle. */
 const cli =
@@ -15,35 +14,21 @@ export class Cluster {
   readonly stores: readonly { readonly id: number; readonly addr: string; readonly status: string }[];
   readonly pid: number;
   readonly disconnections: Disconnections;
-  private readonly child: ChildProcess;
+  readonly #process: ServerProcess;
 
-  private constructor(
-    child: ChildProcess,
-    ready: { pd: string[]; stores: { id: number; addr: string; status: string }[] },
-    disconnections: Disconnections,
-  ) {
-    this.child = child;
+  private constructor(server: ServerProcess, ready: Pick<Cluster, 'pd' | 'stores'>, disconnections: Disconnections) {
+    this.#process = server;
     this.disconnections = disconnections;
-    this.pid = child.pid as number;
+    this.pid = server.child.pid!;
     this.pd = ready.pd;
     this.stores = ready.stores;
   }
 
   static async start(flags: readonly string[], command: readonly string[] = [process.execPath]): Promise<Cluster> {
-    const [program, ...first] = command as [string, ...string[]];
-    const child = spawn(program, [...first, cli, '--admin', ...flags], { stdio: ['ignore', 'pipe', 'pipe'] });
+    const server = launch([...command, cli, '--admin', ...flags], { readyLine: /^\{"pd":/ });
     const disconnections = new Disconnections();
-    disconnections.follow(child.stderr);
-    const ready = await new Promise<string>((resolve, reject) => {
-      child.once('error', reject);
-      child.once('exit', (code) => reject(new Error(`embedded-tikv exited with ${code}`)));
-      createInterface({ input: child.stdout }).once('line', resolve);
-    });
-    return new Cluster(
-      child,
-      JSON.parse(ready) as { pd: string[]; stores: { id: number; addr: string; status: string }[] },
-      disconnections,
-    );
+    disconnections.follow(server.child.stderr!);
+    return new Cluster(server, JSON.parse(await server.untilReady()) as Pick<Cluster, 'pd' | 'stores'>, disconnections);
   }
 
   async admin(action: string, body: Record<string, unknown>): Promise<unknown> {
@@ -61,12 +46,7 @@ export class Cluster {
     return (await fetch(`http://${this.pd[0]}/embedded/v1/regions`)).json();
   }
 
-  async stop(): Promise<void> {
-    if (this.child.exitCode !== null) return;
-    const ended = new Promise<void>((resolve) => this.child.once('exit', () => resolve()));
-    this.child.kill('SIGTERM');
-    const limit = setTimeout(() => this.child.kill('SIGKILL'), 5_000);
-    await ended;
-    clearTimeout(limit);
+  stop(): Promise<void> {
+    return this.#process.stop();
   }
 }
