@@ -1,6 +1,4 @@
 import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,6 +6,7 @@ import { createInterface } from 'node:readline';
 import { createGrpcTransport } from '@tikv-client/transport';
 import { makeCertificates } from '../../../../packages/transport/test/certificates.js';
 import type { Certificates } from '../../../../packages/transport/test/certificates.js';
+import { launch } from '../runner/launch.js';
 import { summary } from '../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../runner/peer-result.js';
 import { buildGo, goModule } from '../runner/toolchains.js';
@@ -66,8 +65,11 @@ async function ourClient(
   args: string[],
   compression?: 'gzip',
 ): Promise<Verdict[]> {
-  const child = spawn(peer, ['server', ...args], { stdio: ['ignore', 'pipe', 'inherit'] });
-  const port = await portOf(child);
+  await using server = launch([peer, 'server', ...args], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+    readyLine: /^ready /,
+  });
+  const [, port] = (await server.untilReady()).split(' ');
   const channel = createGrpcTransport({ implementation: 'http2' }).open(`127.0.0.1:${port}`, {
     compression,
     ...(certificates === undefined ? {} : { tls: { ca: certificates.ca } }),
@@ -84,12 +86,5 @@ async function ourClient(
     }
   }
   channel.close();
-  child.kill();
   return verdicts;
-}
-
-async function portOf(child: ChildProcess): Promise<string> {
-  if (child.stdout === null) throw new Error('no output');
-  const [first] = (await once(child.stdout, 'data')) as [Buffer];
-  return /ready (\d+)/.exec(first.toString())?.[1] ?? '';
 }
