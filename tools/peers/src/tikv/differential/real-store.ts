@@ -1,13 +1,14 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { encodeBytes } from '@tikv-client/codec';
 import { freePorts } from '@tikv-client/simulator';
 import { eventually } from '../../runner/eventually.js';
+import type { ServerProcess } from '../../runner/launch.js';
 import type { ApiVersion } from '../peers.js';
+import { launchRealServer } from '../real/launch-real-server.js';
 import { PdApi } from '../real/pd-api.js';
 import { pdConfig, storeConfig } from '../real/server-config.js';
-import { ServerProcess } from '../real/server-process.js';
 import type { ComparedStore } from './compared-store.js';
 import { prefixOf, StoreConnection } from './store-connection.js';
 
@@ -23,21 +24,15 @@ advance-ts-interval = "1h"
 export async function startRealStore(binaries: string, api: ApiVersion): Promise<ComparedStore> {
   const folder = mkdtempSync(join(tmpdir(), 'peers-real-tikv-'));
   const [pdAddress = '', peerAddress, address, status] = (await freePorts(4)).map((port) => `127.0.0.1:${port}`);
-  const start = (program: string, config: string, flags: readonly string[]): ServerProcess => {
-    const base = join(folder, program);
-    writeFileSync(`${base}.toml`, config);
-    const args = [`--config=${base}.toml`, `--data-dir=${base}`, ...flags];
-    const server = new ServerProcess(join(binaries, program), args, `${base}.log`);
-    server.start();
-    return server;
-  };
-  const startStore = (): ServerProcess => {
-    const flags = [`--pd-endpoints=${pdAddress}`, `--addr=${address}`, `--status-addr=${status}`];
-    return start('tikv-server', storeConfig(api) + stoppedTimers, flags);
-  };
+  const crashes = new Map<string, string>();
+  const start = (program: string, config: string, flags: readonly string[]): ServerProcess =>
+    launchRealServer([join(binaries, program), ...flags], join(folder, program), config, (crash) =>
+      crashes.set(program, crash),
+    );
   const urls = [`--client-urls=http://${pdAddress}`, `--peer-urls=http://${peerAddress}`];
   const pd = start('pd-server', pdConfig(1), ['--name=pd', ...urls]);
-  let store = startStore();
+  const flags = [`--pd-endpoints=${pdAddress}`, `--addr=${address}`, `--status-addr=${status}`];
+  const store = start('tikv-server', storeConfig(api) + stoppedTimers, flags);
   const stop = async (): Promise<void> => {
     await Promise.all([store.kill(), pd.kill()]);
     rmSync(folder, { recursive: true, force: true });
@@ -55,10 +50,10 @@ export async function startRealStore(binaries: string, api: ApiVersion): Promise
       recover: async (hasRpcFailed) => {
         // A store that still responds has not panicked.
         if (hasRpcFailed)
-          await eventually('the store exits or responds', async () => store.crash !== undefined || connection.locate());
-        const { crash } = store;
-        if (crash === undefined) return undefined;
-        store = startStore();
+          await eventually('the store exits or responds', async () => !store.running || connection.locate());
+        if (store.running) return undefined;
+        const crash = crashes.get('tikv-server');
+        store.start();
         await eventually('the store restarts', () => connection.locate());
         return crash;
       },
@@ -69,6 +64,6 @@ export async function startRealStore(binaries: string, api: ApiVersion): Promise
     };
   } catch (error) {
     await stop();
-    throw new Error(store.crash ?? pd.crash ?? String(error), { cause: error });
+    throw new Error(crashes.get('tikv-server') ?? crashes.get('pd-server') ?? String(error), { cause: error });
   }
 }

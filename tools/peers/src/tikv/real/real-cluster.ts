@@ -1,14 +1,15 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts } from '@tikv-client/simulator';
 import { eventually } from '../../runner/eventually.js';
+import type { ServerProcess } from '../../runner/launch.js';
 import type { Verdict } from '../../runner/peer-result.js';
 import type { CaseCluster } from '../case-cluster.js';
 import type { ApiVersion } from '../peers.js';
+import { launchRealServer } from './launch-real-server.js';
 import { PdApi } from './pd-api.js';
 import { pdConfig, storeConfig } from './server-config.js';
-import { ServerProcess } from './server-process.js';
 
 interface Store {
   readonly address: string;
@@ -20,40 +21,25 @@ interface Store {
 export class RealCluster implements CaseCluster {
   readonly pd: readonly string[];
   readonly #api: ApiVersion;
-  readonly #folder: string;
+  readonly #folder = mkdtempSync(join(tmpdir(), 'peers-real-tikv-'));
   readonly #pdApi: PdApi;
-  readonly #pdProcess: ServerProcess;
-  readonly #stores: readonly Store[];
+  readonly #processes: ServerProcess[] = [];
+  readonly #stores: Store[] = [];
   readonly #storesById = new Map<number, Store>();
+  #crash: string | undefined;
 
-  private constructor(binaries: string, api: ApiVersion, storeCount: number, ports: readonly number[]) {
-    const folder = mkdtempSync(join(tmpdir(), 'peers-real-tikv-'));
-    const address = (index: number): string => `127.0.0.1:${ports[index]}`;
-    const server = (program: string, name: string, config: string, flags: readonly string[]): ServerProcess => {
-      const base = join(folder, name);
-      writeFileSync(`${base}.toml`, config);
-      const args = [`--config=${base}.toml`, `--data-dir=${base}`, ...flags];
-      return new ServerProcess(join(binaries, program), args, `${base}.log`);
-    };
-    this.pd = [address(0)];
+  private constructor(api: ApiVersion, pd: string) {
+    this.pd = [pd];
     this.#api = api;
-    this.#folder = folder;
-    this.#pdApi = new PdApi(address(0));
-    const urls = [`--client-urls=http://${address(0)}`, `--peer-urls=http://${address(1)}`];
-    this.#pdProcess = server('pd-server', 'pd', pdConfig(storeCount), ['--name=pd', ...urls]);
-    this.#stores = Array.from({ length: storeCount }, (_, index) => {
-      const [own, status] = [address(2 + 2 * index), address(3 + 2 * index)];
-      const flags = [`--pd-endpoints=${address(0)}`, `--addr=${own}`, `--status-addr=${status}`];
-      const process = server('tikv-server', `store-${index}`, storeConfig(api), flags);
-      return { address: own, statusAddress: status, process };
-    });
+    this.#pdApi = new PdApi(pd);
   }
 
   /** Resolves when every region has a leader and a replica on every store. `binaries` is the servers' folder. */
   static async start(binaries: string, api: ApiVersion, storeCount: number): Promise<RealCluster> {
-    const cluster = new RealCluster(binaries, api, storeCount, await freePorts(2 + 2 * storeCount));
+    const addresses = (await freePorts(2 + 2 * storeCount)).map((port) => `127.0.0.1:${port}`);
+    const cluster = new RealCluster(api, addresses[0]!);
     try {
-      await cluster.#boot();
+      await cluster.#boot(binaries, storeCount, addresses);
       return cluster;
     } catch (error) {
       await cluster.stop();
@@ -65,9 +51,9 @@ export class RealCluster implements CaseCluster {
     return [...this.#storesById.keys()];
   }
 
-  /** Describes a server that exited by itself, if there is one. */
+  /** Describes the first server that exited by itself, if there is one. */
   get crash(): string | undefined {
-    return this.#processes().find(({ crash }) => crash !== undefined)?.crash;
+    return this.#crash;
   }
 
   split(key: Uint8Array): Promise<void> {
@@ -124,15 +110,27 @@ export class RealCluster implements CaseCluster {
 
   /** Kills the servers and removes their folder. After a crash the folder is kept for its logs. */
   async stop(): Promise<void> {
-    await Promise.all(this.#processes().map((server) => server.kill()));
+    await Promise.all(this.#processes.map((server) => server.kill()));
     if (this.crash === undefined) rmSync(this.#folder, { recursive: true, force: true });
     else process.stderr.write(`a server crashed; its logs and data are in ${this.#folder}\n`);
   }
 
-  async #boot(): Promise<void> {
-    this.#pdProcess.start();
+  async #boot(binaries: string, storeCount: number, [pd, peer, ...others]: readonly string[]): Promise<void> {
+    const start = (program: string, name: string, config: string, flags: readonly string[]): ServerProcess => {
+      const onCrash = (crash: string): void => void (this.#crash ??= crash);
+      const server = launchRealServer([join(binaries, program), ...flags], join(this.#folder, name), config, onCrash);
+      this.#processes.push(server);
+      return server;
+    };
+    const urls = [`--client-urls=http://${pd}`, `--peer-urls=http://${peer}`];
+    start('pd-server', 'pd', pdConfig(storeCount), ['--name=pd', ...urls]);
     await this.#until('PD has a leader', () => this.#pdApi.hasLeader());
-    for (const store of this.#stores) store.process.start();
+    for (let index = 0; index < storeCount; index += 1) {
+      const [address = '', statusAddress = ''] = others.slice(2 * index);
+      const flags = [`--pd-endpoints=${pd}`, `--addr=${address}`, `--status-addr=${statusAddress}`];
+      const process = start('tikv-server', `store-${index}`, storeConfig(this.#api), flags);
+      this.#stores.push({ address, statusAddress, process });
+    }
     await Promise.all(this.#stores.map((store) => this.#untilServing(store)));
     await this.#until('all stores are up', async () => {
       for (const { id, address, state_name: state } of await this.#pdApi.stores()) {
@@ -168,10 +166,6 @@ export class RealCluster implements CaseCluster {
   async #until(what: string, holds: () => Promise<boolean>): Promise<void> {
     await eventually(what, async () => this.crash !== undefined || (await holds()));
     if (this.crash !== undefined) throw new Error(this.crash);
-  }
-
-  #processes(): ServerProcess[] {
-    return [...this.#stores.map((store) => store.process), this.#pdProcess];
   }
 
   #store(id: number): Store {
