@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { freePorts } from '@tikv-client/simulator';
-import { end } from './etcd-servers.js';
+import { launch } from '../runner/launch.js';
+import type { ServerProcess } from '../runner/launch.js';
 import type { EtcdProgram } from './etcd-servers.js';
 import { withoutOwn } from './etcdctl.js';
 
@@ -20,7 +20,7 @@ export class ServerScene {
   readonly #program: EtcdProgram;
   readonly #folder: string;
   readonly #environment: NodeJS.ProcessEnv;
-  #server: ChildProcess | undefined;
+  #server: ServerProcess | undefined;
 
   private constructor(program: EtcdProgram, folder: string, environment: NodeJS.ProcessEnv) {
     this.#program = program;
@@ -57,12 +57,12 @@ export class ServerScene {
   }
 
   async close(): Promise<void> {
-    if (this.#server !== undefined) await end(this.#server, 'SIGKILL');
+    await this.#server?.kill();
     rmSync(this.#folder, { recursive: true, force: true });
   }
 
   async #serve(line: string): Promise<string> {
-    if (this.#server !== undefined) await end(this.#server, 'SIGKILL');
+    await this.#server?.kill();
     const flags = wordsOf(line, this.#environment);
     this.#server = start(this.#program, flags, this.#folder, this.#environment);
     return beginning(this.#server);
@@ -81,12 +81,7 @@ function wordsOf(line: string, environment: Readonly<Record<string, string | und
 }
 
 /** Starts one member. The last occurrence of a flag wins, so a scenario can override any flag. */
-function start(
-  { command: [program, ...first] }: EtcdProgram,
-  flags: readonly string[],
-  cwd: string,
-  env: NodeJS.ProcessEnv,
-): ChildProcess {
+function start({ command }: EtcdProgram, flags: readonly string[], cwd: string, env: NodeJS.ProcessEnv): ServerProcess {
   const { URL: url, PEER_PORT: peerPort } = env;
   const own = [
     '--name=one',
@@ -97,27 +92,25 @@ function start(
     `--initial-cluster=one=http://127.0.0.1:${peerPort}`,
     '--bcrypt-cost=4',
   ];
-  return spawn(program, [...first, ...own, ...flags], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  return launch([...command, ...own, ...flags], { cwd, env, readyLine: /serving client traffic/ });
 }
 
 /** Resolves to `ready`, or to the exit code and the last logged error if the process exits. */
-function beginning(child: ChildProcess): Promise<string> {
-  return new Promise((resolve, reject) => {
-    let log = '';
-    const timer = setTimeout(() => child.kill('SIGKILL'), startMs);
-    const settle = (answer: string): void => {
-      clearTimeout(timer);
-      resolve(answer);
-    };
-    const read = (chunk: Buffer): void => {
-      log += chunk.toString();
-      if (log.includes('serving client traffic')) settle('ready');
-    };
-    child.stdout?.on('data', read);
-    child.stderr?.on('data', read);
-    child.once('error', reject);
-    child.once('close', (code) => settle(`exit ${code}: ${reasonIn(log)}`));
-  });
+async function beginning(server: ServerProcess): Promise<string> {
+  const { child } = server;
+  // `server.output` is too short for the usage, which follows the reason.
+  let log = '';
+  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk: Buffer) => (log += chunk.toString()));
+  const limit = setTimeout(() => void server.kill(), startMs);
+  try {
+    await server.untilReady();
+    return 'ready';
+  } catch (error) {
+    if (child.pid === undefined) throw error;
+    return `exit ${child.exitCode}: ${reasonIn(log)}`;
+  } finally {
+    clearTimeout(limit);
+  }
 }
 
 /** An invalid flag is reported in plain text before the usage. All other errors are in the log. */
