@@ -3,13 +3,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { createTcpProxy } from '@tikv-client/simulator';
+import type { TcpProxy } from '@tikv-client/simulator';
 import { eventually } from '../../runner/eventually.js';
 import { summary, verdictOf } from '../../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../../runner/peer-result.js';
 import { buildEtcd } from '../../runner/toolchains.js';
 import { EtcdServers } from '../etcd-servers.js';
 import { SnapshotMoves } from '../snapshot-moves.js';
-import { Firewall } from './firewall.js';
 import { Informer } from './informer.js';
 import type { KubeObject } from './informer.js';
 import { installKubeApi, KubeApi, kubernetesVersion } from './kube-api.js';
@@ -22,23 +23,24 @@ const objectsPerPhase = 30;
 
 /**
  * Moves a running Kubernetes API server from three members of etcd to three front ends of `etcd-tikv`, and back.
- * Writers and informers run throughout. During each move, a firewall blocks the API server's connections to the store.
+ * Writers and informers run throughout. During each move, proxies block the API server's connections to the store.
  */
 export async function runKubernetesMove(): Promise<PeerResult> {
   const program = installKubeApi();
   const folder = mkdtempSync(join(tmpdir(), 'peers-kubernetes-'));
   const servers = await EtcdServers.start({ name: 'etcd', command: [buildEtcd().etcd] }, 3);
   const moves = new SnapshotMoves(servers, folder);
-  const firewall = new Firewall();
+  const proxies: TcpProxy[] = [];
   let api: KubeApi | undefined;
   try {
-    const endpoints = await Promise.all(servers.endpoints.map((endpoint) => firewall.forward(endpoint)));
+    for (const target of servers.endpoints) proxies.push(await createTcpProxy({ target }));
+    const endpoints = proxies.map(({ address }) => address);
     api = await KubeApi.start(program, endpoints, folder);
-    const { verdicts, notes } = await moveAndReturn(api, moves, firewall);
+    const { verdicts, notes } = await moveAndReturn(api, moves, proxies);
     return { ...summary({ name: '', about: '' }, kubernetesVersion, verdicts), notes };
   } finally {
     await api?.stop();
-    firewall.close();
+    await Promise.all(proxies.map((proxy) => proxy.close()));
     await servers.stop();
     await moves.stop();
     rmSync(folder, { recursive: true, force: true });
@@ -48,7 +50,7 @@ export async function runKubernetesMove(): Promise<PeerResult> {
 async function moveAndReturn(
   api: KubeApi,
   moves: SnapshotMoves,
-  firewall: Firewall,
+  proxies: readonly TcpProxy[],
 ): Promise<{ readonly verdicts: Verdict[]; readonly notes: string[] }> {
   const verdicts: Verdict[] = [];
   const notes: string[] = [];
@@ -69,7 +71,8 @@ async function moveAndReturn(
       verdicts.push(verdictOf(`on ${target}, ${title}`, problem?.slice(0, 600)));
     };
     const { body: held } = await api.call('GET', `${collections[0]}/object-0`);
-    firewall.block();
+    for (const proxy of proxies) await proxy.setMode({ kind: 'refuse' });
+    for (const proxy of proxies) proxy.reset();
     const blockedAt = Date.now();
     // Writes that had already arrived may still commit.
     await sleep(2000);
@@ -78,7 +81,7 @@ async function moveAndReturn(
     await check('the cluster ID and every key, revision, version and lease are the same', async () =>
       assert.deepEqual(await contentsOf(moves), before),
     );
-    firewall.unblock();
+    for (const proxy of proxies) await proxy.setMode({ kind: 'pass' });
     const downSeconds = Math.round((Date.now() - blockedAt) / 1000);
     await check('writes continue, and informers have every acknowledged one', () =>
       Promise.all(controllers.map((controller) => controller.verify())),
