@@ -1,10 +1,10 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts } from '@tikv-client/simulator';
 import { Disconnections } from '../runner/disconnections.js';
+import { launch } from '../runner/launch.js';
+import type { ServerProcess } from '../runner/launch.js';
 import { writeCertificates } from './certificates.js';
 
 /** The command that starts an etcd-compatible server. Flags are appended to it. */
@@ -25,12 +25,15 @@ interface Storage {
 /** Flag values, by name without the dashes. */
 export type EtcdFlags = Readonly<Record<string, string>>;
 
+/** What etcd and our servers log when they serve clients. */
+export const readyLine = /ready to serve client requests/;
+
 interface Member {
   readonly endpoint: string;
   /** The same member's TLS endpoint. */
   readonly secureEndpoint: string;
   flags: EtcdFlags;
-  process: ChildProcess;
+  process: ServerProcess;
 }
 
 /** The members of one cluster. Each is a process that is started with etcd's usual flags. */
@@ -59,7 +62,7 @@ export class EtcdServers {
 
   /** The members' process ids. */
   get pids(): readonly number[] {
-    return this.#members.flatMap(({ process: { pid } }) => (pid === undefined ? [] : [pid]));
+    return this.#members.flatMap((member) => member.process.child.pid ?? []);
   }
 
   /**
@@ -112,8 +115,8 @@ export class EtcdServers {
   ): Promise<void> {
     const lastMember = this.#members.find(({ endpoint }) => endpoint === last)!;
     const others = this.#members.filter((member) => member !== lastMember);
-    await Promise.all(others.map((member) => end(member.process, 'SIGTERM')));
-    await end(lastMember.process, 'SIGTERM');
+    await Promise.all(others.map((member) => member.process.stopWith('SIGTERM')));
+    await lastMember.process.stopWith('SIGTERM');
     const flags = await takeOver(
       this.#members.map((member) => member.flags),
       lastMember.flags,
@@ -130,33 +133,31 @@ export class EtcdServers {
   async kill(endpoint: string): Promise<void> {
     const place = this.#members.findIndex((member) => member.endpoint === endpoint);
     const [member] = this.#members.splice(place, 1);
-    if (member !== undefined) await end(member.process, 'SIGKILL');
+    await member?.process.kill();
   }
 
   /** Stops a member, by default with SIGKILL, and restarts it on its data. */
   async restart(endpoint: string, signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     const member = this.#members.find((other) => other.endpoint === endpoint)!;
-    await end(member.process, signal);
+    await member.process.stopWith(signal);
     member.process = this.#spawn(member.flags);
-    await untilReady(member.process, endpoint);
+    await member.process.untilReady();
   }
 
   async stop(): Promise<void> {
-    await Promise.all(this.#members.map((member) => end(member.process, 'SIGKILL')));
+    await Promise.all(this.#members.map((member) => member.process.kill()));
     await this.#storage?.stop();
     rmSync(this.#folder, { recursive: true, force: true });
   }
 
-  #spawn(flags: EtcdFlags): ChildProcess {
-    const [program, ...first] = this.#program.command;
-    const args = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`);
-    const child = spawn(program, [...first, ...args], { stdio: ['ignore', 'pipe', 'pipe'] });
-    this.disconnections.follow(child.stderr, false);
-    return child;
+  #spawn(flags: EtcdFlags): ServerProcess {
+    const server = launch([...this.#program.command, ...argumentsOf(flags)], { readyLine });
+    this.disconnections.follow(server.child.stderr!, false);
+    return server;
   }
 
   async #untilReady(): Promise<void> {
-    await Promise.all(this.#members.map((member) => untilReady(member.process, this.#program.name)));
+    await Promise.all(this.#members.map((member) => member.process.untilReady()));
     await Promise.all(this.#members.map(({ endpoint }) => untilVersionKnown(endpoint)));
   }
 }
@@ -172,18 +173,8 @@ function mutualTlsFlags(folder: string): EtcdFlags {
   };
 }
 
-export function untilReady(child: ChildProcess, name: string): Promise<void> {
-  return new Promise((resolve, reject) => {
-    let log = '';
-    const read = (chunk: Buffer): void => {
-      log = (log + chunk.toString()).slice(-4_000);
-      if (log.includes('ready to serve client requests')) resolve();
-    };
-    child.stdout?.on('data', read);
-    child.stderr?.on('data', read);
-    child.once('error', reject);
-    child.once('exit', (code) => reject(new Error(`${name} exited with ${code}: ${log.slice(-800)}`)));
-  });
+export function argumentsOf(flags: Readonly<Record<string, string | number>>): string[] {
+  return Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`);
 }
 
 /** Waits for the storage version, which appears in responses. etcd sets it shortly after it starts serving. */
@@ -194,11 +185,4 @@ async function untilVersionKnown(endpoint: string): Promise<void> {
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
   throw new Error(`${endpoint} does not report its storage version`);
-}
-
-export async function end(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
-  if (child.exitCode !== null || child.signalCode !== null) return;
-  const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()));
-  child.kill(signal);
-  await ended;
 }

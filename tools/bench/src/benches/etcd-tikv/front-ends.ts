@@ -1,8 +1,8 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { freePorts } from '@tikv-client/simulator';
-import { end, untilReady } from '../../../../peers/src/etcd/etcd-servers.js';
+import { readyLine } from '../../../../peers/src/etcd/etcd-servers.js';
+import { launch } from '../../../../peers/src/runner/launch.js';
+import type { ServerProcess } from '../../../../peers/src/runner/launch.js';
 import { pinned } from '../../measure/processes.js';
 import { pdOf, startCluster } from '../cluster.js';
 import { readMetric } from '../etcd/clusters.js';
@@ -28,9 +28,9 @@ export interface FrontEnds extends Cluster {
  */
 export async function startFrontEnds(role: Role, nodeFlags: readonly string[] = []): Promise<FrontEnds> {
   const tikv = await startCluster(1, 3, '--admin');
-  const children: ChildProcess[] = [];
+  const servers: ServerProcess[] = [];
   const stop = async (): Promise<void> => {
-    await Promise.all(children.map((child) => end(child, 'SIGKILL')));
+    await Promise.all(servers.map((server) => server.kill()));
     await tikv.stop();
   };
   const startFrontEnd = async (): Promise<{ readonly endpoint: string; readonly pid: number }> => {
@@ -42,11 +42,10 @@ export async function startFrontEnds(role: Role, nodeFlags: readonly string[] = 
       `--advertise-client-urls=http://${endpoint}`,
       `--listen-peer-urls=http://127.0.0.1:${peerPort}`,
     ];
-    const [program = main, ...args] = pinned([process.execPath, ...nodeFlags, main, ...flags], 1);
-    const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] });
-    children.push(child);
-    await untilReady(child, 'etcd-tikv');
-    return { endpoint, pid: child.pid! };
+    const server = launch(pinned([process.execPath, ...nodeFlags, main, ...flags], 1), { readyLine });
+    servers.push(server);
+    await server.untilReady();
+    return { endpoint, pid: server.child.pid! };
   };
   try {
     // The first front end of a store becomes its sequencer.

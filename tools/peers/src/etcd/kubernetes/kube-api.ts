@@ -1,13 +1,13 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Agent, request } from 'node:https';
 import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import { freePorts } from '@tikv-client/simulator';
+import { launch } from '../../runner/launch.js';
+import type { ServerProcess } from '../../runner/launch.js';
 import { installFromConda } from '../../runner/toolchains.js';
 import { writeCertificates, writeTokenKeys } from '../certificates.js';
-import { end } from '../etcd-servers.js';
+import { argumentsOf } from '../etcd-servers.js';
 
 /** How long the API server may take to create its first objects and fill its caches. */
 const startMs = 120_000;
@@ -29,11 +29,11 @@ export interface Answer {
 
 /** A Kubernetes API server that serves over TLS and stores its objects in etcd. */
 export class KubeApi {
-  readonly #process: ChildProcess;
+  readonly #process: ServerProcess;
   readonly #port: number;
   readonly #agent: Agent;
 
-  private constructor(process: ChildProcess, port: number, authority: Buffer) {
+  private constructor(process: ServerProcess, port: number, authority: Buffer) {
     this.#process = process;
     this.#port = port;
     this.#agent = new Agent({ ca: authority, keepAlive: true });
@@ -63,16 +63,13 @@ export class KubeApi {
       'authorization-mode': 'RBAC',
       'disable-admission-plugins': 'ServiceAccount',
     };
-    const args = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`);
-    const child = spawn(program, args, { stdio: ['ignore', 'ignore', 'pipe'] });
-    let log = '';
-    child.stderr.on('data', (chunk: Buffer) => (log = (log + chunk.toString()).slice(-4_000)));
-    const api = new KubeApi(child, port, readFileSync(path('ca.crt')));
+    const server = launch([program, ...argumentsOf(flags)]);
+    const api = new KubeApi(server, port, readFileSync(path('ca.crt')));
     const deadline = Date.now() + startMs;
     while (!(await api.#isReady())) {
-      if (child.exitCode !== null || Date.now() > deadline) {
+      if (!server.running || Date.now() > deadline) {
         await api.stop();
-        throw new Error(`kube-apiserver does not serve: ${log.slice(-800)}`);
+        throw new Error(`kube-apiserver does not serve: ${server.output.slice(-800)}`);
       }
       await new Promise((resolve) => setTimeout(resolve, 200));
     }
@@ -80,7 +77,7 @@ export class KubeApi {
   }
 
   get isRunning(): boolean {
-    return this.#process.exitCode === null && this.#process.signalCode === null;
+    return this.#process.running;
   }
 
   async call(method: string, path: string, body?: object): Promise<Answer> {
@@ -107,7 +104,7 @@ export class KubeApi {
 
   async stop(): Promise<void> {
     this.#agent.destroy();
-    await end(this.#process, 'SIGKILL');
+    await this.#process.kill();
   }
 
   #ask(method: string, path: string, body?: object): Promise<IncomingMessage> {

@@ -1,8 +1,10 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
-import { eventually } from '../../runner/eventually.js';
-import { end } from '../etcd-servers.js';
+import { launch } from '../../runner/launch.js';
+import type { ServerProcess } from '../../runner/launch.js';
+import { argumentsOf, readyLine } from '../etcd-servers.js';
 import type { EtcdFlags, EtcdProgram } from '../etcd-servers.js';
+
+/** A member that does not serve clients after this long is killed. */
+const startMs = 90_000;
 
 export interface Header {
   readonly member_id: string;
@@ -12,8 +14,7 @@ export interface Header {
 /** One member's data directory and ports. Different programs can run on them in turn. */
 export class Member {
   readonly #flags: EtcdFlags;
-  #process: ChildProcess | undefined;
-  #log = '';
+  #process: ServerProcess | undefined;
 
   constructor(flags: EtcdFlags) {
     this.#flags = flags;
@@ -24,23 +25,15 @@ export class Member {
   }
 
   /** Resolves when the member serves clients, which needs a quorum. */
-  start({ command: [program, ...args] }: EtcdProgram): Promise<void> {
-    const flags = Object.entries(this.#flags).map(([flag, value]) => `--${flag}=${value}`);
-    const child = spawn(program, [...args, ...flags], { stdio: ['ignore', 'ignore', 'pipe'] });
-    this.#process = child;
-    this.#log = '';
-    child.stderr.on('data', (chunk: Buffer) => (this.#log += chunk.toString()));
-    const failed = new Promise<never>((_, reject) => {
-      child.once('error', reject);
-      child.once('close', (code) => reject(new Error(`the member exited with ${code}: ${this.#log.slice(-800)}`)));
-    });
-    const isReady = async (): Promise<boolean> =>
-      this.#log.includes('ready to serve client requests') || child.exitCode !== null || child.killed;
-    return Promise.race([failed, eventually('the member is ready', isReady)]);
+  async start({ command }: EtcdProgram): Promise<void> {
+    const server = launch([...command, ...argumentsOf(this.#flags)], { readyLine });
+    this.#process = server;
+    const limit = setTimeout(() => void server.kill(), startMs);
+    await server.untilReady().finally(() => clearTimeout(limit));
   }
 
   async stop(signal: NodeJS.Signals): Promise<void> {
-    if (this.#process !== undefined) await end(this.#process, signal);
+    await this.#process?.stopWith(signal);
   }
 
   /** Calls the JSON gateway. */

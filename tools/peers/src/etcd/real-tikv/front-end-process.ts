@@ -1,8 +1,8 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { freePorts } from '@tikv-client/simulator';
-import { end, untilReady } from '../etcd-servers.js';
+import { launch } from '../../runner/launch.js';
+import type { ServerProcess } from '../../runner/launch.js';
+import { readyLine } from '../etcd-servers.js';
 import { frontEndProgram } from '../our-program.js';
 
 const probe = new URL('memory-probe.mjs', import.meta.url).href;
@@ -20,8 +20,7 @@ export interface Memory {
 /** An `etcd-tikv` process on free loopback ports, with a heap of 256 MiB. */
 export class FrontEndProcess {
   readonly endpoint: string;
-  readonly #child: ChildProcess;
-  #log = '';
+  readonly #process: ServerProcess;
 
   private constructor(flags: readonly string[], [clientPort, peerPort]: readonly number[]) {
     this.endpoint = `127.0.0.1:${clientPort}`;
@@ -32,36 +31,37 @@ export class FrontEndProcess {
       `--listen-peer-urls=http://127.0.0.1:${peerPort}`,
     ];
     const [program, ...main] = frontEndProgram().command;
-    this.#child = spawn(program, [...node, ...main, ...urls, ...flags], {
+    this.#process = launch([program, ...node, ...main, ...urls, ...flags], {
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+      readyLine,
     });
-    this.#child.stderr?.on('data', (chunk: Buffer) => (this.#log = (this.#log + chunk.toString()).slice(-2000)));
   }
 
   /** Resolves when the front end serves clients. */
   static async start(flags: readonly string[]): Promise<FrontEndProcess> {
     const frontEnd = new FrontEndProcess(flags, await freePorts(2));
-    await untilReady(frontEnd.#child, 'etcd-tikv');
+    await frontEnd.#process.untilReady();
     return frontEnd;
   }
 
   /** The end of its log. */
   get log(): string {
-    return this.#log;
+    return this.#process.output;
   }
 
   async memory(): Promise<Memory> {
-    this.#child.send('measure');
-    const [memory] = (await once(this.#child, 'message', { signal: AbortSignal.timeout(60_000) })) as [Memory];
+    const { child } = this.#process;
+    child.send('measure');
+    const [memory] = (await once(child, 'message', { signal: AbortSignal.timeout(60_000) })) as [Memory];
     return memory;
   }
 
   /** Shuts the front end down gracefully, so that the next front end takes over at once. */
   stop(): Promise<void> {
-    return end(this.#child, 'SIGTERM');
+    return this.#process.stopWith('SIGTERM');
   }
 
   kill(): Promise<void> {
-    return end(this.#child, 'SIGKILL');
+    return this.#process.kill();
   }
 }

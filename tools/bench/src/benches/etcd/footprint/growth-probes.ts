@@ -1,5 +1,5 @@
 import type { Watch } from '@tikv-client/etcd-client';
-import { CuttableLink } from './cuttable-link.js';
+import { createTcpProxy } from '@tikv-client/simulator';
 import { inParallel, nameOf, putAll, valueBytes } from './probe.js';
 import type { Probe } from './probe.js';
 
@@ -46,9 +46,9 @@ const resume: Probe = {
     ...rowsOf(resumeSizes, 2, (size) => `Client CPU to resume ${size} watches, s`),
   ],
   async run(member) {
-    const link = await CuttableLink.to(member.port);
+    const link = await createTcpProxy({ target: member.endpoint });
     try {
-      const [watching, writing] = [member.connect(link.port), member.connect()];
+      const [watching, writing] = [member.connect(link.address), member.connect()];
       const watches: Watch[] = [];
       const [server, client]: [number[], number[]] = [[], []];
       for (const size of resumeSizes) {
@@ -58,13 +58,14 @@ const resume: Probe = {
         });
         const missing = Array.from({ length: size / 10 }, (_, index) => 10 * index + 9);
         const before = process.cpuUsage();
-        link.cut();
+        await link.setMode({ kind: 'silence' });
+        link.reset();
         await putAll(
           writing,
           missing.map((index) => `${nameOf(index)}/key`),
         );
         const serverMs = await member.cpuMsOf(async () => {
-          link.heal();
+          await link.setMode({ kind: 'pass' });
           await Promise.all(missing.map((index) => watches[index]!.next()));
         });
         server.push(serverMs / 1000);
@@ -72,7 +73,7 @@ const resume: Probe = {
       }
       return [...server, ...client];
     } finally {
-      link.close();
+      await link.close();
     }
   },
 };

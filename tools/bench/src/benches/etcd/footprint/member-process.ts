@@ -1,28 +1,25 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createEtcdClient } from '@tikv-client/etcd-client';
 import type { EtcdClient } from '@tikv-client/etcd-client';
 import { freePorts } from '@tikv-client/simulator';
-import { end, untilReady } from '../../../../../peers/src/etcd/etcd-servers.js';
+import { readyLine } from '../../../../../peers/src/etcd/etcd-servers.js';
 import type { EtcdProgram } from '../../../../../peers/src/etcd/etcd-servers.js';
+import { launch } from '../../../../../peers/src/runner/launch.js';
+import type { ServerProcess } from '../../../../../peers/src/runner/launch.js';
 import { cpuMicrosOf, residentBytesOf } from '../../../measure/proc.js';
 
 /** A one-member cluster in a separate process, with default settings and no TLS. */
 export class MemberProcess {
-  readonly port: number;
-  readonly #program: EtcdProgram;
-  readonly #flags: readonly string[];
+  readonly endpoint: string;
   readonly #clients: EtcdClient[] = [];
-  #child: ChildProcess;
+  readonly #process: ServerProcess;
 
   private constructor(program: EtcdProgram, folder: string, port: number, peerPort: number) {
     const [clientUrl, peerUrl] = [`http://127.0.0.1:${port}`, `http://127.0.0.1:${peerPort}`];
-    this.port = port;
-    this.#program = program;
-    this.#flags = [
+    this.endpoint = `127.0.0.1:${port}`;
+    const flags = [
       `--data-dir=${folder}`,
       `--listen-client-urls=${clientUrl}`,
       `--advertise-client-urls=${clientUrl}`,
@@ -30,7 +27,7 @@ export class MemberProcess {
       `--initial-advertise-peer-urls=${peerUrl}`,
       `--initial-cluster=default=${peerUrl}`,
     ];
-    this.#child = this.#spawn();
+    this.#process = launch([...program.command, ...flags], { readyLine });
   }
 
   /** Starts an empty member, calls `use`, then removes the member, its clients and its data. */
@@ -39,7 +36,7 @@ export class MemberProcess {
     const folder = mkdtempSync(join(tmpdir(), 'bench-etcd-'));
     const member = new MemberProcess(program, folder, port!, peerPort!);
     try {
-      await untilReady(member.#child, program.name);
+      await member.#process.untilReady();
       return await use(member);
     } finally {
       await member.#stop('SIGKILL');
@@ -49,16 +46,16 @@ export class MemberProcess {
 
   /** CPU time since the process started. */
   get cpuMs(): number {
-    return cpuMicrosOf(this.#child.pid) / 1000;
+    return cpuMicrosOf(this.#process.child.pid) / 1000;
   }
 
   get residentMiB(): number {
-    return residentBytesOf(this.#child.pid) / 2 ** 20;
+    return residentBytesOf(this.#process.child.pid) / 2 ** 20;
   }
 
   /** Returns a client that is closed when the member stops. */
-  connect(port = this.port): EtcdClient {
-    const client = createEtcdClient({ endpoints: `127.0.0.1:${port}`, timeoutMs: 120_000 });
+  connect(endpoint = this.endpoint): EtcdClient {
+    const client = createEtcdClient({ endpoints: endpoint, timeoutMs: 120_000 });
     this.#clients.push(client);
     return client;
   }
@@ -72,17 +69,12 @@ export class MemberProcess {
 
   async restart(): Promise<void> {
     await this.#stop('SIGTERM');
-    this.#child = this.#spawn();
-    await untilReady(this.#child, this.#program.name);
+    this.#process.start();
+    await this.#process.untilReady();
   }
 
   async #stop(signal: NodeJS.Signals): Promise<void> {
     for (const client of this.#clients.splice(0)) client.close();
-    await end(this.#child, signal);
-  }
-
-  #spawn(): ChildProcess {
-    const [file, ...args] = this.#program.command;
-    return spawn(file, [...args, ...this.#flags], { stdio: ['ignore', 'pipe', 'pipe'] });
+    await this.#process.stopWith(signal);
   }
 }
