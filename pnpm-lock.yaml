@@ -551,6 +551,9 @@ importers:
       '@tikv-client/engine':
         specifier: workspace:^
         version: link:../engine
+      '@tikv-client/runtime':
+        specifier: workspace:^
+        version: link:../runtime
       rocksdb-native:
         specifier: 'catalog:'
         version: 3.18.1

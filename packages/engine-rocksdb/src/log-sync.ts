@@ -1,3 +1,4 @@
+import { syncDirectory } from '@tikv-client/runtime';
 import { open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { RocksDbDatabase } from './binding.js';
@@ -17,7 +18,7 @@ export interface SyncedFile {
 export class LogSync {
   readonly #db: Pick<RocksDbDatabase, 'currentWalFile'>;
   readonly #folder: string;
-  readonly #open: (path: string) => Promise<SyncedFile>;
+  readonly #open: (path: string, flags: 'r' | 'r+') => Promise<SyncedFile>;
   /** The number of the newest WAL file that was synced. */
   #number = 0;
   #file: SyncedFile | undefined;
@@ -27,7 +28,7 @@ export class LogSync {
   constructor(
     db: Pick<RocksDbDatabase, 'currentWalFile'>,
     folder: string,
-    openFile: (path: string) => Promise<SyncedFile> = (path) => open(path, 'r'),
+    openFile: (path: string, flags: 'r' | 'r+') => Promise<SyncedFile> = open,
   ) {
     this.#db = db;
     this.#folder = folder;
@@ -56,13 +57,20 @@ export class LogSync {
       await this.#file?.datasync();
       return;
     }
+    // RocksDB may have deleted this file. Windows can list a deleted file while it is open, and cannot open it again.
+    await this.#file?.close();
+    this.#file = undefined;
     // RocksDB has switched to a new WAL file. Earlier files may not be flushed to tables yet, so sync them too.
     for (const name of await readdir(this.#folder)) {
       const found = Number(/^(\d+)\.log$/.exec(name)?.[1] ?? -1);
       if (found >= this.#number && found <= number) await this.#syncOnce(join(this.#folder, name));
     }
-    await this.#syncOnce(this.#folder);
-    await this.#file?.close();
+    await syncDirectory(this.#folder, {
+      open: async (folder, flags) => {
+        const directory = await this.#open(folder, flags);
+        return { sync: () => directory.datasync(), close: () => directory.close() };
+      },
+    });
     this.#file = await this.#openIfThere(join(this.#folder, path));
     this.#number = number;
   }
@@ -79,7 +87,8 @@ export class LogSync {
   /** A missing file is fine: RocksDB deletes a WAL file only once its writes are in synced tables. */
   async #openIfThere(path: string): Promise<SyncedFile | undefined> {
     try {
-      return await this.#open(path);
+      // Windows syncs only a handle with write access.
+      return await this.#open(path, 'r+');
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
       throw error;

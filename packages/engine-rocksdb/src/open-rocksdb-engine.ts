@@ -19,8 +19,8 @@ export interface RocksDbEngineOptions {
 
 /** The file system operations of `openRocksDbEngine`, which tests can replace. */
 export interface RocksDbEngineDeps {
-  /** Opens a file or directory in order to sync it. @default the system's */
-  readonly openToSync?: ((path: string) => Promise<SyncedFile>) | undefined;
+  /** Opens a file or directory in order to sync it, with the `flags` of `fs.open`. @default the system's */
+  readonly openToSync?: ((path: string, flags: 'r' | 'r+') => Promise<SyncedFile>) | undefined;
   /** Returns the free bytes of a directory's file system. @default the system's */
   readonly freeBytes?: ((folder: string) => Promise<number>) | undefined;
 }

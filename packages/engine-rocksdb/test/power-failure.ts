@@ -61,8 +61,8 @@ export class RocksDbMachines {
 
   async #open(folder: string, options: Machine['options']): Promise<OrderedEngine> {
     const synced = new Map<string, number>();
-    const openToSync = async (path: string): Promise<SyncedFile> => {
-      const file = await open(path, 'r');
+    const openToSync = async (path: string, flags: string): Promise<SyncedFile> => {
+      const file = await open(path, flags);
       return {
         async datasync() {
           const { size } = await file.stat();

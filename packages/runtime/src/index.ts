@@ -25,6 +25,8 @@ export type { RunOptions, SimulatedClockOptions } from './simulated/simulated-cl
 export { keepExitCodeAfterHangup } from './system/hung-up-terminal.js';
 export { connectToHost, lookupAddress, lookupHost } from './system/names/system-names.js';
 export { systemClock } from './system/system-clock.js';
+export { syncDirectory } from './system/sync-directory.js';
+export type { SyncDirectoryDeps } from './system/sync-directory.js';
 export { createSystemDisk } from './system/system-disk.js';
 export type { SystemDiskOptions } from './system/system-disk.js';
 export { systemEnvironment } from './system/system-environment.js';

@@ -57,7 +57,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   etcd3: client('etcd-client', 'etcd-proto'),
 
   engine: { layer: 'server', mayImport: ['runtime'] },
-  'engine-rocksdb': { layer: 'server', mayImport: ['engine'] },
+  'engine-rocksdb': { layer: 'server', mayImport: ['engine', 'runtime'] },
   percolator: { layer: 'server', mayImport: ['engine', 'codec', 'kvproto'], testsMayImport: ['simulator'] },
   'embedded-tikv': {
     layer: 'server',

@@ -1,4 +1,5 @@
-import { mkdir, open, stat } from 'node:fs/promises';
+import { syncDirectory } from '@tikv-client/runtime';
+import { mkdir, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 const options = { mode: 0o700 };
@@ -18,28 +19,14 @@ export async function makeDataFolder(path: string): Promise<void> {
 async function make(path: string): Promise<boolean> {
   try {
     await mkdir(path, options);
-    await syncFolder(dirname(path));
+    // Without this sync, a power failure can lose a new directory, including the files that were synced in it.
+    await syncDirectory(dirname(path));
     return true;
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT') return false;
     if (code === 'EEXIST' && (await isFolder(path))) return true;
     throw error;
-  }
-}
-
-/** Without this sync, a power failure can lose a new directory, including the files that were synced in it. */
-export async function syncFolder(path: string): Promise<void> {
-  const folder = await open(path, 'r').catch((error: NodeJS.ErrnoException) => {
-    // A directory can be writable without being readable. It then cannot be opened, so skip the sync.
-    if (error.code === 'EACCES') return undefined;
-    throw error;
-  });
-  if (folder === undefined) return;
-  try {
-    await folder.sync();
-  } finally {
-    await folder.close();
   }
 }
 

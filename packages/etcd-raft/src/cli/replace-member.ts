@@ -1,8 +1,8 @@
 import { identityFile, lockDisk, logFolder, withRestoreMarker } from '@tikv-client/raft-node/internal';
+import { syncDirectory } from '@tikv-client/runtime';
 import type { Disk } from '@tikv-client/runtime';
 import { rename } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { syncFolder } from './data-folder.js';
 
 /** The directories of a member. `walDir` is undefined if the WAL is in the data directory. */
 export interface MemberFolders {
@@ -112,6 +112,6 @@ async function keepOutgoing(data: Disk, dataDir: string, stamp: string): Promise
     // The data directory is a mount point, its parent is not writable, or the name is taken.
     return join(dataDir, await move(data, outgoing, `replaced.${stamp}`));
   }
-  await syncFolder(dirname(beside));
+  await syncDirectory(dirname(beside));
   return beside;
 }

@@ -50,10 +50,10 @@ export function runProcess(command: (io: CommandProcess) => Promise<number>): vo
 
 /**
  * Exits the process. If it was stopped by a signal, it raises that signal again, as etcd does, so that its exit status
- * shows the signal. PID 1 of a container cannot be terminated that way, so it exits with `code`.
+ * shows the signal. PID 1 of a container and a process on Windows cannot end that way, so they exit with `code`.
  */
 function end(code: number, signalled: NodeJS.Signals | undefined): void {
-  if (signalled === undefined || process.pid === 1) process.exit(code);
+  if (signalled === undefined || process.pid === 1 || process.platform === 'win32') process.exit(code);
   process.removeAllListeners(signalled);
   process.kill(process.pid, signalled);
 }

@@ -68,7 +68,7 @@ export class SnapshotStore {
       await append(new Uint8Array());
       await file.sync();
       await file.close();
-      await this.#disk.rename(path, pathOf(head));
+      await this.#publish(path, pathOf(head));
       await this.#disk.syncFolder(folder);
     } catch (error) {
       await file.close();
@@ -96,10 +96,26 @@ export class SnapshotStore {
     return this.#read(pathOf(position));
   }
 
-  /** Removes all snapshots before `index`. Open readers are unaffected. */
+  /** Removes all snapshots before `index`. Open readers are unaffected. A file that is in use waits for the next call. */
   async removeBefore(index: bigint): Promise<void> {
     for (const snapshot of await this.#positions()) {
-      if (snapshot.index < index) await this.#disk.remove(snapshot.path);
+      if (snapshot.index >= index) continue;
+      await this.#disk.remove(snapshot.path).catch((error: unknown) => {
+        if (!isInUse(error)) throw error;
+      });
+    }
+  }
+
+  /** Gives a file its final name. If a full snapshot of that name is in use, it stays, because it has the same state. */
+  async #publish(unfinished: string, path: string): Promise<void> {
+    try {
+      await this.#disk.rename(unfinished, path);
+    } catch (error) {
+      if (!isInUse(error) || !(await this.#positions()).some((found) => found.path === path)) throw error;
+      const existing = await this.#read(path);
+      await existing.close();
+      if (existing.head.isHeadAlone === true) throw error;
+      await this.#disk.remove(unfinished);
     }
   }
 
@@ -120,6 +136,11 @@ export class SnapshotStore {
       throw error;
     }
   }
+}
+
+/** Whether an error can be Windows's refusal to replace or remove a file that is open. */
+function isInUse(error: unknown): boolean {
+  return error instanceof Error && 'code' in error && (error.code === 'EPERM' || error.code === 'EBUSY');
 }
 
 async function* nothing(): AsyncGenerator<Uint8Array> {

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { systemError } from '../disk.js';
 import type { DiskLock } from '../disk.js';
 import { systemClock } from './system-clock.js';
+import { lockFile } from './windows-lock.js';
 
 /**
  * A lock socket is named `.lock-ID`. Until it listens, it is named `.lock-new-ID`, so that it is not mistaken for the
@@ -25,15 +26,20 @@ export function isLockName(name: string): boolean {
   return name.startsWith(prefix);
 }
 
+/** Locks a directory. Rejects with the code `ELOCKED` while another owner holds it. */
+export function lockFolder(root: string): Promise<DiskLock> {
+  return process.platform === 'win32' ? lockFile(join(root, `${prefix}file`)) : lockBySocket(root);
+}
+
 /**
- * Locks a directory. Node has no `flock`, so a listening Unix socket in the directory represents its owner.
+ * Node has no `flock`, so a listening Unix socket in the directory represents its owner.
  *
  * The kernel closes the socket when the process exits. The socket accepts connections even while the process is busy or
  * stopped, and from other containers on the same volume. Its name contains a random ID that is never reused, so any
  * process can safely remove a dead owner's socket. Each contender creates its socket before it looks for other sockets.
  * Among simultaneous contenders, the lowest ID wins.
  */
-export async function lockFolder(root: string): Promise<DiskLock> {
+async function lockBySocket(root: string): Promise<DiskLock> {
   const folder = await open(root, 'r');
   // A socket path is limited to about 100 bytes, which data directories can exceed. The path through the descriptor is
   // short.

@@ -1,18 +1,21 @@
 import { constants } from 'node:fs';
-import { mkdir, open, readdir, rename, rm } from 'node:fs/promises';
+import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
-import { pathNames } from '../disk.js';
+import { pathNames, systemError } from '../disk.js';
 import type { Disk, DiskFile } from '../disk.js';
 import { PaddedFile } from './padded-file.js';
 import { isLockName, lockFolder } from './folder-lock.js';
+import { syncDirectory } from './sync-directory.js';
 
 /**
  * `O_DSYNC`, which makes each write durable. On platforms other than Linux, the flag is missing or leaves data in the
  * drive's cache.
  */
 const durableFlag = process.platform === 'linux' ? constants.O_DSYNC : undefined;
-const growingFlags = constants.O_RDWR | constants.O_CREAT | constants.O_APPEND;
+const isWindows = process.platform === 'win32';
+/** Windows cannot truncate a file that is open for appending, so there each append looks up the end of the file. */
+const growingFlags = constants.O_RDWR | constants.O_CREAT | (isWindows ? 0 : constants.O_APPEND);
 
 /** Options of `createSystemDisk`. */
 export interface SystemDiskOptions {
@@ -40,6 +43,8 @@ export function createSystemDisk(root: string, { inlineWrites = false }: SystemD
   return {
     lock: () => lockFolder(root),
     open: async (path, { durable = false, zerosAhead = 0 } = {}) => {
+      // Windows would open a directory too.
+      if (isWindows && (await stat(at(path)).catch(() => undefined))?.isDirectory()) throw systemError('EISDIR', path);
       if (durable && zerosAhead > 0) return PaddedFile.open(at(path), { durableFlag, zerosAhead, inlineWrites });
       const isOneStep = durable && durableFlag !== undefined;
       const handle = await open(at(path), isOneStep ? growingFlags | durableFlag : growingFlags);
@@ -49,14 +54,7 @@ export function createSystemDisk(root: string, { inlineWrites = false }: SystemD
     makeFolder: async (path) => void (await mkdir(at(path), { recursive: true })),
     rename: async (from, to) => rename(at(from), at(to)),
     remove: async (path) => rm(at(path), { recursive: true, force: true }),
-    syncFolder: async (path) => {
-      const folder = await open(at(path), 'r');
-      try {
-        await folder.sync();
-      } finally {
-        await folder.close();
-      }
-    },
+    syncFolder: async (path) => syncDirectory(at(path)),
   };
 }
 
@@ -87,7 +85,8 @@ class SystemFile implements DiskFile {
 
   async append(bytes: Uint8Array): Promise<void> {
     for (let start = 0; start < bytes.length;) {
-      start += (await this.#handle.write(bytes, start, bytes.length - start)).bytesWritten;
+      const position = isWindows ? await this.size() : null;
+      start += (await this.#handle.write(bytes, start, bytes.length - start, position)).bytesWritten;
     }
     if (this.#syncsAppends) await this.sync();
   }

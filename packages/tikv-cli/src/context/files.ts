@@ -34,8 +34,8 @@ export interface CommandFiles {
     isFIFO(): boolean;
   }>;
   /**
-   * Opens a file. The command also opens a directory with `r` to sync it, and skips the sync if that fails with
-   * `EISDIR`.
+   * Opens a file. The command also opens a directory to sync it, with `r` or on Windows with `r+`. It skips the sync
+   * if that fails with `EISDIR`.
    */
   open(path: string, flags: 'r' | 'r+' | 'wx', mode?: number): Promise<CommandFile>;
 }

@@ -1,4 +1,5 @@
 import { dirname } from 'node:path';
+import { syncDirectory } from '@tikv-client/runtime';
 import { CommandError } from '../command-error.js';
 import { readChunks } from '../context/files.js';
 import type { CommandFile, CommandFiles, FileAccess } from '../context/files.js';
@@ -92,7 +93,7 @@ export async function openDumpFile(
       if (named === undefined || named.ino !== (await file.stat()).ino) {
         throw new CommandError('failed', `${path} was removed or replaced during the dump`);
       }
-      await syncDirectory(files, dirname(path));
+      await syncDirectory(dirname(path), { open: (folder, flags) => files.open(folder, flags) });
     },
     close: () => file.close(),
   };
@@ -126,19 +127,4 @@ export async function assertAbsent({ files }: FileAccess, path: string): Promise
 function alreadyExists(path: string): CommandError {
   const advice = 'Choose another name, delete the file, or add --resume to continue an interrupted dump';
   return new CommandError('unsafe', `${path} already exists. ${advice}`);
-}
-
-async function syncDirectory(files: CommandFiles, path: string): Promise<void> {
-  let directory: CommandFile | undefined;
-  try {
-    directory = await files.open(path, 'r');
-    await directory.sync();
-  } catch (error) {
-    // Windows and some network file systems cannot sync a directory, and a directory without read permission cannot be
-    // opened.
-    const unsupported = ['EISDIR', 'EPERM', 'EINVAL', 'ENOTSUP', 'EACCES'];
-    if (!unsupported.includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
-  } finally {
-    await directory?.close();
-  }
 }
