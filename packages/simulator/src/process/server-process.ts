@@ -7,7 +7,7 @@ import type { Clock } from '@tikv-client/runtime';
 
 /** The options of `ServerProcess`. */
 export interface ServerProcessOptions {
-  /** The program and its arguments, or a shell command line. The program must stay in the foreground. */
+  /** The program and its arguments or, except on Windows, a shell command line. The program must stay in the foreground. */
   readonly command: string | readonly [program: string, ...args: string[]];
   /** The environment variables. @default those of this process */
   readonly env?: NodeJS.ProcessEnv | undefined;
@@ -19,7 +19,7 @@ export interface ServerProcessOptions {
   readonly gid?: number | undefined;
   /**
    * Whether the server gets a separate process group. Signals from this class then reach all of its processes, and
-   * Ctrl-C in the terminal reaches none. It must be `false` on Windows. @default true
+   * Ctrl-C in the terminal reaches none. It is ignored on Windows, which has no such groups. @default true
    */
   readonly detached?: boolean | undefined;
   /** The streams, as for `spawn`. `output` and `readyLine` see only pipes. @default ['ignore', 'pipe', 'pipe'] */
@@ -58,9 +58,13 @@ export class ServerProcess implements AsyncDisposable {
 
   /** Starts the server. A failure to start is reported in `output`. */
   constructor(options: ServerProcessOptions, deps: { readonly clock?: Clock | undefined } = {}) {
+    const isWindows = process.platform === 'win32';
+    // A kill would end only the shell there, and leave the server running.
+    if (isWindows && typeof options.command === 'string')
+      throw new TypeError('on Windows, command must be an array of the program and its arguments');
     this.#options = options;
     this.#clock = deps.clock ?? systemClock;
-    this.#detached = options.detached ?? true;
+    this.#detached = !isWindows && (options.detached ?? true);
     this.#run = this.#launch();
   }
 

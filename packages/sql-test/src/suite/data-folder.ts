@@ -1,7 +1,7 @@
 import { createWriteStream } from 'node:fs';
 import { chmod, mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { basename, join, resolve } from 'node:path';
+import { basename, join, resolve, sep } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { Clock } from '@tikv-client/runtime';
@@ -54,7 +54,8 @@ export class DataFolder {
     await pipeline(Readable.from(chunks, { objectMode: false }), createWriteStream(path), { signal });
     if (url !== undefined) await this.#upload(url, `${basename(folder)}/${name}`, path, signal);
     const parent = serverDataFolder ?? url;
-    const location = parent === undefined ? path : locationIn(parent, basename(folder), name);
+    // Tests put the location into a string literal, where the backslashes of a Windows path would be escapes.
+    const location = parent === undefined ? path.replaceAll(sep, '/') : locationIn(parent, basename(folder), name);
     this.#locations.add(location);
     return location;
   }

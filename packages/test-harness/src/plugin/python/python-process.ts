@@ -78,6 +78,9 @@ export class PythonProcess {
 
   /** Throws PythonMissingError. */
   static async start(options: PythonProcessOptions): Promise<PythonProcess> {
+    // The bridge needs a socket as its descriptor 3, SIGUSR1 and a process group.
+    if (process.platform === 'win32')
+      throw new PythonMissingError('Python plugins are not supported on Windows: run the harness in WSL');
     const folder = dirname(createRequire(import.meta.url).resolve('@tikv-client/test-harness/package.json'));
     const child = spawn(options.python, [join(folder, 'python/bridge.py')], {
       // A separate process group, so that the plugin's children are killed with it.

@@ -37,6 +37,8 @@ export async function startServer(
   addresses: readonly string[],
   { greets = false, clock = systemClock, signal }: StartServerOptions = {},
 ): Promise<StartedServer> {
+  if (process.platform === 'win32')
+    throw new ServerStartError('--start: not supported on Windows; start the server yourself, or use WSL');
   const [taken] = await listening(addresses, false);
   if (taken !== undefined)
     throw new ServerStartError(`--start: ${taken} is already in use; stop that server, or omit --start`);
