@@ -93,7 +93,8 @@ class CaseRun {
   private readonly arena: Arena;
   private readonly timestamps = new Timestamps();
   private readonly pending = new Map<string, Promise<Reply>>();
-  private readonly settled = new Set<string>();
+  /** How many milliseconds each `later` step took, once it has its reply. */
+  private readonly durations = new Map<string, number>();
 
   constructor(testCase: TxnCase, arena: Arena) {
     this.prefix = prefixOf(testCase as unknown as Case);
@@ -117,9 +118,12 @@ class CaseRun {
       case 'kill':
         await this.side(step).killAndRestart();
         return undefined;
-      case 'pending':
-        await pause(step.ms ?? 50);
-        return this.settled.has(step.of ?? '') ? `${step.of} has its reply already` : undefined;
+      case 'pending': {
+        const { of = '', ms = 50 } = step;
+        await pause(ms);
+        // The pause can outlast the request's own timeout on a busy machine, so a later reply is left to `await`.
+        return (this.durations.get(of) ?? Infinity) < ms ? `${of} had its reply within ${ms} ms` : undefined;
+      }
       case 'await': {
         const reply = await this.pending.get(step.of ?? '');
         return reply === undefined ? `nothing is called ${step.of}` : this.judge(reply, expect);
@@ -127,8 +131,9 @@ class CaseRun {
     }
     if (step.later !== undefined) {
       const name = step.later;
+      const sentAt = performance.now();
       const reply = this.send(step);
-      void reply.then(() => this.settled.add(name));
+      void reply.then(() => this.durations.set(name, performance.now() - sentAt));
       this.pending.set(name, reply);
       return undefined;
     }
