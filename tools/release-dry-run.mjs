@@ -1,74 +1,88 @@
-// Runs `changeset version` on a copy of the manifests, and checks the versions of the next minor release.
-import { spawnSync } from 'node:child_process';
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  readdirSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+// Cuts releases in a copy of the manifests, and checks which versions change: first for the pending changesets, and
+// then for one kind of change after another.
+import assert from 'node:assert/strict';
+import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { installedProgram, readManifest, root } from './commands.mjs';
+import { join } from 'node:path';
+import { node, readManifest, root } from './commands.mjs';
+import { createProject, run } from './install/user-project.mjs';
+import { publishedPackages } from './install/workspace.mjs';
+import { requestedBumps, writeChangeset } from './release/changesets.mjs';
 
 const members = ['.', 'e2e', 'examples', ...inside('packages'), ...inside('tools')];
 const copy = mkdtempSync(join(tmpdir(), 'release-'));
 try {
-  for (const file of ['pnpm-workspace.yaml', 'pnpm-lock.yaml', ...members.map((m) => `${m}/package.json`)]) {
-    mkdirSync(join(copy, dirname(file)), { recursive: true });
-    cpSync(join(root, file), join(copy, file));
-  }
-  cpSync(join(root, '.changeset'), join(copy, '.changeset'), { recursive: true });
-  // There may be no pending changeset, and a minor release is the one that a peer range can turn into a major one.
-  writeFileSync(join(copy, '.changeset/dry-run.md'), "---\n'tikv-client': minor\n---\n\nA dry run.\n");
+  const files = ['pnpm-workspace.yaml', 'pnpm-lock.yaml', '.changeset', ...members.map((m) => `${m}/package.json`)];
+  for (const file of files) cpSync(join(root, file), join(copy, file), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
-  // Changelogs name the commits that brought the changesets, so there has to be one.
-  for (const args of [
-    ['init', '--quiet', '--initial-branch=main'],
-    ['add', '--all', '.changeset', 'packages'],
-    commit(),
-  ])
-    run(['git', ...args]);
-  run(installedProgram('@changesets/cli', 'changeset', 'version'));
-  const next = nextVersion();
-  const problems = [...wrongVersions(next), ...staleRanges()];
-  for (const problem of problems) process.stderr.write(`${problem}\n`);
-  process.stdout.write(`release dry run: version ${next}, ${problems.length} problems\n`);
-  process.exitCode = problems.length === 0 ? 0 : 1;
+  await run(copy, ['git', 'init', '--quiet', '--initial-branch=main']);
+  await commit();
+  checkManifests();
+  const next = await checkPending();
+  await checkScenarios();
+  process.stdout.write(`release dry run: ${next}\n`);
 } finally {
   rmSync(copy, { recursive: true, force: true });
 }
 
-/** The next minor version, or the next major one if a pending changeset asks for it. */
-function nextVersion() {
-  const [major, minor] = readManifest(root).version.split('.').map(Number);
-  const changesets = readdirSync(join(root, '.changeset')).map((name) => readFileSync(join(root, '.changeset', name)));
-  return changesets.some((text) => /: major$/m.test(text)) ? `${major + 1}.0.0` : `${major}.${minor + 1}.0`;
+async function checkPending() {
+  const requested = [...requestedBumps(copy).values()];
+  const { 'tikv-toolkit': bump, ...others } = await release();
+  const expected = ['major', 'minor', 'patch'].find((one) => [...requested, ...Object.values(others)].includes(one));
+  assert.equal(bump, expected, 'the root package takes the highest bump of the release');
+  if (bump === undefined) return 'no changeset is pending';
+  assert.ok(bump !== 'major' || requested.includes('major'), 'a package would get a major version unrequested');
+  return `the next release is ${readManifest(copy).version}, and changes ${Object.keys(others).length} packages`;
 }
 
-/** The root and the published packages share one version. Other members have none, so changesets skips them. */
-function wrongVersions(next) {
-  return members.flatMap((member) => {
-    const { name, version } = readManifest(join(copy, member));
-    const expected = member === '.' || member.startsWith('packages/') ? next : undefined;
-    if (version === expected) return [];
-    return [`${name} would have the version ${version} instead of ${expected ?? 'none'}: see .changeset/README.md`];
-  });
-}
+async function checkScenarios() {
+  assert.deepEqual(await release(), {}, 'nothing changes without a changeset');
 
-/** Ranges of workspace packages that would leave out the version that is released beside them. */
-function staleRanges() {
-  const manifests = inside('packages').map((member) => readManifest(join(copy, member)));
-  const names = new Set(manifests.map(({ name }) => name));
-  return manifests.flatMap(({ name, dependencies = {} }) =>
-    Object.entries(dependencies)
-      .filter(([dependency, range]) => names.has(dependency) && range !== 'workspace:^')
-      .map(([dependency, range]) => `${name} depends on ${dependency} ${range} instead of workspace:^`),
+  // Tests and documents need no version.
+  createProject(join(copy, 'packages'), { 'latch/src/a.ts': '', 'raft/src/a.test.ts': '', 'percolator/docs/a.md': '' });
+  assert.deepEqual(
+    await release({ backoff: 'patch' }),
+    { 'tikv-toolkit': 'patch', backoff: 'patch', etcd3: 'patch', latch: 'patch' },
+    'a patch changes the packages that bundle it, and edited packages are released without a changeset',
   );
+  assert.deepEqual(
+    await release({ percolator: 'patch' }),
+    { 'tikv-toolkit': 'patch', percolator: 'patch', 'embedded-tikv': 'patch' },
+    'a patch changes the packages that pin it',
+  );
+  const dependents = ['txnkv', 'tikv-client', 'tikv-cli', 'etcd-tikv', 'test-harness'];
+  assert.deepEqual(
+    await release({ latch: 'minor', 'engine-rocksdb': 'minor' }),
+    Object.fromEntries(['tikv-toolkit', 'latch', 'engine-rocksdb', ...dependents].map((name) => [name, 'minor'])),
+    'below 1.0, a minor version reaches every dependent, but not a package that has it as a peer',
+  );
+}
+
+/** Adds changesets and cuts a release. Returns the bump of each package that changed. Names have no scope. */
+async function release(bumps = {}) {
+  for (const [name, bump] of Object.entries(bumps))
+    writeChangeset(copy, { name: `@tikv-client/${name}`, bump, summary: 'A dry run.' });
+  await commit();
+  const before = members.map((member) => readManifest(join(copy, member)));
+  await run(copy, node(join(root, 'tools/release/version.mjs')));
+  checkManifests();
+  await commit();
+  const changes = before.map(({ name, version = '' }, index) => {
+    const next = readManifest(join(copy, members[index])).version?.split('.') ?? [];
+    const position = next.findIndex((part, at) => part !== version.split('.')[at]);
+    return [name.replace('@tikv-client/', ''), ['major', 'minor', 'patch'][position]];
+  });
+  return Object.fromEntries(changes.filter(([, bump]) => bump !== undefined));
+}
+
+function checkManifests() {
+  for (const member of members) {
+    const isVersioned = member === '.' || member.startsWith('packages/');
+    const problem = `${member}: the root and the published packages have a version, and no other member has one`;
+    assert.equal('version' in readManifest(join(copy, member)), isVersioned, problem);
+  }
+  for (const { manifest } of publishedPackages(copy).filter((one) => 'bin' in one.manifest))
+    assert.equal(manifest.toolkitVersion, readManifest(copy).version, `${manifest.name}: wrong toolkitVersion`);
 }
 
 function inside(folder) {
@@ -77,20 +91,9 @@ function inside(folder) {
     .filter((member) => existsSync(join(root, member, 'package.json')));
 }
 
-function commit() {
-  return [
-    '-c',
-    'user.name=release',
-    '-c',
-    'user.email=release@localhost',
-    'commit',
-    '--quiet',
-    '--message',
-    'unchanged',
-  ];
-}
-
-function run([command, ...args]) {
-  const { status, stdout, stderr, error } = spawnSync(command, args, { cwd: copy, encoding: 'utf8' });
-  if (status !== 0) throw new Error(`${command} ${args.join(' ')}\n${stdout}${stderr}${error?.message ?? ''}`);
+async function commit() {
+  const settings = ['user.name=release', 'user.email=release@localhost', 'commit.gpgSign=false', 'gc.auto=0'];
+  const git = ['git', ...settings.flatMap((setting) => ['-c', setting])];
+  await run(copy, [...git, 'add', '--all', '.changeset', 'package.json', 'packages']);
+  await run(copy, [...git, 'commit', '--quiet', '--no-verify', '--allow-empty', '--message=Dry run']);
 }

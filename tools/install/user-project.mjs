@@ -6,6 +6,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { node, npx, readManifest, root } from '../commands.mjs';
+import { publishedPackages } from './workspace.mjs';
 
 const timeoutMs = 600_000;
 
@@ -23,8 +24,12 @@ export function createProject(folder, files = { 'package.json': { private: true 
 }
 
 /** Resolves with the command's standard output. Rejects with all of its output if it fails. */
-export async function run(cwd, [program, ...args], variables = {}) {
-  const env = { ...userEnvironment(), ...variables };
+export function run(cwd, command, variables = {}) {
+  return runIn({ ...userEnvironment(), ...variables }, cwd, command);
+}
+
+/** Like `run`, but the command has only the variables in `env`. */
+export async function runIn(env, cwd, [program, ...args]) {
   const child = spawn(program, args, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'], timeout: timeoutMs });
   let [stdout, stderr] = ['', ''];
   child.stdout.setEncoding('utf8').on('data', (text) => (stdout += text));
@@ -41,11 +46,22 @@ export async function runDemo(cwd, command, variables) {
   assert.match(readFileSync(join(cwd, 'demo.html'), 'utf8'), /uPlot/, 'the report has no chart script');
 }
 
-/** Checks that an installed command prints its help and the version of this checkout. */
-export async function checkCommand(cwd, command) {
+/** Checks that an installed command prints its help, and the versions that it has in `workspace`. */
+export async function checkCommand(cwd, command, workspace = root) {
   assert.match(await run(cwd, npx('--no-install', command, '--help')), /usage/i);
   const output = await run(cwd, npx('--no-install', command, '--version'));
-  assert.equal(output.trim().split(/\s/).at(-1), readManifest(root).version, `${command} --version`);
+  const toolkit = readManifest(workspace);
+  // The root package has a second name for one command, so find the package by the path of the program.
+  const { manifest } = publishedPackages(workspace).find((one) =>
+    toolkit.bin[command].includes(`/${one.manifest.name}/`),
+  );
+  const [lines, expected] = output.startsWith('etcd Version: ')
+    ? [
+        output.split('\n').slice(4),
+        [`tikv-toolkit Version: ${toolkit.version}`, `${command} Version: ${manifest.version}`],
+      ]
+    : [output.split('\n'), [toolkit.version, `${manifest.name} ${manifest.version}`]];
+  assert.deepEqual(lines, [...expected, ''], `${command} --version printed\n${output}`);
 }
 
 /** Starts `etcd-tikv` on its embedded cluster, which it loads on demand, and writes a key through it. */

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { readManifest, root } from '../commands.mjs';
 
 /** The published packages, as `{ folder, manifest }`. */
-export function publishedPackages() {
-  return readdirSync(join(root, 'packages'))
-    .map((name) => join(root, 'packages', name))
+export function publishedPackages(workspace = root) {
+  return readdirSync(join(workspace, 'packages'))
+    .map((name) => join(workspace, 'packages', name))
     .filter((folder) => existsSync(join(folder, 'package.json')))
     .map((folder) => ({ folder, manifest: readManifest(folder) }));
 }

@@ -14,7 +14,9 @@ test('--version, --help and an unknown flag start nothing', async () => {
   const [version, help, unknown] = [runCommand('--version'), runCommand('--help'), runCommand('--pds=a')];
   expect(await Promise.all([version.exitCode, help.exitCode, unknown.exitCode])).toEqual([0, 0, 2]);
   expect(version.out).toMatch(/^etcd Version: 3\.\d+\.\d+\nGit SHA: etcd-tikv\n/);
-  expect(version.out).toContain(`\netcd-tikv Version: ${manifest.version}\n`);
+  expect(version.out).toContain(
+    `\ntikv-toolkit Version: ${manifest.toolkitVersion}\netcd-tikv Version: ${manifest.version}\n`,
+  );
   expect(help.out).toContain('\nTiKV:\n  --pd HOST:PORT');
   expect(unknown.lines[0]).toBe('flag provided but not defined: -pds');
 });

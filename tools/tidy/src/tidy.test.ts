@@ -156,7 +156,9 @@ describe('layering', () => {
     [
       'a tool that is imported',
       'e2e/package.json',
-      manifest('@tikv-client/e2e', { dependencies: { '@tikv-client/codec': 'x', '@tikv-client/tidy': 'x' } }),
+      manifest('@tikv-client/e2e', {
+        dependencies: { '@tikv-client/codec': 'workspace:^', '@tikv-client/tidy': 'workspace:^' },
+      }),
       'nothing imports tools/tidy',
     ],
     [
@@ -174,7 +176,9 @@ describe('layering', () => {
     [
       'a testing package among the dependencies',
       pd,
-      manifest('@tikv-client/pd-client', { dependencies: { '@tikv-client/codec': 'x', '@tikv-client/checkers': 'x' } }),
+      manifest('@tikv-client/pd-client', {
+        dependencies: { '@tikv-client/codec': 'workspace:^', '@tikv-client/checkers': 'workspace:^' },
+      }),
       'checkers is for the tests of pd-client only',
     ],
     [
@@ -200,7 +204,7 @@ describe('layering', () => {
     const found = findings({
       ...sound,
       'packages/codec/package.json': manifest('@tikv-client/codec', {
-        dependencies: { '@tikv-client/runtime': 'x' },
+        dependencies: { '@tikv-client/runtime': 'workspace:^' },
         devDependencies: { 'fast-check': 'x' },
       }),
       [codecFile]: "import '@tikv-client/runtime';\nexport const encode = 1;\n",
@@ -215,8 +219,8 @@ describe('layering', () => {
     const found = findings({
       ...sound,
       'packages/pd-client/package.json': manifest('@tikv-client/pd-client', {
-        dependencies: { '@tikv-client/codec': 'x' },
-        devDependencies: { '@tikv-client/checkers': 'x', '@tikv-client/engine': 'x' },
+        dependencies: { '@tikv-client/codec': 'workspace:^' },
+        devDependencies: { '@tikv-client/checkers': 'workspace:^', '@tikv-client/engine': 'workspace:^' },
       }),
       'packages/pd-client/test/pd.test.ts': "import '@tikv-client/checkers';\nimport '@tikv-client/engine';\n",
     });
@@ -442,7 +446,7 @@ describe('cycles', () => {
     const found = findings({
       ...sound,
       'packages/checkers/package.json': manifest('@tikv-client/checkers', {
-        devDependencies: { '@tikv-client/pd-client': 'x' },
+        devDependencies: { '@tikv-client/pd-client': 'workspace:^' },
       }),
       'packages/checkers/src/index.test.ts': "import '@tikv-client/pd-client';\n",
     });
@@ -552,8 +556,38 @@ describe('floors', () => {
   });
 });
 
+describe('ranges', () => {
+  const [source, testFile] = ['packages/pd-client/src/more.ts', 'packages/pd-client/src/more.test.ts'];
+  const problem = (text: string) => [`packages/pd-client/package.json: @tikv-client/codec must be ${text} [ranges]`];
+  const pin = problem('workspace:*, because the sources import its /internal');
+  const widen = problem('workspace:^, because the sources do not import its /internal');
+
+  test.each([
+    ['workspace:*', '/internal', source, []],
+    ['workspace:^', '/internal', source, pin],
+    ['workspace:^', '/internal/cli', source, pin],
+    ['workspace:^', '/internal', testFile, []],
+    ['workspace:*', '', source, widen],
+    ['^0.4.0', '', source, widen],
+  ])('%s with an import of "%s" in %s', (range, entry, file, expected) => {
+    const found = findings({
+      ...sound,
+      'packages/codec/package.json': manifest('@tikv-client/codec', {
+        exports: { '.': {}, './internal': {}, './internal/cli': {} },
+        devDependencies: { 'fast-check': 'catalog:' },
+      }),
+      'packages/pd-client/package.json': manifest('@tikv-client/pd-client', {
+        dependencies: { '@tikv-client/codec': range },
+        devDependencies: { '@tikv-client/checkers': 'workspace:^' },
+      }),
+      [file]: `import '@tikv-client/codec${entry}';\n`,
+    });
+    expect(found).toEqual(expected);
+  });
+});
+
 describe('a package that is loaded by name', () => {
-  const peer = { '@tikv-client/engine-rocksdb': 'workspace:^' };
+  const peer = { '@tikv-client/engine-rocksdb': 'workspace:>=0.4.0' };
   const optional = { '@tikv-client/engine-rocksdb': { optional: true } };
   const loading = {
     ...sound,
@@ -573,6 +607,18 @@ describe('a package that is loaded by name', () => {
       findings({ ...loading, [file]: "export const open = () => import('@tikv-client/engine-rocksdb');\n" }),
     ).toEqual([]);
     expect(findings({ ...loading, [file]: 'export const open = (name: string) => import(name);\n' })).toEqual([]);
+  });
+
+  test('has an open range, so its internal entries are out of reach', () => {
+    const closed = manifest('@tikv-client/etcd-raft', {
+      peerDependencies: { '@tikv-client/engine-rocksdb': 'workspace:^' },
+      peerDependenciesMeta: optional,
+    });
+    expect(findings({ ...loading, 'packages/etcd-raft/package.json': closed })).toEqual([
+      'packages/etcd-raft/package.json: the peer @tikv-client/engine-rocksdb must be workspace:>=VERSION [ranges]',
+    ]);
+    const internal = "export const open = () => import('@tikv-client/engine-rocksdb/internal');\n";
+    expect(findings({ ...loading, [file]: internal }).join('\n')).toContain('cannot be pinned');
   });
 
   test('may not be imported statically or listed in dependencies', () => {

@@ -6,6 +6,7 @@ import { checkCycles } from './rules/cycles.js';
 import { checkFloors } from './rules/floors.js';
 import { checkLayering } from './rules/layering.js';
 import { checkLinks } from './rules/links.js';
+import { checkRanges } from './rules/ranges.js';
 import { checkStructure } from './rules/structure.js';
 import { checkText } from './rules/text.js';
 import { parse } from './source-facts.js';
@@ -18,6 +19,7 @@ export function tidy(repository: Repository): Problem[] {
     .map(([path, text]) => parse(path, text));
   const problems = [
     ...checkLayering(repository, sources),
+    ...checkRanges(repository, sources),
     ...checkCycles(repository, sources),
     ...checkFloors(repository, sources),
     ...checkStructure(repository),

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { keepExitCodeAfterHangup } from '@tikv-client/runtime';
-import { version } from '../../package.json';
+import { name as packageName, toolkitVersion, version } from '../../package.json';
 import { runCluster } from './run-cluster.js';
 
 /** After a stop signal, the process exits once its ports are closed, or with code 1 after this timeout. */
@@ -23,7 +23,7 @@ for (const output of [process.stdout, process.stderr]) output.on('error', () => 
 
 runCluster({
   args: process.argv.slice(2),
-  version,
+  version: `${toolkitVersion}\n${packageName} ${version}`,
   writeOut: (text) => process.stdout.write(text),
   writeError: (text) => process.stderr.write(text),
   stopped,

@@ -13,7 +13,7 @@ import type { CommandProcess, ServerLogger } from '@tikv-client/etcd-server/inte
 import { ReplicationError } from '@tikv-client/replication';
 import { createSystemDisk, systemClock, systemRandom, waitWithin } from '@tikv-client/runtime';
 import { join } from 'node:path';
-import { version } from '../../package.json';
+import { toolkitVersion, version } from '../../package.json';
 import { CorruptionError } from '../member/corruption-check.js';
 import { EtcdMember } from '../member/etcd-member.js';
 import type { EtcdMemberDeps } from '../member/etcd-member.js';
@@ -39,6 +39,7 @@ export function runServer(io: CommandProcess, resolver: Resolver = systemResolve
   return runServerCommand(io, {
     name: 'etcd-raft',
     version,
+    toolkitVersion,
     usage,
     usageLine,
     readFlags,

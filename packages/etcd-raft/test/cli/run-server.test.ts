@@ -453,7 +453,9 @@ test('the output for --version and for an unknown flag has the same format as in
   const version = new Command(runServer, '--version');
   expect(await version.exitCode).toBe(0);
   expect(version.out).toMatch(/^etcd Version: 3\.\d+\.\d+\n/);
-  expect(version.out).toContain(`\netcd-raft Version: ${manifest.version}\n`);
+  expect(version.out).toContain(
+    `\ntikv-toolkit Version: ${manifest.toolkitVersion}\netcd-raft Version: ${manifest.version}\n`,
+  );
   const wrong = new Command(runServer, '--nonsense');
   expect(await wrong.exitCode).toBe(2);
   expect(wrong.lines.slice(0, 2)).toEqual(['flag provided but not defined: -nonsense', 'Usage:']);

@@ -14,6 +14,8 @@ export interface ServerCommand<Flags, Config> {
   readonly name: string;
   /** The version of the command's package. */
   readonly version: string;
+  /** The release of the whole project that the command was built from. */
+  readonly toolkitVersion: string;
   /** Returns the output of `--help`. */
   readonly usage: () => string;
   /** The short usage that follows a command-line error. */
@@ -31,7 +33,7 @@ export async function runServerCommand<
   Config extends Pick<GivenFlags, 'warnings'>,
 >(io: CommandProcess, command: ServerCommand<Flags, Config>): Promise<number> {
   if (io.args.some((argument) => /^--?(version|version=true)$/.test(argument))) {
-    io.writeOut(versionText(command.name, command.version));
+    io.writeOut(versionText(command.name, command.version, command.toolkitVersion));
     return 0;
   }
   if (io.args.some((argument) => /^--?(h|help)$/.test(argument))) {
@@ -116,13 +118,14 @@ function logOf(values: GivenFlags['values'], io: CommandProcess, command: string
   return createServerLog({ write, clock: systemClock, level, format, command });
 }
 
-/** Returns the output of `--version`. Other programs parse the first line. */
-function versionText(command: string, version: string): string {
+/** Returns the output of `--version`. Other programs parse the first line and the last. */
+function versionText(command: string, version: string, toolkitVersion: string): string {
   const lines = [
     `etcd Version: ${etcdVersion}`,
     `Git SHA: ${command}`,
     `Node Version: ${process.version}`,
     `Node OS/Arch: ${process.platform}/${process.arch}`,
+    `tikv-toolkit Version: ${toolkitVersion}`,
     `${command} Version: ${version}`,
   ];
   return `${lines.join('\n')}\n`;

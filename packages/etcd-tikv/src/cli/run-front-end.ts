@@ -9,7 +9,7 @@ import {
   serverResources,
 } from '@tikv-client/etcd-server/internal/cli';
 import type { CommandProcess, ServerLogger } from '@tikv-client/etcd-server/internal/cli';
-import { version } from '../../package.json';
+import { toolkitVersion, version } from '../../package.json';
 import { createEtcdFrontEnd } from '../front-end/front-end.js';
 import type { EtcdFrontEnd } from '../front-end/front-end.js';
 import { listenerWithFlagNames, messageWithFlags, pdTlsFlags } from './flag-names.js';
@@ -23,6 +23,7 @@ export function runFrontEnd(io: CommandProcess): Promise<number> {
   return runServerCommand(io, {
     name: 'etcd-tikv',
     version,
+    toolkitVersion,
     usage,
     usageLine,
     readFlags: () => readFlagsOf(flagTable, io),

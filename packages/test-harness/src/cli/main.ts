@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // The `tikv-harness` program. It connects `runHarness` to the process: arguments, streams, signals and the exit code.
 import { keepExitCodeAfterHangup } from '@tikv-client/runtime';
-import { version } from '../../package.json';
+import { name as packageName, toolkitVersion, version } from '../../package.json';
 import { forTerminal } from '../report/printable.js';
 import { watchStrayErrors } from './execute/stray-errors.js';
 import type { CliIo } from './io.js';
@@ -68,7 +68,7 @@ async function main(): Promise<void> {
     onReport: (again) => void (reportAgain = again),
     interactive: process.stdin.isTTY && process.stdout.isTTY,
   };
-  const exitCode = await runHarness(process.argv.slice(2), io, version);
+  const exitCode = await runHarness(process.argv.slice(2), io, `${toolkitVersion}\n${packageName} ${version}`);
   if (exitCode !== 0 && !uncaught.signal.aborted) process.exitCode = exitCode;
 }
 

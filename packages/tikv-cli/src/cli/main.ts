@@ -2,7 +2,7 @@
 // The `tikv` program: connects the process's streams and signals to `runTikvCommand`.
 import { fstatSync, writeFileSync } from 'node:fs';
 import { keepExitCodeAfterHangup } from '@tikv-client/runtime';
-import { version } from '../../package.json';
+import { name as packageName, toolkitVersion, version } from '../../package.json';
 import { exitCodes } from '../command-error.js';
 import type { CommandOutput } from '../context/io.js';
 import { runTikvCommand } from './run.js';
@@ -24,7 +24,7 @@ void runTikvCommand(process.argv.slice(2), {
   stderr: outputOf(process.stderr),
   env: process.env,
   signal: interruption.signal,
-  version,
+  version: `${toolkitVersion}\n${packageName} ${version}`,
 }).then((exitCode) => {
   // Exit explicitly, because an open stdin, or a stdout whose reader has stalled, would keep the process alive.
   process.stderr.write('', () => process.exit(exitCode));
