@@ -1,25 +1,18 @@
 import { fileURLToPath } from 'node:url';
 import { createTikvClient } from 'tikv-client';
 import { rawKey, txnKey } from '../load/keys.js';
-import { ServerProcess } from '../measure/processes.js';
+import { startPinned } from '../measure/processes.js';
+import type { Server } from '../measure/processes.js';
 import { recordCount, valueBytes } from '../measure/settings.js';
 
 const embeddedCli = fileURLToPath(new URL('../../../../packages/embedded-tikv/dist/cli/main.js', import.meta.url));
 
 /** An embedded cluster in a separate process. */
-export function startCluster(regions = 4, stores = 3, ...flags: string[]): Promise<ServerProcess> {
-  return ServerProcess.start([
-    process.execPath,
-    embeddedCli,
-    '--stores',
-    String(stores),
-    '--regions',
-    String(regions),
-    ...flags,
-  ]);
+export function startCluster(regions = 4, stores = 3, ...flags: string[]): Promise<Server> {
+  return startPinned([process.execPath, embeddedCli, '--stores', `${stores}`, '--regions', `${regions}`, ...flags]);
 }
 
-export function pdOf(cluster: ServerProcess): string[] {
+export function pdOf(cluster: Server): string[] {
   return (JSON.parse(cluster.firstLine) as { pd: string[] }).pd;
 }
 

@@ -1,5 +1,6 @@
 import { buildGo } from '../measure/go-build.js';
-import { runClient, script, ServerProcess } from '../measure/processes.js';
+import { runClient, script, startPinned } from '../measure/processes.js';
+import type { Server } from '../measure/processes.js';
 import { inRotation } from '../measure/rounds.js';
 import type { Contender, Result } from '../measure/rounds.js';
 import type { Settings } from '../measure/settings.js';
@@ -38,9 +39,9 @@ export async function grpc({ seconds, rounds, inFlights }: Settings): Promise<vo
     ['http2', 'http2'],
     ['grpc-js', 'grpc-js'],
   ] as const;
-  const servers = new Map<string, ServerProcess>();
+  const servers = new Map<string, Server>();
   try {
-    for (const [name, command] of Object.entries(serverCommands)) servers.set(name, await ServerProcess.start(command));
+    for (const [name, command] of Object.entries(serverCommands)) servers.set(name, await startPinned(command));
     for (const inFlight of inFlights) {
       const contenders = pairs.flatMap(([client, server]): Contender[] => {
         const process = servers.get(server);

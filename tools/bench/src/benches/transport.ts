@@ -1,4 +1,4 @@
-import { runClient, script, ServerProcess } from '../measure/processes.js';
+import { runClient, script, startPinned } from '../measure/processes.js';
 import { inRotation } from '../measure/rounds.js';
 import type { Result } from '../measure/rounds.js';
 import { keyBytes, recordCount, valueBytes } from '../measure/settings.js';
@@ -30,7 +30,7 @@ type MeasureGet = (inFlight: number, seconds: number) => Promise<Measurement>;
 
 async function againstUnary(get: MeasureGet, { seconds, rounds }: Settings): Promise<void> {
   const single = wireSizes(keyBytes, valueBytes, 1);
-  const echo = await ServerProcess.start(script('echo-server', single.response, 1));
+  const echo = await startPinned(script('echo-server', single.response, 1));
   try {
     const unaryLoad = script('client-grpc-unary', 64, single.request, seconds, echo.firstLine);
     const results = await inRotation(
@@ -53,7 +53,7 @@ async function againstStream(get: MeasureGet, { seconds, rounds }: Settings): Pr
   const perFrame = Math.max(1, Math.round(probe.packed ?? 32));
   const frames = Math.max(1, Math.round(256 / perFrame));
   const { requestFrame, responseFrame } = wireSizes(keyBytes, valueBytes, perFrame);
-  const stream = await ServerProcess.start(script('echo-server', 1, responseFrame));
+  const stream = await startPinned(script('echo-server', 1, responseFrame));
   try {
     const streamLoad = script('client-grpc-stream', frames, perFrame, requestFrame, seconds, stream.firstLine);
     const results = await inRotation(

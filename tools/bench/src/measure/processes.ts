@@ -1,8 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
 import { cpus } from 'node:os';
-import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { launch } from '../../../peers/src/runner/launch.js';
 
 const benchFolder = fileURLToPath(new URL('../..', import.meta.url));
 const canPin = cpus().length > 1 && spawnSync('taskset', ['--version']).status === 0;
@@ -13,38 +12,16 @@ export function pinning(): string {
 }
 
 /** A server process. Its first line of output has its address. */
-export class ServerProcess {
+export interface Server {
   readonly firstLine: string;
-  private readonly child: ChildProcess;
+  readonly pid: number | undefined;
+  stop(): Promise<void>;
+}
 
-  private constructor(child: ChildProcess, firstLine: string) {
-    this.child = child;
-    this.firstLine = firstLine;
-  }
-
-  static async start(command: readonly string[]): Promise<ServerProcess> {
-    const [program, ...args] = pinned(command, 1);
-    const child = spawn(program as string, args, { cwd: benchFolder, stdio: ['ignore', 'pipe', 'inherit'] });
-    const firstLine = await new Promise<string>((resolve, reject) => {
-      child.once('error', reject);
-      child.once('exit', (code) => reject(new Error(`${command.join(' ')} exited with ${code}`)));
-      createInterface({ input: child.stdout }).once('line', resolve);
-    });
-    return new ServerProcess(child, firstLine);
-  }
-
-  get pid(): number | undefined {
-    return this.child.pid;
-  }
-
-  async stop(): Promise<void> {
-    if (this.child.exitCode !== null) return;
-    const ended = new Promise<void>((resolve) => this.child.once('exit', () => resolve()));
-    this.child.kill('SIGTERM');
-    const limit = setTimeout(() => this.child.kill('SIGKILL'), 5000);
-    await ended;
-    clearTimeout(limit);
-  }
+/** Starts a server on the servers' core, and waits for its first line. */
+export async function startPinned(command: readonly string[]): Promise<Server> {
+  const server = launch(pinned(command, 1), { cwd: benchFolder, stdio: ['ignore', 'pipe', 'inherit'], readyLine: /^/ });
+  return { firstLine: await server.untilReady(), pid: server.child.pid, stop: () => server.stop() };
 }
 
 /**
@@ -52,7 +29,7 @@ export class ServerProcess {
  * its own.
  */
 export async function runClient<T>(
-  server: Pick<ServerProcess, 'pid'>,
+  server: Pick<Server, 'pid'>,
   command: readonly string[],
   environment: Readonly<Record<string, string>> = {},
 ): Promise<T> {
