@@ -34,6 +34,8 @@ function project(test: NonNullable<TestProjectInlineConfiguration['test']>): Tes
     test: {
       testTimeout: 60_000,
       hookTimeout: 60_000,
+      // The default of one second can be less than a child process takes to start.
+      expect: { poll: { timeout: 30_000 } },
       // Files share the modules of their worker, because loading takes longer than most tests.
       isolate: false,
       setupFiles: ['./tools/vitest-setup.ts'],

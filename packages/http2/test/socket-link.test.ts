@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { SimulatedClock, systemClock } from '@tikv-client/runtime';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { Connection } from '../src/core.js';
 import { FrameType } from '../src/frames/frame.js';
 import { SocketLink } from '../src/sockets/socket-link.js';
@@ -39,7 +39,7 @@ test('output that follows an awaited response is sent together with the frames t
   );
   socket.push(frame(FrameType.SETTINGS, 0, 0));
   // The preface, our SETTINGS, and the ack of the peer's.
-  await vi.waitFor(() => expect(Buffer.concat(written).subarray(-9)).toEqual(frame(FrameType.SETTINGS, 1, 0)));
+  await expect.poll(() => Buffer.concat(written).subarray(-9)).toEqual(frame(FrameType.SETTINGS, 1, 0));
   written.length = 0;
 
   const answered = new Promise<void>((resolve) => {
@@ -54,7 +54,7 @@ test('output that follows an awaited response is sent together with the frames t
   systemClock.setTimer(0, () => socket.push(frame(FrameType.PING, 0, 0, Buffer.alloc(8, 7))));
   // The ack of the peer's ping, and our own ping.
   const flags = (bytes: Buffer): number[] => framesOf(bytes).map((sent) => sent.flags);
-  await vi.waitFor(() => expect(flags(Buffer.concat(written))).toEqual([1, 0]));
+  await expect.poll(() => flags(Buffer.concat(written))).toEqual([1, 0]);
   expect(written).toHaveLength(1);
   socket.destroy();
 });

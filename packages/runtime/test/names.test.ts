@@ -95,7 +95,7 @@ describe('slow names', () => {
     getaddrinfo.mockReturnValue(new Promise((resolve) => (finish = resolve)));
     const first = new AbortController();
     const abandoned = resolver.addressesOf('a.test', first.signal);
-    await vi.waitFor(() => expect(getaddrinfo).toHaveBeenCalled());
+    await expect.poll(() => getaddrinfo).toHaveBeenCalled();
     first.abort('left');
     await expect(abandoned).rejects.toBe('left');
     const retry = resolver.addressesOf('a.test');
