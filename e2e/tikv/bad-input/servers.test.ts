@@ -3,6 +3,7 @@ import { decodeBatchResponse, emptyCommand, encodeBatchResponse } from '@tikv-cl
 import { createGrpcTransport } from '@tikv-client/transport';
 import { createTikvClient } from 'tikv-client';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { pausingClock as clock } from '../../../packages/runtime/test/pausing-clock.js';
 import { connect, startCluster, startProxied, timed } from '../hostile/on-sockets.js';
 import { settingsFrame, startImpostor } from '../hostile/proxied-listener.js';
 import type { Outcome } from '../hostile/simulated.js';
@@ -44,7 +45,7 @@ describe('an address that is not a PD', () => {
     const impostor = await startImpostor(() => undefined);
     impostor.close();
     const error = expectTyped(
-      await timed(() => createTikvClient({ pd: [impostor.address], timeoutMs })),
+      await timed(() => createTikvClient({ pd: [impostor.address], timeoutMs }, { clock })),
       'PD',
       'DEADLINE_EXCEEDED',
     );
@@ -54,10 +55,11 @@ describe('an address that is not a PD', () => {
 
   test('a name that does not resolve', async () => {
     const transport = createGrpcTransport({
+      clock,
       lookup: (_host, done) => queueMicrotask(() => done(new Error('getaddrinfo ENOTFOUND'), [])),
     });
     const error = expectTyped(
-      await timed(() => createTikvClient({ pd: ['no-such-host.invalid:2379'], timeoutMs }, { transport })),
+      await timed(() => createTikvClient({ pd: ['no-such-host.invalid:2379'], timeoutMs }, { clock, transport })),
       'PD',
       'DEADLINE_EXCEEDED',
     );
@@ -68,7 +70,7 @@ describe('an address that is not a PD', () => {
     const impostor = await startImpostor(behave);
     onTestFinished(impostor.close);
     const error = expectTyped(
-      await timed(() => createTikvClient({ pd: [impostor.address], timeoutMs })),
+      await timed(() => createTikvClient({ pd: [impostor.address], timeoutMs }, { clock })),
       'PD',
       'DEADLINE_EXCEEDED',
     );
@@ -115,7 +117,7 @@ describe('the wrong cluster', () => {
   test('PD endpoints of two clusters', async () => {
     const [one, two] = [await startCluster({ clusterId: 101n }), await startCluster({ clusterId: 202n })];
     const outcome = await timed(() =>
-      createTikvClient({ pd: [...one.pdEndpoints, ...two.pdEndpoints], timeoutMs: 2000 }),
+      createTikvClient({ pd: [...one.pdEndpoints, ...two.pdEndpoints], timeoutMs: 2000 }, { clock }),
     );
     expect(outcome.error).toBeInstanceOf(ClusterMismatchError);
     const { expected, actual, message } = outcome.error as ClusterMismatchError;

@@ -7,7 +7,8 @@ import type { ServerTls } from '@tikv-client/transport';
 import { createTikvClient } from 'tikv-client';
 import type { TikvClientOptions } from 'tikv-client';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { connect, startCluster, timed, timedWithin } from '../hostile/on-sockets.js';
+import { pausingClock as clock } from '../../../packages/runtime/test/pausing-clock.js';
+import { connect, startCluster, timed } from '../hostile/on-sockets.js';
 import { TappingListener } from '../hostile/tapping-listener.js';
 import type { Certificates } from '../../../packages/transport/test/certificates.js';
 import { makeCertificates } from '../../../packages/transport/test/certificates.js';
@@ -21,7 +22,8 @@ beforeAll(async () => {
 });
 
 type Options = Partial<TikvClientOptions>;
-const start = (tls?: ServerTls) => startCluster({ regions: 2 }, new TappingListener(createGrpcListener(), { tls }));
+const start = (tls?: ServerTls) =>
+  startCluster({ regions: 2 }, new TappingListener(createGrpcListener({ clock }), { tls }));
 
 describe('TLS between client and cluster', () => {
   test.each<[string, (c: Certificates) => ServerTls, (c: Certificates) => Options]>([
@@ -83,14 +85,14 @@ describe('mismatched TLS settings fail in time with a typed error that names the
     ],
   ])('%s', async (_name, words, server, options) => {
     const cluster = await start(server(certificates));
-    const outcome = await timedWithin(timeoutMs + 400, () =>
-      createTikvClient({ pd: cluster.pdEndpoints, timeoutMs, ...options(certificates) }),
+    const outcome = await timed(() =>
+      createTikvClient({ pd: cluster.pdEndpoints, timeoutMs, ...options(certificates) }, { clock }),
     );
     expect(outcome.error).toBeInstanceOf(TikvError);
     const { code, message } = outcome.error as TikvError;
     expect(['PD', 'DEADLINE_EXCEEDED']).toContain(code);
     expect(message).toMatch(words);
     expect(message).toContain(cluster.pdEndpoints[0]);
-    expect(outcome.inTime).toBe(true);
+    expect(outcome.tookMs).toBeLessThan(timeoutMs + 400);
   });
 });

@@ -8,7 +8,7 @@ import type { Outcome } from './simulated.js';
 
 const duringMs = 300;
 const afterMs = 3000;
-/** Allowance for wall-clock delays on a busy machine. */
+/** How long after its deadline a call may fail. */
 const slackMs = 400;
 
 type Phase = 'connect' | 'settings' | 'reply';

@@ -1,11 +1,11 @@
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import type { EmbeddedCluster, EmbeddedClusterOptions } from '@tikv-client/embedded-tikv';
-import { systemClock } from '@tikv-client/runtime';
 import { createGrpcListener } from '@tikv-client/transport';
 import type { Listener } from '@tikv-client/transport';
 import { createTikvClient } from 'tikv-client';
 import type { TikvClient, TikvClientDeps, TikvClientOptions } from 'tikv-client';
 import { onTestFinished } from 'vitest';
+import { pausingClock as clock } from '../../../packages/runtime/test/pausing-clock.js';
 import { ProxiedListener } from './proxied-listener.js';
 import type { Outcome } from './simulated.js';
 import { TappingListener } from './tapping-listener.js';
@@ -14,8 +14,7 @@ export async function startCluster(
   options: EmbeddedClusterOptions = {},
   listener?: Listener,
 ): Promise<EmbeddedCluster> {
-  const deps = listener === undefined ? {} : { listener };
-  const cluster = await createEmbeddedCluster({ addressing: 'port', ...options }, deps);
+  const cluster = await createEmbeddedCluster({ addressing: 'port', ...options }, { clock, listener });
   onTestFinished(() => cluster.close());
   return cluster;
 }
@@ -25,37 +24,25 @@ export async function connect(
   options: Partial<TikvClientOptions> = {},
   deps: TikvClientDeps = {},
 ): Promise<TikvClient> {
-  const client = await createTikvClient({ pd: cluster.pdEndpoints, ...options }, deps);
+  const client = await createTikvClient({ pd: cluster.pdEndpoints, ...options }, { clock, ...deps });
   onTestFinished(() => client.close());
   return client;
 }
 
 /** Starts a cluster with a proxy in front of every port, and a tap on the requests that arrive. */
 export async function startProxied(options: EmbeddedClusterOptions = {}) {
-  const listener = new ProxiedListener(createGrpcListener());
+  const listener = new ProxiedListener(createGrpcListener({ clock }));
   onTestFinished(() => listener.close());
   const tap = new TappingListener(listener);
   return { cluster: await startCluster(options, tap), listener, tap };
 }
 
-/** Makes a call and measures it. */
+/** Makes a call and measures it on the clock of the cluster and its clients. */
 export async function timed<T>(call: () => Promise<T>): Promise<Outcome<T>> {
-  const start = systemClock.monotonic();
+  const start = clock.monotonic();
   try {
-    return { value: await call(), tookMs: systemClock.monotonic() - start };
+    return { value: await call(), tookMs: clock.monotonic() - start };
   } catch (error) {
-    return { error, tookMs: systemClock.monotonic() - start };
+    return { error, tookMs: clock.monotonic() - start };
   }
-}
-
-/** Like `timed`, but also reports whether the call beat a timer that was set first. A machine stall delays both. */
-export async function timedWithin<T>(
-  limitMs: number,
-  call: () => Promise<T>,
-): Promise<Outcome<T> & { readonly inTime: boolean }> {
-  let inTime = true;
-  const timer = systemClock.setTimer(limitMs, () => (inTime = false));
-  const outcome = await timed(call);
-  timer.cancel();
-  return { ...outcome, inTime };
 }

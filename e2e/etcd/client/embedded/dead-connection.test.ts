@@ -4,6 +4,7 @@ import type { AddressInfo, Socket } from 'node:net';
 import { createEtcdClient } from '@tikv-client/etcd-client';
 import { createEtcdCluster } from '@tikv-client/etcd-raft';
 import { expect, onTestFinished, test } from 'vitest';
+import { pausingClock as clock } from '../../../../packages/runtime/test/pausing-clock.js';
 
 test('a connection that dies under a read is replaced, although another member responds to that read', async () => {
   const cluster = await createEtcdCluster({ members: 1 });
@@ -17,11 +18,14 @@ test('a connection that dies under a read is replaced, although another member r
   }).listen(0, '127.0.0.1');
   await once(relay, 'listening');
   const endpoint = `127.0.0.1:${(relay.address() as AddressInfo).port}`;
-  const client = createEtcdClient({
-    endpoints: [endpoint, member],
-    attemptTimeoutMs: 100,
-    channel: { keepaliveTimeoutMs: 500 },
-  });
+  const client = createEtcdClient(
+    {
+      endpoints: [endpoint, member],
+      attemptTimeoutMs: 100,
+      channel: { keepaliveTimeoutMs: 500 },
+    },
+    { clock },
+  );
   onTestFinished(async () => {
     client.close();
     for (const { near, far } of links) for (const socket of [near, far]) socket.destroy();
