@@ -3,8 +3,8 @@ import type { Http2Server, IncomingHttpHeaders, ServerHttp2Session, ServerHttp2S
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { deflateSync } from 'node:zlib';
-import { systemClock } from '@tikv-client/runtime';
 import { expect, onTestFinished, test } from 'vitest';
+import { pausingClock as clock } from '../../runtime/test/pausing-clock.js';
 import { StatusCode, createHttp2Listener, createHttp2Transport } from '../src/index.js';
 import type { Channel, ChannelOptions, Handlers, Metadata, Status } from '../src/index.js';
 
@@ -27,7 +27,7 @@ async function nodeServer(
     onStream(stream, headers);
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const channel = createHttp2Transport().open(`127.0.0.1:${(server.address() as AddressInfo).port}`, options);
+  const channel = createHttp2Transport({ clock }).open(`127.0.0.1:${(server.address() as AddressInfo).port}`, options);
   onTestFinished(() => {
     channel.close();
     for (const session of sessions) session.destroy();
@@ -43,7 +43,7 @@ function echo(stream: ServerHttp2Stream): void {
   stream.pipe(stream);
 }
 
-const soon = () => ({ deadline: systemClock.monotonic() + 20_000 });
+const soon = () => ({ deadline: clock.monotonic() + 20_000 });
 
 const say = (channel: Channel, text: string, metadata?: Metadata): Promise<string> =>
   new Promise((resolve) => {
@@ -70,7 +70,7 @@ test('a call that the server never accepts reports why', async () => {
     channel.stream('/e.E/Watch', { deadline: Infinity }, { onMessage: () => resolve(), onEnd() {} });
   });
   const failure = await new Promise<Status | undefined>((resolve) => {
-    channel.unary('/e.E/Say', Buffer.alloc(0), { deadline: systemClock.monotonic() + 500 }, resolve);
+    channel.unary('/e.E/Say', Buffer.alloc(0), { deadline: clock.monotonic() + 500 }, resolve);
   });
   expect(failure).toEqual({
     code: StatusCode.DEADLINE_EXCEEDED,
@@ -84,12 +84,12 @@ test('a server that is only slow keeps its connection', async () => {
   const { server, channel } = await nodeServer({}, () => {}, { keepaliveTimeoutMs: 60_000 });
   server.on('session', () => (sessions += 1));
   for (let i = 0; i < 3; i++) {
-    const deadline = systemClock.monotonic() + 50;
+    const deadline = clock.monotonic() + 50;
     const code = await new Promise((resolve) => {
       channel.unary('/e.E/Never', Buffer.alloc(0), { deadline }, (failure) => resolve(failure?.code));
     });
     expect(code).toBe(StatusCode.DEADLINE_EXCEEDED);
-    while (channel.state !== 'ready') await systemClock.sleep(1);
+    while (channel.state !== 'ready') await clock.sleep(1);
   }
   expect(sessions).toBe(1);
 });
@@ -142,7 +142,7 @@ test.each<[string, boolean, string]>([
 });
 
 async function serve(handlers: Handlers): Promise<string> {
-  const server = await createHttp2Listener().listen(handlers, { address: '127.0.0.1:0' });
+  const server = await createHttp2Listener({ clock }).listen(handlers, { address: '127.0.0.1:0' });
   onTestFinished(() => server.close());
   return server.address;
 }
@@ -186,7 +186,7 @@ test('each call gets a separate status object', async () => {
       },
     },
   });
-  const channel = createHttp2Transport().open(address);
+  const channel = createHttp2Transport({ clock }).open(address);
   onTestFinished(() => channel.close());
   // From the third call on, the encoded trailers are byte-identical to those of the previous call.
   for (let i = 0; i < 5; i++) {
@@ -210,7 +210,7 @@ test('spaces around a metadata value are not sent', async () => {
 });
 
 test.each(['connection', 'Transfer-Encoding', 'te'])('metadata cannot be named %s', async (name) => {
-  const channel = createHttp2Transport().open(await serve({ unary: { '/e.E/Say': (request) => request } }));
+  const channel = createHttp2Transport({ clock }).open(await serve({ unary: { '/e.E/Say': (request) => request } }));
   onTestFinished(() => channel.close());
   const failure = await new Promise<Status | undefined>((resolve) => {
     channel.unary('/e.E/Say', Buffer.alloc(0), { ...soon(), metadata: [[name, 'x']] }, resolve);
@@ -229,7 +229,7 @@ test('a call may carry a token of a million bytes', async () => {
       },
     },
   });
-  const channel = createHttp2Transport().open(address);
+  const channel = createHttp2Transport({ clock }).open(address);
   onTestFinished(() => channel.close());
   expect(await say(channel, 'hello', [['token', 'a'.repeat(1_000_000)]])).toBe('hello');
   expect(lengths).toEqual([1_000_000]);
@@ -262,7 +262,7 @@ test.each([
 
 test('the server reads deflate requests, and lists its encodings when it rejects another', async () => {
   const handlers: Handlers = { unary: { '/e.E/Say': (request) => request } };
-  const server = await createHttp2Listener().listen(handlers, { address: '127.0.0.1:0' });
+  const server = await createHttp2Listener({ clock }).listen(handlers, { address: '127.0.0.1:0' });
   const session = connect(`http://${server.address}`);
   onTestFinished(async () => {
     session.destroy();
@@ -288,6 +288,8 @@ test('the authority option sets :authority, and a malformed one is rejected', as
   expect(await say(channel, 'hello')).toBe('hello');
   expect(authority).toBe('tikv.example');
   for (const malformed of ['', 'a b', 'a\r\nb', 'http://a:1', 'user@a:1', 'a:70000', '::1']) {
-    expect(() => createHttp2Transport().open('127.0.0.1:1', { authority: malformed })).toThrow(/^authority: must be/);
+    expect(() => createHttp2Transport({ clock }).open('127.0.0.1:1', { authority: malformed })).toThrow(
+      /^authority: must be/,
+    );
   }
 });

@@ -1,9 +1,10 @@
 import { generateKeyPairSync, X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { silentLogger, systemClock } from '@tikv-client/runtime';
+import { silentLogger } from '@tikv-client/runtime';
 import type { LogFields } from '@tikv-client/runtime';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { pausingClock as clock } from '../../runtime/test/pausing-clock.js';
 import { createHttp2Listener, createHttp2Transport, parseAddress } from '../src/index.js';
 import type { ChannelTls, ServerOptions } from '../src/index.js';
 import { readFacts } from '../src/tls/certificate-facts.js';
@@ -22,15 +23,17 @@ async function listen(options: Omit<ServerOptions, 'address'>) {
   const warnings: string[] = [];
   const warn = (message: string, { peer, error, reason }: LogFields = {}): void =>
     void warnings.push(`${message}: ${String(peer)} ${String(error ?? reason)}`);
-  const server = await createHttp2Listener({ logger: { ...silentLogger, warn } }).listen(
+  const server = await createHttp2Listener({ clock, logger: { ...silentLogger, warn } }).listen(
     { unary: { [path]: (request) => request } },
     { address: '127.0.0.1:0', ...options },
   );
   onTestFinished(() => server.close());
   /** Resolves to the error message, or to undefined if the call succeeded. */
   const call = async (tls: ChannelTls | undefined): Promise<string | undefined> => {
-    const channel = createHttp2Transport().open(server.address, { tls: tls && { serverName: hostName, ...tls } });
-    const deadline = systemClock.monotonic() + 10_000;
+    const channel = createHttp2Transport({ clock }).open(server.address, {
+      tls: tls && { serverName: hostName, ...tls },
+    });
+    const deadline = clock.monotonic() + 10_000;
     const failure = await new Promise<string | undefined>((resolve) => {
       channel.unary(path, new Uint8Array(), { deadline }, (status) => resolve(status?.message));
     });
@@ -42,7 +45,7 @@ async function listen(options: Omit<ServerOptions, 'address'>) {
     socket.resume().write(bytes);
     await new Promise((resolve) => socket.once('close', resolve));
   };
-  const expectWarning = (pattern: RegExp) => vi.waitFor(() => expect(warnings[0]).toMatch(pattern));
+  const expectWarning = (pattern: RegExp) => expect.poll(() => warnings[0]).toMatch(pattern);
   return { address: server.address, warnings, call, send, expectWarning };
 }
 
@@ -71,7 +74,7 @@ test('findChain accepts no weak signature or key', () => {
   const anchors = [readFacts(new X509Certificate(ca.cert))!];
   const chainOf = (spec: Partial<CertificateSpec>) => {
     const leaf = new X509Certificate(issue('leaf', { issuer: ca, extensions: [], ...spec }).cert);
-    return findChain([leaf], anchors, 'client', systemClock.now());
+    return findChain([leaf], anchors, 'client', clock.now());
   };
   expect(chainOf({})).toHaveLength(2);
   expect(chainOf({ hash: 'sha1' })).toBeUndefined();

@@ -3,8 +3,8 @@ import { createServer as createHttp2Server } from 'node:http2';
 import type { ServerHttp2Session } from 'node:http2';
 import { connect, createServer } from 'node:net';
 import type { Server as NetServer, Socket } from 'node:net';
-import { systemClock } from '@tikv-client/runtime';
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { pausingClock as clock } from '../../runtime/test/pausing-clock.js';
 import { StatusCode, createGrpcListener, createGrpcTransport, formatAddress } from '../src/index.js';
 import type { Channel, ChannelOptions, GrpcImplementation, Server, ServerOptions, Transport } from '../src/index.js';
 import { OpenStream, bytes, callUnary, signalled, text, within } from './calls.js';
@@ -80,7 +80,7 @@ function forward(port: FaultyPort, socket: Socket, server: Server, replies: bool
 }
 
 async function echoServer(options: Partial<ServerOptions> = {}): Promise<Server> {
-  const server = await createGrpcListener({ implementation }).listen(
+  const server = await createGrpcListener({ clock, implementation }).listen(
     {
       unary: { [path]: (request) => request, '/test.Echo/Never': () => new Promise(() => {}) },
       stream: { '/test.Echo/Bidi': (stream) => ({ onMessage: (message) => void stream.send(message) }) },
@@ -94,7 +94,7 @@ async function echoServer(options: Partial<ServerOptions> = {}): Promise<Server>
 function open(
   address: string,
   options: ChannelOptions = {},
-  transport: Transport = createGrpcTransport({ implementation }),
+  transport: Transport = createGrpcTransport({ clock, implementation }),
 ): Channel {
   const channel = transport.open(address, options);
   cleanups.push(() => channel.close());
@@ -102,9 +102,9 @@ function open(
 }
 
 async function callTimed(channel: Channel, ms: number): Promise<UnaryOutcome & { readonly tookMs: number }> {
-  const begun = systemClock.monotonic();
-  const outcome = await callUnary(channel, path, bytes('x'), within(systemClock, ms));
-  return { ...outcome, tookMs: systemClock.monotonic() - begun };
+  const begun = clock.monotonic();
+  const outcome = await callUnary(channel, path, bytes('x'), within(clock, ms));
+  return { ...outcome, tookMs: clock.monotonic() - begun };
 }
 
 describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
@@ -187,7 +187,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       const port = new FaultyPort((socket) => forward(port, socket, server, true));
       const channel = open(await port.listen());
       const chatter = new OpenStream(channel, '/test.Echo/Bidi', { deadline: Infinity });
-      const slow = callUnary(channel, '/test.Echo/Never', bytes('x'), within(systemClock, 1000));
+      const slow = callUnary(channel, '/test.Echo/Never', bytes('x'), within(clock, 1000));
       chatter.stream.send(bytes('hello'));
       await chatter.until(1);
       expect((await slow).failure?.code).toBe(DEADLINE_EXCEEDED);
@@ -234,7 +234,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       const channel = open(`127.0.0.1:${bound !== null && typeof bound === 'object' ? bound.port : 0}`);
       const first = callTimed(channel, 2000);
       await goingAway.promise;
-      while (channel.state === 'ready') await systemClock.sleep(1);
+      while (channel.state === 'ready') await clock.sleep(1);
       const second = await callTimed(channel, 2000);
       expect(text(second.response)).toBe('ok');
       expect(sessions.length).toBe(2);
@@ -366,7 +366,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       const lookup = (_host: string, done: (error: Error | null, found: string[]) => void) =>
         queueMicrotask(() => done(new Error('ENOTFOUND'), []));
       const { failure } = await callTimed(
-        open('nowhere.invalid:1', {}, createGrpcTransport({ implementation, lookup })),
+        open('nowhere.invalid:1', {}, createGrpcTransport({ clock, implementation, lookup })),
         500,
       );
       expect(failure).toMatchObject({ code: StatusCode.UNAVAILABLE, unsent: true });
@@ -375,7 +375,11 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
 
     test('closing a channel cancels its lookup, which would keep the process alive', async () => {
       const signals: (AbortSignal | undefined)[] = [];
-      const transport = createGrpcTransport({ implementation, lookup: (_host, _done, signal) => signals.push(signal) });
+      const transport = createGrpcTransport({
+        clock,
+        implementation,
+        lookup: (_host, _done, signal) => signals.push(signal),
+      });
       const channel = open('silent.invalid:1', { connectTimeoutMs: 600_000 }, transport);
       await callTimed(channel, 50);
       expect(signals.map((signal) => signal?.aborted)).toEqual([false]);
@@ -390,7 +394,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
         if (!silent) queueMicrotask(() => done(null, ['127.0.0.1']));
       };
       const address = `store:${server.address.split(':')[1]}`;
-      const channel = open(address, {}, createGrpcTransport({ implementation, lookup }));
+      const channel = open(address, {}, createGrpcTransport({ clock, implementation, lookup }));
       const { failure } = await callTimed(channel, 120);
       expect(failure).toMatchObject({ code: StatusCode.DEADLINE_EXCEEDED, unsent: true });
       silent = false;
@@ -402,7 +406,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       const lookup = (_host: string, done: (error: Error | null, found: string[]) => void) =>
         queueMicrotask(() => done(null, ['127.0.0.2', '127.0.0.1']));
       const port = server.address.split(':')[1];
-      const channel = open(`store:${port}`, {}, createGrpcTransport({ implementation, lookup }));
+      const channel = open(`store:${port}`, {}, createGrpcTransport({ clock, implementation, lookup }));
       expect((await callTimed(channel, 1000)).failure).toBeUndefined();
     });
   });
@@ -413,10 +417,10 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       const port = new FaultyPort((socket) => void socket.resume());
       const channel = open(await port.listen());
       const calls = [callTimed(channel, 2000), callTimed(channel, 2000)];
-      while (port.accepted < 3) await systemClock.sleep(5);
+      while (port.accepted < 3) await clock.sleep(5);
       channel.close();
       for (const { failure } of await Promise.all(calls)) expect(failure?.code).toBe(StatusCode.UNAVAILABLE);
-      while (port.open > 0) await systemClock.sleep(1);
+      while (port.open > 0) await clock.sleep(1);
       expect(port.accepted).toBeLessThanOrEqual(4);
     });
 
@@ -424,7 +428,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       const server = await echoServer();
       const port = new FaultyPort((socket) => forward(port, socket, server, true));
       const address = await port.listen();
-      const transport = createGrpcTransport({ implementation });
+      const transport = createGrpcTransport({ clock, implementation });
       const channels = [open(address, {}, transport), open(address, {}, transport), open(address)];
       await Promise.all(channels.map((channel) => callTimed(channel, 2000)));
       expect(port.accepted).toBe(3);

@@ -309,11 +309,12 @@ export function describeCompliance(fixture: Fixture): void {
       };
       const channel = connect(await serve(handlers));
       await drive(callUnary(channel, '/test.Echo/Unary', bytes('warm'), within(clock, 5000)));
-      const options = within(clock, 60);
+      // The call must reach its handler in this time, which grpc-js measures on the system clock.
+      const options = within(clock, 1000);
       const begun = clock.monotonic();
       const { failure } = await drive(callUnary(channel, '/a.B/Never', bytes('x'), options));
       expect(failure?.code).toBe(StatusCode.DEADLINE_EXCEEDED);
-      expect(clock.monotonic() - begun).toBeLessThan(1000);
+      expect(clock.monotonic() - begun).toBeLessThan(2000);
       await drive(aborted.promise);
       // The latency can be large on a busy machine, but a wrong unit would be off by seconds.
       expect(Math.abs((calls[0]?.deadline ?? 0) - options.deadline)).toBeLessThan(2000);

@@ -3,8 +3,8 @@ import { request as httpsRequest } from 'node:https';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { systemClock } from '@tikv-client/runtime';
 import { afterAll, beforeAll } from 'vitest';
+import { pausingClock as clock } from '../../runtime/test/pausing-clock.js';
 import { createGrpcListener, createGrpcTransport } from '../src/index.js';
 import type { GrpcImplementation } from '../src/index.js';
 import { makeCertificates } from './certificates.js';
@@ -50,9 +50,9 @@ const ends: readonly (readonly [client: GrpcImplementation, server: GrpcImplemen
 
 for (const [client, server] of ends) {
   const shared = {
-    clock: systemClock,
-    transport: createGrpcTransport({ implementation: client }),
-    listener: createGrpcListener({ implementation: server }),
+    clock,
+    transport: createGrpcTransport({ clock, implementation: client }),
+    listener: createGrpcListener({ clock, implementation: server }),
     address: '127.0.0.1:0',
     drive: <T>(promise: Promise<T>) => promise,
   };

@@ -1,8 +1,8 @@
 import { constants, createServer } from 'node:http2';
 import type { Http2Server, ServerHttp2Session } from 'node:http2';
-import { systemClock } from '@tikv-client/runtime';
 import type { LogFields } from '@tikv-client/runtime';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { pausingClock as clock } from '../../runtime/test/pausing-clock.js';
 import { createGrpcTransport } from '../src/index.js';
 import type { GrpcImplementation } from '../src/index.js';
 import { callUnary, within } from './calls.js';
@@ -44,11 +44,11 @@ const implementations: readonly GrpcImplementation[] = ['grpc-js', 'http2'];
 
 test.each(implementations)('%s pings a connection while calls run, and never without one', async (implementation) => {
   const { address, open, pings } = await countingServer();
-  const transport = createGrpcTransport({ implementation });
+  const transport = createGrpcTransport({ clock, implementation });
   const options = { keepaliveTimeMs: 100, keepaliveTimeoutMs: 5000 };
   const [idle, busy] = [transport.open(address, options), transport.open(address, options)];
   onTestFinished(() => [idle, busy].forEach((channel) => channel.close()));
-  expect((await callUnary(idle, '/x/Call', new Uint8Array(0), within(systemClock, 5000))).failure).toBeUndefined();
+  expect((await callUnary(idle, '/x/Call', new Uint8Array(0), within(clock, 5000))).failure).toBeUndefined();
   let ended: unknown;
   busy.stream('/x/Open', { deadline: Infinity }, { ...nothing, onEnd: (status) => void (ended = status) });
   // A repeated connection attempt leaves an extra session, so the busy session is the last, not always the second.
@@ -56,7 +56,7 @@ test.each(implementations)('%s pings a connection while calls run, and never wit
     const isReached = (): boolean => open.length > 0 && (pings.at(-1) ?? 0) >= count;
     while (!isReached()) {
       expect(ended).toBeUndefined();
-      await systemClock.sleep(10);
+      await clock.sleep(10);
     }
   };
   await pinged(1);
@@ -74,14 +74,15 @@ test.each(implementations)('%s reports excess pings to the logger, and not to th
   const lines: [string, LogFields | undefined][] = [];
   const note = (message: string, fields?: LogFields) => void lines.push([message, fields]);
   const channel = createGrpcTransport({
+    clock,
     implementation,
     logger: { debug: note, info: note, warn: note, error: note },
   }).open(address);
   onTestFinished(() => channel.close());
   channel.stream('/x/Open', { deadline: Infinity }, nothing);
-  while (open[0] === undefined) await systemClock.sleep(1);
+  while (open[0] === undefined) await clock.sleep(1);
   open[0].goaway(constants.NGHTTP2_ENHANCE_YOUR_CALM, 0, Buffer.from('too_many_pings'));
-  while (!lines.some(([message]) => message.includes('excess pings'))) await systemClock.sleep(1);
+  while (!lines.some(([message]) => message.includes('excess pings'))) await clock.sleep(1);
   expect(printed).not.toHaveBeenCalled();
 });
 
@@ -108,14 +109,14 @@ test('calls that time out do not exceed the ping limit of the server', async () 
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   onTestFinished(() => void server.close());
   const bound = server.address();
-  const channel = createGrpcTransport().open(`127.0.0.1:${typeof bound === 'object' ? bound?.port : ''}`);
+  const channel = createGrpcTransport({ clock }).open(`127.0.0.1:${typeof bound === 'object' ? bound?.port : ''}`);
   onTestFinished(() => channel.close());
   const onEnd = ({ message }: { readonly message: string }): void => void ended.push(message);
   await new Promise<void>((onMetadata) => {
     channel.stream('/x/Open', { deadline: Infinity, onMetadata: () => onMetadata() }, { onMessage() {}, onEnd });
   });
   while (counts.reduce((sum, count) => sum + count, 0) < 8) {
-    await callUnary(channel, '/x/Slow', new Uint8Array(0), within(systemClock, 20));
+    await callUnary(channel, '/x/Slow', new Uint8Array(0), within(clock, 20));
   }
   expect(ended).toEqual([]);
 });

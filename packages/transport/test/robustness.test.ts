@@ -1,9 +1,10 @@
 import { connect } from 'node:net';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { SeededRandom, systemClock } from '@tikv-client/runtime';
+import { SeededRandom } from '@tikv-client/runtime';
 import type { Random } from '@tikv-client/runtime';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { pausingClock as clock } from '../../runtime/test/pausing-clock.js';
 import { createGrpcListener, createGrpcTransport } from '../src/index.js';
 import type { Channel, GrpcImplementation, Server } from '../src/index.js';
 import { bytes, callUnary, text, within } from './calls.js';
@@ -159,7 +160,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
     const port = () => Number(server.address.split(':')[1]);
 
     beforeAll(async () => {
-      server = await createGrpcListener({ implementation }).listen(
+      server = await createGrpcListener({ clock, implementation }).listen(
         {
           unary: { '/test.Echo/Unary': (request) => request },
           http: () => ({ status: 200, body: 'ok' }),
@@ -173,7 +174,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
           keepaliveTimeoutMs: 200,
         },
       );
-      channel = createGrpcTransport({ implementation }).open(server.address);
+      channel = createGrpcTransport({ clock, implementation }).open(server.address);
     });
 
     afterAll(async () => {
@@ -182,12 +183,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
     });
 
     async function good(): Promise<void> {
-      const { failure, response } = await callUnary(
-        channel,
-        '/test.Echo/Unary',
-        bytes('good'),
-        within(systemClock, 5000),
-      );
+      const { failure, response } = await callUnary(channel, '/test.Echo/Unary', bytes('good'), within(clock, 5000));
       expect(failure).toBeUndefined();
       expect(text(response)).toBe('good');
     }
@@ -208,7 +204,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
     /** Two ends of the channel's connection, and nothing else, are left. */
     async function onlyTheGoodConnection(): Promise<void> {
       const sockets = () => process.getActiveResourcesInfo().filter((name) => name === 'TCPSocketWrap').length;
-      while (sockets() > 2) await systemClock.sleep(10);
+      while (sockets() > 2) await clock.sleep(10);
     }
 
     test('the server serves the next valid call each time, and memory stays flat', async () => {
@@ -231,8 +227,8 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       const grownMiB = (heapAfterGc() - before) / 1024 / 1024;
       expect(grownMiB).toBeLessThan(8);
       expect(channel.state).toBe('ready');
-      const fresh = createGrpcTransport({ implementation }).open(server.address);
-      const { failure } = await callUnary(fresh, '/test.Echo/Unary', bytes('x'), within(systemClock, 5000));
+      const fresh = createGrpcTransport({ clock, implementation }).open(server.address);
+      const { failure } = await callUnary(fresh, '/test.Echo/Unary', bytes('x'), within(clock, 5000));
       fresh.close();
       expect(failure).toBeUndefined();
     });
@@ -264,11 +260,11 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       ['stops within an HTTP/1.1 head', 'GET / HTTP/1.1\r\nhost: x'],
       ['speaks TLS to a plain port', '\x16\x03\x01\x02\x00\x01'],
     ])('a client that %s is dropped after handshakeTimeoutMs', async (_what, input) => {
-      const server = await createGrpcListener({ implementation }).listen(
+      const server = await createGrpcListener({ clock, implementation }).listen(
         {},
         { address: '127.0.0.1:0', handshakeTimeoutMs: 60 },
       );
-      const begun = systemClock.monotonic();
+      const begun = clock.monotonic();
       await new Promise<void>((resolve) => {
         const socket = connect(Number(server.address.split(':')[1]), '127.0.0.1');
         socket.on('error', () => {});
@@ -276,7 +272,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
         socket.resume();
         if (input !== '') socket.write(Buffer.from(input, 'latin1'));
       });
-      expect(systemClock.monotonic() - begun).toBeLessThan(1500);
+      expect(clock.monotonic() - begun).toBeLessThan(1500);
       await server.close();
     });
   });
