@@ -380,9 +380,10 @@ describe('abandoned transactions', () => {
       expect(setup.locks()).toEqual(['a']);
       // The client itself retains transactions that began within the last second.
       await setup.sleep(1000);
-      for (let i = 0; i < 50 && setup.warnings.length === 0; i += 1) {
-        await setup.sleep(1);
+      // V8 runs the finalizers of one registry per real event-loop iteration, and an iteration runs dozens of simulated events.
+      for (let round = 0; round < 100 && setup.warnings.length === 0; round += 1) {
         collect();
+        for (let event = 0; event < 100; event += 1) await setup.sleep(1);
       }
       expect(setup.warnings).toEqual(['an open transaction was garbage-collected: commit it or roll it back']);
       await setup.until(() => setup.locks().length === 0, 1000);
