@@ -1,15 +1,26 @@
-import type { BackoffKind } from '@tikv-client/backoff';
+import type { Backoffer, BackoffKind } from '@tikv-client/backoff';
 import { backoffKinds } from '@tikv-client/backoff';
 import type { RegionError } from '@tikv-client/errors';
-import type { Region, RegionCache, Target, Verdict } from '@tikv-client/region-cache';
+import type { Region, RegionCache, ReplicaSelector, Target, Verdict } from '@tikv-client/region-cache';
 import { regionErrorKind, regionErrorVerdict } from '@tikv-client/region-cache';
+import type { RpcError } from '@tikv-client/rpc';
+import { regionBackoffKinds } from './backoff.js';
+import { regionUnavailable } from './decide/call-errors.js';
 import { learntFrom } from './decide/response-size.js';
-import { regionBackoffKinds } from './decide/region-backoff.js';
 import type { RegionErrorCase } from './decide/region-error.js';
 import { isPlainlyBusy, regionErrorOf, verdictFacts } from './decide/region-error.js';
+import { isReplaceable } from './decide/select-options.js';
+import type { SendVerdict } from './decide/send-failure.js';
 import { cachedRegion } from './lookup.js';
 import type { RequesterParts } from './requester-parts.js';
 import type { SendOptions } from './send-options.js';
+
+/** Records that the store has responded to an attempt that started at `startedAt`. */
+export function learnFromLatency({ clock, options }: RequesterParts, target: Target, startedAt: number): void {
+  const { store } = target.proxy ?? target.replica;
+  if (startedAt > store.answeredSentAt) store.answeredSentAt = startedAt;
+  if (store.patience.isRaised) store.patience.answered(clock.monotonic() - startedAt, options.attemptTimeoutMs);
+}
 
 /**
  * Updates the cached region after a response without a region error. `values` is the response, if the request read
@@ -27,6 +38,35 @@ export function learnFromResponse(
   }
   if (target.proxy !== undefined) region.proxy = target.proxy;
   if (values !== undefined) region.valueBytes = learntFrom(values, region.valueBytes);
+}
+
+/** Updates the store's attempt timeout and its connections after an attempt that got no response. */
+export function learnFromFailure(
+  { rpc }: RequesterParts,
+  target: Target,
+  error: RpcError,
+  { timedOut, closePool }: SendVerdict,
+  waitedMs: number,
+): void {
+  const { store } = target.proxy ?? target.replica;
+  if (timedOut && error.sent && !isReplaceable(target)) store.patience.gaveUp(waitedMs);
+  if (closePool !== 'no') rpc.closeAddress(error.address, error.poolVersion, closePool === 'unconnected');
+}
+
+/** Updates the cache after the selector has run out of replicas, and backs off. */
+export function backOffExhausted(
+  { cache, rpc }: RequesterParts,
+  region: Region,
+  selector: ReplicaSelector | undefined,
+  backoffer: Backoffer,
+): Promise<void> {
+  const pending = selector?.takeLargestPending((kind) => regionBackoffKinds[kind].baseMs);
+  if (selector?.exhaustionInvalidates !== false) cache.invalidate(region, 'other');
+  if (selector?.proxiesFailed === true && region.leaderReplica !== undefined) {
+    cache.stores.failed(region.leaderReplica.store);
+  }
+  const kind = pending === undefined ? backoffKinds.regionMiss : regionBackoffKinds[pending.kind];
+  return backoffer.backoff(kind, pending?.reason ?? regionUnavailable(region, selector, rpc));
 }
 
 /** How a call continues after a region error. */

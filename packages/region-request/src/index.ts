@@ -16,7 +16,8 @@ export type { PoolMeasure, PoolWork, StoreWork } from './interceptors/store-work
 export { traceFlags } from './send-options.js';
 export { codecLoader } from './codec/codec-loader.js';
 export { createRequestCodec } from './codec/create-request-codec.js';
-export { attemptTimeout, longestAttemptMs, resolveRegionRequesterOptions } from './options.js';
+export { attemptTimeout, longestAttemptMs } from './decide/attempt-timeout.js';
+export { resolveRegionRequesterOptions } from './options.js';
 export type { RegionRequesterOptions, ResolvedRegionRequesterOptions } from './options.js';
 export { RegionRequester, createRegionRequester } from './region-requester.js';
 export type { RegionRequesterDeps } from './region-requester.js';

@@ -26,12 +26,12 @@ export interface WatchedAttempt {
 export class LeaderWatch {
   /** The attempt's signal. It is aborted when the caller's signal is, and when another store has become the leader. */
   readonly signal = new PlainAbortSignal();
-  /** The new leader's store, if the attempt was cancelled because of it. */
-  successor: bigint | undefined;
   readonly #parts: RequesterParts;
   readonly #attempt: WatchedAttempt;
   #timer: Timer;
   #isOver = false;
+  /** The new leader's store, if the attempt was cancelled because of it. */
+  #successor: bigint | undefined;
 
   constructor(parts: RequesterParts, attempt: WatchedAttempt) {
     this.#parts = parts;
@@ -45,11 +45,18 @@ export class LeaderWatch {
     this.signal.abort(this.#attempt.signal?.reason);
   }
 
-  /** Stops watching. */
-  end(): void {
+  /** `WatchedAttempt.leftFor` of the call's later attempts. */
+  get leftFor(): bigint | undefined {
+    return this.#successor ?? this.#attempt.leftFor;
+  }
+
+  /** Stops watching. The first call returns whether a leader change, and not the caller, cancelled the attempt. */
+  end(): boolean {
+    if (this.#isOver) return false;
     this.#isOver = true;
     this.#timer.cancel();
     this.#attempt.signal?.removeEventListener('abort', this);
+    return this.#successor !== undefined && this.#attempt.signal?.aborted !== true;
   }
 
   #scheduleCheck(ms: number): Timer {
@@ -62,7 +69,7 @@ export class LeaderWatch {
     this.#timer = this.#scheduleCheck(options.attemptTimeoutMs);
     const leader = await cache.askForLeader(region);
     if (this.#isOver || leader === undefined || leader === storeId || leader === leftFor) return;
-    this.successor = leader;
+    this.#successor = leader;
     cache.invalidate(region, 'other');
     this.signal.abort(new Error(`store ${leader} is now the leader of region ${region.id}`));
   }

@@ -1,4 +1,7 @@
 import type { LocateOptions, Region, RegionCache } from '@tikv-client/region-cache';
+import { ReplicaSelector } from '@tikv-client/region-cache';
+import { selectOptions } from './decide/select-options.js';
+import type { RequesterParts } from './requester-parts.js';
 import type { SendOptions } from './send-options.js';
 
 type Place = Pick<SendOptions, 'key' | 'before' | 'ahead'>;
@@ -18,4 +21,14 @@ export async function lookedUpRegion(
 ): Promise<Region> {
   if (before === true) return cache.locateEndKey(key, options);
   return ahead === true ? cache.locateForScan(key, options) : cache.locateKey(key, options);
+}
+
+/** Creates the selector that chooses among the region's replicas for the attempts of one call. */
+export function newSelector(
+  { options, random }: RequesterParts,
+  region: Region,
+  access: 'read' | 'write',
+  route: SendOptions,
+): ReplicaSelector {
+  return new ReplicaSelector(region, selectOptions(access, route, options.forwarding), random);
 }

@@ -68,14 +68,3 @@ export function resolveRegionRequesterOptions(options: RegionRequesterOptions): 
   }
   return resolved;
 }
-
-/** Upper limit of an attempt's timeout, whatever the deadline. It is client-go's read timeout for raw requests. */
-export const longestAttemptMs = 30_000;
-/** An attempt's timeout is never shortened below this to leave time for a retry. */
-const minShortenedMs = 1000;
-
-/** Computes an attempt's timeout, with `restMs` left until the call's deadline. */
-export function attemptTimeout(restMs: number, usualMs: number, repeatable: boolean): number {
-  if (!repeatable) return Math.min(restMs, longestAttemptMs);
-  return Math.min(restMs, usualMs, Math.max(restMs / 2, minShortenedMs));
-}

@@ -4,18 +4,23 @@ import { BodyMissingError, ClosedError, UndeterminedError } from '@tikv-client/e
 import type { DeadlineExceededError } from '@tikv-client/errors';
 import { chain } from '@tikv-client/interceptor';
 import type { Command, errorpb, kvrpcpb } from '@tikv-client/kvproto';
-import type { LocateOptions, PendingBackoff, Region, Target } from '@tikv-client/region-cache';
-import { ReplicaSelector, sameVerId } from '@tikv-client/region-cache';
+import type { LocateOptions, PendingBackoff, Region, ReplicaSelector, Target } from '@tikv-client/region-cache';
+import { sameVerId } from '@tikv-client/region-cache';
 import { RpcError } from '@tikv-client/rpc';
+import { newBackoffer, regionBackoffKinds } from './backoff.js';
 import { ValueRequestPlan } from './decide/value-request-plan.js';
 import { deadlineError, redacted, serverError, tooLargeError } from './decide/call-errors.js';
-import { canFailOver, failoverMs } from './decide/failover.js';
+import { attemptTimeout, canFailOver, failoverMs, longestAttemptMs } from './decide/attempt-timeout.js';
 import { mayBeApplied, settlesEarlierAttempts } from './decide/may-be-applied.js';
-import { regionBackoffKinds } from './decide/region-backoff.js';
-import { regionUnavailable } from './decide/region-unavailable.js';
-import { isReplaceable, leaderTarget, selectOptions } from './decide/select-options.js';
+import { isReplaceable, leaderTarget } from './decide/select-options.js';
 import { sendVerdict } from './decide/send-failure.js';
-import { learnFromResponse, handleRegionError } from './effects.js';
+import {
+  backOffExhausted,
+  handleRegionError,
+  learnFromFailure,
+  learnFromLatency,
+  learnFromResponse,
+} from './effects.js';
 import { leaderPrefix, sourcePrefixOf } from './context.js';
 import { startIntercepted } from './interceptors/intercepted.js';
 import { waitForPermit } from './interceptors/admission.js';
@@ -23,9 +28,7 @@ import type { Abandonment } from './interceptors/interceptor-wait.js';
 import { rpcTarget } from './interceptors/rpc-call.js';
 import type { Permit } from './interceptors/rpc-call.js';
 import { LeaderWatch } from './leader-watch.js';
-import { cachedRegion, lookedUpRegion } from './lookup.js';
-import { newBackoffer } from './new-backoffer.js';
-import { attemptTimeout, longestAttemptMs } from './options.js';
+import { cachedRegion, lookedUpRegion, newSelector } from './lookup.js';
 import { regroup, requestWith } from './region-message.js';
 import type { ReadResponse, RegionRequest, RegionResponse, Regroup, RequestFor } from './region-message.js';
 import type { RequesterParts } from './requester-parts.js';
@@ -38,6 +41,9 @@ interface Failure {
 /**
  * One request to the region of its key: locate, choose a replica, send, and retry on failure. A request that succeeds
  * at its first attempt creates no promise and no timer. `#recover` handles every failure.
+ *
+ * This class holds the call's state and orders its steps. The rules are in `decide`, and `effects.ts` updates the state
+ * that calls share.
  */
 export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T> {
   readonly #parts: RequesterParts;
@@ -67,12 +73,8 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   #ignoresShortTimeout = false;
   /** The replica type of the first attempt. See `sourcePrefixOf`. */
   #firstPrefix = leaderPrefix;
-  /**
-   * Watches for a leader change while the attempt has a longer timeout than usual, after earlier timeouts on its store.
-   */
+  /** The leader watch of the last attempt that had a longer timeout than usual, after earlier timeouts on its store. */
   #watch: LeaderWatch | undefined;
-  /** The store that PD last named as the new leader during this call. See `WatchedAttempt.leftFor`. */
-  #leftFor: bigint | undefined;
   /** The next attempt's permit, from the start of its admission wait until it is sent. */
   #permit: Permit | undefined;
 
@@ -239,19 +241,9 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   /** Starts watching for a leader change, and returns the signal that cancels the attempt. */
   #startWatch(region: Region, storeId: bigint): AbortSignal {
     const { signal } = this.#options;
-    const attempt = { region, storeId, isRetry: this.#attempt > 1, leftFor: this.#leftFor, signal };
+    const attempt = { region, storeId, isRetry: this.#attempt > 1, leftFor: this.#watch?.leftFor, signal };
     this.#watch = new LeaderWatch(this.#parts, attempt);
     return this.#watch.signal;
-  }
-
-  /** Stops the leader watch, and returns whether it cancelled the attempt because of a leader change. */
-  #endWatch(): boolean {
-    const watch = this.#watch;
-    if (watch === undefined) return false;
-    this.#watch = undefined;
-    watch.end();
-    this.#leftFor = watch.successor ?? this.#leftFor;
-    return watch.successor !== undefined && this.#options.signal?.aborted !== true;
   }
 
   #contextFor(region: Region, target: Target, timeout: number): kvrpcpb.Context {
@@ -272,7 +264,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   #abandon(why: Abandonment, names: readonly string[], outcomeUnknown: boolean): void {
     this.#outcomeUnknown ||= outcomeUnknown;
     this.#reportOutcomeUnknown();
-    const hasLeft = this.#endWatch();
+    const hasLeft = this.#watch?.end() === true;
     if (why === 'aborted') {
       if (hasLeft) this.#recover(this.#follow());
       else this.#fail(this.#options.signal?.reason);
@@ -292,7 +284,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     if (this.#options.replicaRead === 'preferLeader') {
       target.replica.store.health.record(this.#parts.clock.monotonic() - this.#startedAt);
     }
-    if (this.#endWatch() && error !== undefined) {
+    if (this.#watch?.end() === true && error !== undefined) {
       this.#reportOutcomeUnknown();
       this.#recover(this.#follow());
       return;
@@ -301,12 +293,8 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
       this.#recover(this.#afterFailure(region, target, error ?? new BodyMissingError(this.#command.name)));
       return;
     }
-    const { store } = target.proxy ?? target.replica;
-    if (this.#startedAt > store.answeredSentAt) store.answeredSentAt = this.#startedAt;
-    const { codec, clock, options } = this.#parts;
-    if (store.patience.isRaised) {
-      store.patience.answered(clock.monotonic() - this.#startedAt, options.attemptTimeoutMs);
-    }
+    learnFromLatency(this.#parts, target, this.#startedAt);
+    const { codec } = this.#parts;
     let result: T;
     try {
       const response = codec === undefined ? answer : codec.mapResponse(this.#command, answer);
@@ -358,14 +346,8 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     if (this.#selector !== undefined) return this.#selector.next(now);
     const leader = leaderTarget(region, this.#options);
     if (leader !== undefined) return leader;
-    this.#selector = this.#newSelector(region);
+    this.#selector = newSelector(this.#parts, region, this.#command.access, this.#options);
     return this.#selector.next(now);
-  }
-
-  #newSelector(region: Region): ReplicaSelector {
-    const { options, random } = this.#parts;
-    const wanted = selectOptions(this.#command.access, this.#options, options.forwarding);
-    return new ReplicaSelector(region, wanted, random);
   }
 
   /**
@@ -374,7 +356,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
    */
   #selectorFor(region: Region, target: Target): ReplicaSelector {
     if (this.#selector === undefined) {
-      this.#selector = this.#newSelector(region);
+      this.#selector = newSelector(this.#parts, region, this.#command.access, this.#options);
       this.#selector.countAttempt(target.index);
     }
     return this.#selector;
@@ -400,7 +382,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
 
   /**
    * Retries on the new leader's store. A batch whose region is unchanged is retried within this call instead of being
-   * regrouped, because a new call would not know which leader this call has found (`#leftFor`).
+   * regrouped, because a new call would not know which leader this call has found (`leftFor`).
    */
   async #follow(): Promise<void> {
     const { region: given } = this.#options;
@@ -419,17 +401,8 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   }
 
   async #exhausted(region: Region): Promise<void> {
-    const { cache } = this.#parts;
-    const selector = this.#selector;
-    const pending = selector?.takeLargestPending((kind) => regionBackoffKinds[kind].baseMs);
-    if (selector?.exhaustionInvalidates !== false) cache.invalidate(region, 'other');
-    else this.#ignoresShortTimeout = true;
-    if (selector?.proxiesFailed === true && region.leaderReplica !== undefined) {
-      cache.stores.failed(region.leaderReplica.store);
-    }
-    const reason = regionUnavailable(region, selector, this.#parts.rpc);
-    const kind = pending === undefined ? backoffKinds.regionMiss : regionBackoffKinds[pending.kind];
-    await this.#backoff().backoff(kind, pending?.reason ?? reason);
+    if (this.#selector?.exhaustionInvalidates === false) this.#ignoresShortTimeout = true;
+    await backOffExhausted(this.#parts, region, this.#selector, this.#backoff());
     await this.#handUp();
   }
 
@@ -456,7 +429,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   async #afterFailure(region: Region, target: Target, error: unknown): Promise<void> {
     this.#reportOutcomeUnknown();
     const { deadline, signal } = this.#options;
-    const { clock, cache, rpc, options } = this.#parts;
+    const { clock, cache, options } = this.#parts;
     if (signal?.aborted === true) throw signal.reason;
     if (!(error instanceof RpcError)) {
       // The store may have applied the request if the client was closed while it was in flight, if the response has no
@@ -485,9 +458,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     }
     if (verdict.action === 'undetermined') throw new UndeterminedError(this.#operation, { cause: error });
     if (verdict.action === 'fail') throw serverError(this.#command.name, error);
-    if (verdict.timedOut && error.sent && !isReplaceable(target)) store.patience.gaveUp(now - this.#startedAt);
-    const { closePool } = verdict;
-    if (closePool !== 'no') rpc.closeAddress(error.address, error.poolVersion, closePool === 'unconnected');
+    learnFromFailure(this.#parts, target, error, verdict, now - this.#startedAt);
     if (now >= deadline) throw this.#deadlineError(error);
     const selector = this.#selectorFor(region, target);
     selector.spent(target.index, now - this.#startedAt);

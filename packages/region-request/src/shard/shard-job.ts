@@ -4,7 +4,7 @@ import type { Region } from '@tikv-client/region-cache';
 import { itemsAtOnce } from '../decide/response-size.js';
 import type { Regroup } from '../region-message.js';
 import { PlainAbortSignal, shareSignal } from '@tikv-client/runtime';
-import { newBackoffer } from '../new-backoffer.js';
+import { newBackoffer } from '../backoff.js';
 import { regroup } from '../region-message.js';
 import type { RequesterParts } from '../requester-parts.js';
 

@@ -1,6 +1,7 @@
 import type { BackoffKind } from '@tikv-client/backoff';
-import { backoffKinds } from '@tikv-client/backoff';
+import { Backoffer, backoffKinds } from '@tikv-client/backoff';
 import type { RegionBackoff } from '@tikv-client/region-cache';
+import type { RequesterParts } from './requester-parts.js';
 
 /** Maps the backoff names in `verdictTable`, the rules for handling region errors, to backoff kinds. */
 export const regionBackoffKinds: Readonly<Record<RegionBackoff, BackoffKind>> = {
@@ -14,3 +15,17 @@ export const regionBackoffKinds: Readonly<Record<RegionBackoff, BackoffKind>> = 
   regionNotInitialized: backoffKinds.regionNotInitialized,
   isWitness: backoffKinds.isWitness,
 };
+
+/** Creates a call's backoffer. Closing the client also cancels its sleeps. */
+export function newBackoffer(
+  parts: RequesterParts,
+  deadline: number,
+  signal: AbortSignal | undefined,
+  operation?: string,
+): Backoffer {
+  const { clock, random, options, onBackoff, cache } = parts;
+  return new Backoffer(
+    { maxSleepMs: options.maxBackoffMs, weight: options.backoffWeight },
+    { clock, random, signal, closing: cache.closing, deadline, operation, onSleep: onBackoff },
+  );
+}
