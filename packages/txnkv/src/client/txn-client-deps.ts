@@ -5,7 +5,7 @@ import type { TxnKeyspace } from '../gc/collect-garbage.js';
 import type { BroadcastStatus } from '../pipelined/pipelined-writes.js';
 import type { ObserveWork } from '../request/observed-work.js';
 import type { TxnRequester } from '../request/txn-requester.js';
-import type { ReadHold } from '../snapshot/read-hold.js';
+import type { ReadHold } from '../snapshot/components.js';
 import type { SafePointSource } from '../snapshot/safe-point.js';
 import type { TimestampOracle } from '../timestamp/timestamp-oracle.js';
 

@@ -1,8 +1,6 @@
 import type { Change, ChangeFeed, FollowOptions, UndecodableChange, WatchOptions } from '@tikv-client/change-feed';
 import type { TupleKey } from '@tikv-client/codec';
 import { ClosedError, InvalidArgumentError, checkOptions, checkTimestamp } from '@tikv-client/errors';
-import { kvrpcpb } from '@tikv-client/kvproto';
-import { LatchScheduler } from '@tikv-client/latch';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
@@ -10,111 +8,78 @@ import { toKey } from '../arguments/bytes.js';
 import { callOptionNames } from '../arguments/call-options.js';
 import type { TxnRange } from '../arguments/range.js';
 import { toRange } from '../arguments/range.js';
-import type { CommitComponents } from '../commit/committer.js';
-import { Committer } from '../commit/committer.js';
-import { Heartbeat } from '../lock/heartbeat.js';
 import type { TransactionOutcome } from '../commit/outcome.js';
 import { getOutcome } from '../commit/outcome.js';
-import { BackgroundWork } from '../lock/background-work.js';
-import { LockResolver } from '../lock/lock-resolver.js';
-import { ObservedLockResolver } from '../lock/observed-lock-resolver.js';
-import { maxTs } from '../lock/status-query.js';
-import { until } from '../lock/until.js';
-import { MemBuffer } from '../state/membuffer/mem-buffer.js';
-import type { BeginOptions } from './begin-options.js';
-import { beginOptionNames } from './begin-options.js';
-import { OpenTransactions } from './open-transactions.js';
-import { storeFeaturesOf } from './store-features.js';
-import type { TxnClientDeps } from './txn-client-deps.js';
-import type { TxnClientSnapshot } from './txn-client-snapshot.js';
-import type { ResolvedTxnClientOptions, TxnClientOptions } from './txn-client-options.js';
-import { resolveTxnClientOptions } from './txn-client-options.js';
-import type { LocksOptions } from './locks-options.js';
-import { toLocksOptions } from './locks-options.js';
-import { NestedOptions } from './nested-options.js';
-import type { BeginPipelinedOptions } from '../pipelined/pipelined-options.js';
-import { beginPipelinedNames, resolvePipelinedOptions } from '../pipelined/pipelined-options.js';
-import { PipelinedTransaction } from '../pipelined/pipelined-transaction.js';
-import type { BroadcastStatus } from '../pipelined/pipelined-writes.js';
-import { PipelinedWrites } from '../pipelined/pipelined-writes.js';
-import { PessimisticLocks } from '../pessimistic/pessimistic-locks.js';
 import type { CollectedGarbage, GcControl, TxnKeyspace } from '../gc/collect-garbage.js';
 import { collectGarbage } from '../gc/collect-garbage.js';
 import { deleteRange } from '../gc/delete-range.js';
 import { describeKey } from '../gc/describe-key.js';
-import { raiseMaxTs } from '../gc/raise-max-ts.js';
-import { checkPrewrite, resolveAbandonedLocks } from '../gc/resolve-abandoned.js';
 import type { ResolvedLocks } from '../gc/resolve-locks.js';
 import { resolveLocks } from '../gc/resolve-locks.js';
 import type { HeldLock } from '../gc/scan-locks.js';
 import { heldLocks } from '../gc/scan-locks.js';
-import { RecentTimestamp } from '../timestamp/recent-timestamp.js';
-import { staleReadGuard } from '../snapshot/stale-read-guard.js';
-import { timestampGate } from '../timestamp/timestamp-gate.js';
+import { maxTs } from '../lock/status-query.js';
+import { until } from '../lock/until.js';
+import type { BeginPipelinedOptions } from '../pipelined/pipelined-options.js';
+import { beginPipelinedNames, resolvePipelinedOptions } from '../pipelined/pipelined-options.js';
+import type { PipelinedTransaction } from '../pipelined/pipelined-transaction.js';
 import type { KeyHistory } from '../request/mvcc-get-by-key.js';
-import { withRequestSettings } from '../request/request-settings.js';
+import { RetryCause } from '../request/retry-cause.js';
 import type { FollowedPrefix } from '../snapshot/follow-range.js';
 import { followRange } from '../snapshot/follow-range.js';
 import type { OpenSnapshotOptions } from '../snapshot/open-snapshot.js';
-import { checkReadTimestamp, openSnapshot } from '../snapshot/open-snapshot.js';
-import { SafePoint } from '../snapshot/safe-point.js';
+import { openSnapshot } from '../snapshot/open-snapshot.js';
 import type { Snapshot } from '../snapshot/snapshot.js';
-import { BorrowedTimestamps, StartTsCheck } from '../snapshot/start-ts-check.js';
 import { watchRange } from '../snapshot/watch-range.js';
-import { RetryCause } from '../request/retry-cause.js';
 import type { RunOptions } from '../transaction/run-transaction.js';
 import { runOptionNames, runTransaction } from '../transaction/run-transaction.js';
-import { TransactionCore } from '../state/transaction-core.js';
-import type { ResolvedTransactionOptions } from '../transaction/transaction-options.js';
 import { resolveTransactionOptions } from '../transaction/transaction-options.js';
-import { ObservedTransaction } from '../transaction/observed-transaction.js';
-import { Transaction } from '../transaction/transaction.js';
+import type { Transaction } from '../transaction/transaction.js';
+import type { BeginOptions, TransactionHost } from './begin.js';
+import { beginOptionNames, beginPipelined, beginTransaction } from './begin.js';
+import type { ClientComponents } from './components.js';
+import { createComponents } from './components.js';
+import type { LocksOptions } from './locks-options.js';
+import { toLocksOptions } from './locks-options.js';
+import { NestedOptions } from './nested-options.js';
+import { OpenTransactions } from './open-transactions.js';
+import type { TxnClientDeps } from './txn-client-deps.js';
+import type { ResolvedTxnClientOptions, TxnClientOptions } from './txn-client-options.js';
+import { resolveTxnClientOptions } from './txn-client-options.js';
+
+/** The current state of a transactional client, for debugging. */
+export interface TxnClientSnapshot {
+  readonly backgroundTasks: number;
+  readonly heartbeats: number;
+  /** Transactions that have begun and are neither committed nor rolled back. */
+  readonly openTransactions: number;
+  readonly knownTransactions: number;
+  readonly resolving: number;
+  readonly waitingForLatches: number;
+}
 
 /** Default timeout of calls that visit every region, which takes minutes in a large cluster. */
 const everyRegionMs = 3_600_000;
-/** A pipelined transaction keeps sending heartbeats for at least this long. */
-const pipelinedMaxAgeMs = 24 * 3_600_000;
 
 /** The transactional API, available as `client.txn`. It begins transactions, opens snapshots and inspects locks. */
 export class TxnClient {
   readonly #options: ResolvedTxnClientOptions;
-  readonly #components: CommitComponents;
+  readonly #components: ClientComponents;
   readonly #keyspace: TxnKeyspace | undefined;
-  readonly #broadcast: BroadcastStatus | undefined;
-  readonly #open: OpenTransactions;
-  readonly #borrowed = new BorrowedTimestamps();
+  readonly #host: TransactionHost;
   readonly #nested = new NestedOptions();
   #closing: Promise<void> | undefined;
 
   constructor(options: TxnClientOptions, deps: TxnClientDeps) {
     this.#options = resolveTxnClientOptions(options);
-    const settings = this.#options;
     this.#keyspace = deps.keyspace;
-    this.#broadcast = deps.broadcastStatus;
-    const { oracle, clock, random, logger, observe } = deps;
-    const background = new BackgroundWork(settings.maxBackgroundTasks, logger);
-    const timestamps = new RecentTimestamp(oracle, clock);
-    const gate = timestampGate({ requester: deps.requester, timestamps, clock, random, settings });
-    const requester = deps.requester.gated?.(gate) ?? deps.requester;
-    const features = storeFeaturesOf(deps);
-    const components = { requester, features, timestamps, clock, random, logger, background, settings, observe };
-    this.#components = {
-      ...components,
-      resolver: observe === undefined ? new LockResolver(components) : new ObservedLockResolver(components, observe),
-      safePoint: new SafePoint(deps.safePoint, clock, background),
-      latches: settings.localLatches ? new LatchScheduler() : undefined,
-      borrowed: this.#borrowed,
-      staleReadGuard: staleReadGuard(timestamps),
-      holdRead: deps.holdRead,
-      splitRegions: deps.splitRegions,
-      feeds: deps.feeds,
-      feedLocks: {
-        resolveAbandoned: async (range, limits) => resolveAbandonedLocks(this.#components, range, limits),
-        checkPrewrite: async (key, startTs, limits) => checkPrewrite(this.#components, key, startTs, limits),
-        raiseMaxTs: async (range, timestamp, limits) => raiseMaxTs(this.#components, range, timestamp, limits),
-      },
+    this.#components = createComponents(this.#options, deps);
+    this.#host = {
+      components: this.#components,
+      open: new OpenTransactions(deps.clock, deps.logger, this.#options.warnOnLeak),
+      broadcast: deps.broadcastStatus,
+      assertOpen: () => this.#assertOpen(),
     };
-    this.#open = new OpenTransactions(clock, logger, settings.warnOnLeak);
   }
 
   /**
@@ -129,7 +94,7 @@ export class TxnClient {
       const startTs = options?.startTs === undefined ? undefined : checkTimestamp('startTs', options.startTs);
       // For snapshots, this value means "the latest version". No commit timestamp could exceed it.
       if (startTs === maxTs) throw new InvalidArgumentError('startTs', 'a timestamp', String(startTs));
-      return this.#begin(settings, startTs, this.#limits(options));
+      return beginTransaction(this.#host, settings, startTs, this.#limits(options));
     } catch (error) {
       return Promise.reject(error as Error);
     }
@@ -162,7 +127,7 @@ export class TxnClient {
     const limits = this.#limits(options);
     const retryCause = new RetryCause(this.#components.clock, limits.deadline);
     return runTransaction({ ...this.#components, retryCause }, fn, {
-      begin: async () => this.#begin(settings, undefined, limits, retryCause),
+      begin: async () => beginTransaction(this.#host, settings, undefined, limits, retryCause),
       maxRetries,
       limits,
     });
@@ -176,33 +141,7 @@ export class TxnClient {
     checkOptions(options, beginPipelinedNames);
     const flushing = resolvePipelinedOptions(options);
     this.#nested.check(options);
-    const limits = this.#limits(options);
-    const { priority, resourceGroup, resourceGroupTag, interceptors, context } = options ?? {};
-    const requests = { priority, resourceGroup, resourceGroupTag, interceptors, context };
-    const own = withRequestSettings(this.#components, requests);
-    // A pipelined transaction may take hours (client-go allows a day).
-    const maxTxnAgeMs = Math.max(own.settings.maxTxnAgeMs, pipelinedMaxAgeMs);
-    const retryCause = new RetryCause(own.clock);
-    const components = { ...own, settings: { ...own.settings, maxTxnAgeMs }, broadcast: this.#broadcast, retryCause };
-    await components.features.assertSupported('pipelinedTransactions', 'beginPipelined', limits);
-    const startTs = await components.timestamps.fresh(limits);
-    this.#assertOpen();
-    const { clock, settings } = components;
-    const core = new TransactionCore({
-      startTs,
-      mode: 'optimistic',
-      buffer: new MemBuffer(settings),
-      assertionLevel: kvrpcpb.AssertionLevel.Off,
-      hooks: {},
-      policy: { asyncCommit: false, onePhaseCommit: false, causalConsistency: false, checkInPrewrite: false },
-      clock,
-      ageMs: 0,
-    });
-    const onEnd = this.#track(core);
-    const writes = new PipelinedWrites(components, core, new Heartbeat(components, core), flushing, onEnd);
-    const transaction = new PipelinedTransaction(components, writes);
-    this.#open.begun(core, transaction, writes);
-    return transaction;
+    return beginPipelined(this.#host, options ?? {}, flushing, this.#limits(options));
   }
 
   /** Opens a read-only snapshot at a timestamp, by default the current one. */
@@ -391,7 +330,7 @@ export class TxnClient {
   debugSnapshot(): TxnClientSnapshot {
     const { background, resolver, latches } = this.#components;
     return {
-      openTransactions: this.#open.count,
+      openTransactions: this.#host.open.count,
       backgroundTasks: background.size,
       heartbeats: background.heartbeats.size,
       ...resolver.debugSnapshot(),
@@ -399,75 +338,14 @@ export class TxnClient {
     };
   }
 
-  async #begin(
-    { requests, mode, assertionLevel, hooks, policy: wanted }: ResolvedTransactionOptions,
-    given: bigint | undefined,
-    limits: CallLimits,
-    retryCause?: RetryCause,
-  ): Promise<Transaction> {
-    this.#assertOpen();
-    let components = withRequestSettings(this.#withRetryCause(retryCause), requests);
-    const startTs = given ?? (await components.timestamps.fresh(limits));
-    let ageMs = 0;
-    if (given !== undefined) {
-      await checkReadTimestamp(components, given, limits);
-      ageMs = Math.max(0, Number((components.timestamps.latest >> 18n) - (given >> 18n)));
-      components = { ...components, startTsCheck: new StartTsCheck(components, given, this.#borrowed) };
-    }
-    // The versions are read even if `fairLocking` is off, because that logs the warning about an unsupported release.
-    if (mode === 'pessimistic' && !(await components.features.has('fairLocks', limits))) {
-      components = { ...components, settings: { ...components.settings, fairLocking: false } };
-    }
-    // Check again after the awaits, because `close` rolls back only the transactions that have already begun.
-    this.#assertOpen();
-    const buffer = new MemBuffer(components.settings);
-    const policy = {
-      asyncCommit: wanted.asyncCommit ?? this.#options.asyncCommit,
-      onePhaseCommit: wanted.onePhaseCommit ?? this.#options.onePhaseCommit,
-      causalConsistency: wanted.causalConsistency ?? false,
-      checkInPrewrite: wanted.checkInPrewrite ?? false,
-    };
-    const { clock, observe } = components;
-    const core = new TransactionCore({ startTs, mode, buffer, assertionLevel, hooks, policy, clock, ageMs });
-    const heartbeat = new Heartbeat(components, core);
-    const locks = core.pessimistic ? new PessimisticLocks(components, core, heartbeat) : undefined;
-    const committer = new Committer(components, core, locks, heartbeat);
-    const own = { components, core, locks, committer };
-    const onEnd = this.#track(core);
-    const transaction =
-      observe === undefined ? new Transaction(own, onEnd) : new ObservedTransaction(own, onEnd, observe);
-    this.#open.begun(core, transaction, committer);
-    return transaction;
-  }
-
-  /** Returns the client's components. If `retryCause` is given, they record the cause of each retry in it. */
-  #withRetryCause(retryCause: RetryCause | undefined): CommitComponents {
-    const shared = this.#components;
-    if (retryCause === undefined) return shared;
-    const requester = shared.requester.noting?.(({ name }, reason) => retryCause.note(name, reason));
-    return { ...shared, retryCause, requester: requester ?? shared.requester };
-  }
-
   async #close(): Promise<void> {
     const { background, clock } = this.#components;
-    this.#open.close((rollback) => background.tryStart('rollback', rollback));
+    this.#host.open.close((rollback) => background.tryStart('rollback', rollback));
     const abort = new AbortController();
     const pause = async (ms: number): Promise<void> => clock.sleep(ms, abort.signal).catch(() => undefined);
     const { closeGraceMs, closeAbandonMs } = this.#options;
     await background.close(pause(closeGraceMs), async () => pause(closeAbandonMs));
     abort.abort();
-  }
-
-  /**
-   * Keeps garbage collection from passing the transaction's start timestamp, and returns the function to call when the
-   * transaction ends.
-   */
-  #track(core: TransactionCore): () => void {
-    const hold = this.#components.holdRead?.(core.startTs);
-    return () => {
-      hold?.release();
-      this.#open.ended(core);
-    };
   }
 
   #assertOpen(): void {

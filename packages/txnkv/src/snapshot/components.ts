@@ -2,9 +2,17 @@ import type { FeedLocks, FeedSource } from '@tikv-client/change-feed';
 import type { RpcInterceptor } from '@tikv-client/region-request';
 import type { LockComponents } from '../lock/components.js';
 import type { LockResolver } from '../lock/lock-resolver.js';
-import type { ReadHold } from './read-hold.js';
 import type { SafePoint } from './safe-point.js';
 import type { BorrowedTimestamps, StartTsCheck } from './start-ts-check.js';
+
+/**
+ * Marks a timestamp as in use, so that the client's MVCC garbage collector does not pass it. The hold lasts until it is
+ * released or this object becomes unreachable.
+ */
+export interface ReadHold {
+  /** Ends the hold. Further calls have no effect. */
+  release(): void;
+}
 
 /** The components that snapshots and transactions read with. */
 export interface ReadComponents extends LockComponents {
