@@ -138,6 +138,7 @@ const known = new Set([
 ]);
 const apiVersions: readonly unknown[] = ['v1', 'v1ttl', 'v2', undefined];
 const redactModes: readonly unknown[] = ['off', 'on', 'marker', undefined];
+export const callOptionNames = ['signal', 'timeoutMs'] as const;
 /** The fields of `TikvClientDeps`, the second argument of `createTikvClient`. */
 export const depNames = {
   transport: true,

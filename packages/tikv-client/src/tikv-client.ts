@@ -1,15 +1,9 @@
-import { keyspacePrefixLength } from '@tikv-client/codec';
-import type { KeyMode } from '@tikv-client/codec';
 import { ClosedError, ConfigError, InvalidArgumentError, checkOptions } from '@tikv-client/errors';
 import type { Keyspace, PdClient } from '@tikv-client/pd-client';
 import type { RawClient } from '@tikv-client/rawkv';
 import { observeGauges } from '@tikv-client/region-request';
-import { ResourceControl } from '@tikv-client/resource-control';
-import type { StoreRpc } from '@tikv-client/rpc';
-import { createStoreRpc } from '@tikv-client/rpc';
 import type { CallOptions, Clock, Logger, Random } from '@tikv-client/runtime';
 import { jsonReady, resolveCall } from '@tikv-client/runtime';
-import { SafeTimestamps, createTxnClient } from '@tikv-client/txnkv';
 import type {
   BeginOptions,
   BeginPipelinedOptions,
@@ -23,30 +17,20 @@ import type {
 import type { MinimalTransport } from '@tikv-client/transport';
 import { AdminClient } from './admin/admin-client.js';
 import { rejectUnencodedSplitKeys } from './admin/split-keys.js';
+import type { ClientParts, OpenedTxn } from './client-parts.js';
+import { createClientParts, openRaw, openTxn } from './client-parts.js';
 import type { TikvClientSnapshot } from './client-snapshot.js';
 import { toDrainMs } from './close-options.js';
 import type { CloseOptions } from './close-options.js';
 import type { TikvClientDeps } from './deps.js';
-import { ClientFeeds } from './feed/client-feeds.js';
 import { resolveCollectorOptions } from './gc/collector-options.js';
 import type { GarbageCollectorOptions } from './gc/collector-options.js';
 import type { GarbageCollector } from './gc/garbage-collector.js';
-import { OpenReads } from './gc/open-reads.js';
 import { startCollector } from './gc/running-collector.js';
-import { healthFeedbackQuery } from './health/health-feedback-query.js';
 import type { TikvHealth } from './health/health.js';
 import { checkHealth } from './health/health.js';
-import { groupSource } from './mode/group-source.js';
-import type { ModeParts, ModeRequester } from './mode/mode-requester.js';
-import { createModeRequester } from './mode/mode-requester.js';
 import type { ApiVersion, ResolvedTikvClientOptions } from './options.js';
-import { callOptionNames } from './option-names.js';
-import { connectionOptions } from './options.js';
-import { scatterRegions, splitRegionsAt } from './regions/split-regions.js';
-import { safeTsSource } from './safe-ts/safe-ts-source.js';
-import { Telemetry } from './telemetry/telemetry.js';
-import { broadcastStatus } from './txn/broadcast-status.js';
-import { gcSafePoint } from './txn/gc-safe-point.js';
+import { callOptionNames } from './options.js';
 
 /** Options of `client.minSafeTs`. */
 export interface MinSafeTsOptions extends CallOptions {
@@ -56,9 +40,6 @@ export interface MinSafeTsOptions extends CallOptions {
 
 /** How often `close` checks whether the client is idle. */
 const drainPollMs = 10;
-
-/** TiKV's `storage.max-key-size` minus the keyspace prefix. */
-const v2MaxRawKeyBytes = 8 * 1024 - keyspacePrefixLength;
 
 /**
  * A client of one TiKV cluster. Create it with `createTikvClient`. Close it when done, or declare it with `await
@@ -73,20 +54,9 @@ export class TikvClient {
   readonly pd: PdClient;
   /** The administrative API: splitting regions, freeing space and inspecting lock waits. */
   readonly admin: AdminClient;
-  readonly #rpc: StoreRpc;
-  readonly #parts: ModeParts;
-  readonly #raw: ModeRequester;
-  readonly #clock: Clock;
-  readonly #safeTs: SafeTimestamps;
-  readonly #resourceControl: ResourceControl | undefined;
-  readonly #telemetry: Telemetry;
-  readonly #feeds: ClientFeeds;
-  readonly #regionErrors: Record<string, number> = {};
-  readonly #backoffs: Record<string, number> = {};
-  readonly #openReads = new OpenReads();
+  readonly #parts: ClientParts;
   readonly #collectors = new Set<GarbageCollector>();
-  readonly #options: ResolvedTikvClientOptions;
-  #txn: { readonly mode: ModeRequester; readonly client: TxnClient } | undefined;
+  #txn: OpenedTxn | undefined;
   #closing: Promise<void> | undefined;
   /** Set once new calls are rejected. */
   #closed: Promise<void> | undefined;
@@ -105,20 +75,13 @@ export class TikvClient {
       readonly transport: MinimalTransport;
     },
   ) {
-    const { clock, random, logger, transport, meter, interceptors } = deps;
-    const { attemptTimeoutMs, maxBackoffMs, backoffWeight, forwarding, redactKeys, timeoutMs } = options;
-    const { requestSource, resourceGroup, zone } = options;
     this.pd = pd;
     this.clusterId = pd.clusterId;
     this.apiVersion = apiVersion;
     this.keyspace = keyspace;
-    this.#options = options;
-    this.#clock = clock;
-    const telemetry = new Telemetry(deps, clock);
-    this.#telemetry = telemetry;
-    const rpc = createStoreRpc({ ...options.rpc, ...connectionOptions(options) }, { transport, clock, logger });
-    this.#rpc = rpc;
-    const modeOf = (data: KeyMode): ModeRequester => (data === 'raw' ? this.#raw : this.#openedTxn.mode);
+    this.#parts = createClientParts(pd, apiVersion, keyspace, options, deps);
+    const { clock, logger, meter } = deps;
+    const { rpc, rawMode, modeParts } = this.#parts;
     rejectUnencodedSplitKeys(pd, () => apiVersion === 'v2' || this.#txn !== undefined);
     this.admin = new AdminClient({
       pd,
@@ -127,78 +90,16 @@ export class TikvClient {
       apiVersion,
       keyspaceId: keyspace?.id,
       keyspace,
-      modeOf,
+      modeOf: (data) => (data === 'raw' ? rawMode : this.#openedTxn.mode),
       logger,
       txn: () => this.txn,
-      modeParts: () => this.#parts,
+      modeParts: () => modeParts,
     });
-    this.#safeTs = new SafeTimestamps(
-      safeTsSource({ pd, rpc, http: deps.http, clock }),
-      clock,
-      options.safeTsIntervalMs,
-    );
-    const { resourceGroups } = pd;
-    this.#resourceControl =
-      options.resourceControl === true
-        ? new ResourceControl({ groups: groupSource(resourceGroups, keyspace?.id), clock, random, logger })
-        : undefined;
-    // Resource control is the outermost interceptor, so that the others see the priority and penalty that it adds.
-    const layers =
-      this.#resourceControl === undefined ? interceptors : [this.#resourceControl, ...(interceptors ?? [])];
-    this.#parts = {
-      apiVersion,
-      keyspaceId: keyspace?.id,
-      regionCache: options.regionCache ?? {},
-      requester: {
-        clusterId: pd.clusterId,
-        attemptTimeoutMs,
-        maxBackoffMs,
-        backoffWeight,
-        forwarding,
-        requestSource,
-        resourceGroup,
-        zone,
-        redactKeys,
-      },
-      cacheDeps: {
-        loader: telemetry.ofRegions(pd),
-        clock,
-        random,
-        logger,
-        probe: async (address, deadline) => rpc.liveness(address, deadline),
-        askHealth: healthFeedbackQuery(rpc, clock),
-      },
-      requesterDeps: {
-        rpc,
-        clock,
-        random,
-        logger,
-        tracer: telemetry.requestTracer,
-        meter,
-        interceptors: layers,
-        admission: this.#resourceControl,
-        onRegionError: (kind) => count(this.#regionErrors, kind),
-        onBackoff: (kind) => count(this.#backoffs, kind.name),
-      },
-    };
-    this.#raw = createModeRequester('raw', this.#parts);
     if (meter !== undefined) {
-      const caches = () => [this.#raw, ...(this.#txn === undefined ? [] : [this.#txn.mode])].map(({ cache }) => cache);
-      observeGauges(meter, { caches, rpc, closing: this.#raw.cache.closing });
+      const caches = () => [rawMode, ...(this.#txn === undefined ? [] : [this.#txn.mode])].map(({ cache }) => cache);
+      observeGauges(meter, { caches, rpc, closing: rawMode.cache.closing });
     }
-    const { closing } = this.#raw.cache;
-    const feedDeps = { transport, clock, random, logger, meter, closing };
-    this.#feeds = new ClientFeeds({ pd, keyspace, timeoutMs, ...connectionOptions(options), ...feedDeps });
-    this.raw = telemetry.rawClient(
-      {
-        ...options.raw,
-        timeoutMs: options.raw?.timeoutMs ?? timeoutMs,
-        ttl: options.raw?.ttl ?? apiVersion !== 'v1',
-        // The keyspace prefix counts towards TiKV's limit.
-        maxKeyBytes: options.raw?.maxKeyBytes ?? (apiVersion === 'v2' ? v2MaxRawKeyBytes : undefined),
-      },
-      { requester: this.#raw.requester, clock, feeds: this.#feeds.sourceOf('raw', this.#raw.requester) },
-    );
+    this.raw = openRaw(this.#parts);
   }
 
   /**
@@ -209,8 +110,11 @@ export class TikvClient {
     return this.#openedTxn.client;
   }
 
-  get #openedTxn(): { readonly mode: ModeRequester; readonly client: TxnClient } {
-    this.#txn ??= this.#openTxn();
+  get #openedTxn(): OpenedTxn {
+    if (this.#txn === undefined) {
+      this.#assertOpen();
+      this.#txn = openTxn(this.#parts);
+    }
     return this.#txn;
   }
 
@@ -286,13 +190,10 @@ export class TikvClient {
     const settings = resolveCollectorOptions(options);
     if (this.apiVersion === 'v1ttl')
       throw new ConfigError('apiVersion', "is 'v1ttl', which keeps no old versions to collect");
-    const assertOpen = (): void => {
-      if (this.#closed !== undefined) throw new ClosedError('client');
-    };
-    const { clock, logger } = this.#parts.cacheDeps;
-    const parts = { pd: this.pd, modeParts: this.#parts, openReads: this.#openReads, running: this.#collectors };
-    const deadline = clock.monotonic() + this.#options.timeoutMs;
-    return startCollector({ ...parts, clock, logger, assertOpen }, settings, { deadline });
+    const { pd, modeParts, openReads, clock, logger } = this.#parts;
+    const parts = { pd, modeParts, openReads, clock, logger, running: this.#collectors };
+    const deadline = clock.monotonic() + this.#parts.options.timeoutMs;
+    return startCollector({ ...parts, assertOpen: () => this.#assertOpen() }, settings, { deadline });
   }
 
   /**
@@ -306,8 +207,9 @@ export class TikvClient {
     if (zone !== undefined && (typeof zone !== 'string' || zone === '')) {
       throw new InvalidArgumentError('zone', 'a name', typeof zone);
     }
-    if (this.#closed !== undefined) throw new ClosedError('client');
-    return this.#safeTs.min(zone, resolveCall(this.#clock, rest, this.#options.timeoutMs, InvalidArgumentError.of));
+    this.#assertOpen();
+    const { safeTs, clock } = this.#parts;
+    return safeTs.min(zone, resolveCall(clock, rest, this.#parts.options.timeoutMs, InvalidArgumentError.of));
   }
 
   /**
@@ -318,23 +220,24 @@ export class TikvClient {
    */
   async health(options: CallOptions = {}): Promise<TikvHealth> {
     checkOptions(options, callOptionNames);
-    const limits = resolveCall(this.#clock, options, 5000, InvalidArgumentError.of);
-    const { requester, loader } = this.#raw;
-    return checkHealth({ pd: this.pd, loader, requester, rpc: this.#rpc, clock: this.#clock }, limits);
+    const { pd, rpc, clock, rawMode } = this.#parts;
+    const limits = resolveCall(clock, options, 5000, InvalidArgumentError.of);
+    return checkHealth({ pd, loader: rawMode.loader, requester: rawMode.requester, rpc, clock }, limits);
   }
 
   /** The client's current state, for debugging. It contains no keys or secrets. */
   debugSnapshot(): TikvClientSnapshot {
+    const { retries, rawMode, rpc, resourceControl, feeds } = this.#parts;
     return jsonReady({
       clusterId: this.clusterId,
       apiVersion: this.apiVersion,
       keyspace: this.keyspace?.name,
-      retries: { regionErrors: { ...this.#regionErrors }, backoffs: { ...this.#backoffs } },
+      retries: { regionErrors: { ...retries.regionErrors }, backoffs: { ...retries.backoffs } },
       pd: this.pd.debugSnapshot(),
-      regions: this.#raw.cache.debugSnapshot(),
-      stores: this.#rpc.debugSnapshot(),
-      resourceGroups: this.#resourceControl?.snapshot(),
-      feeds: this.#feeds.debugSnapshot(),
+      regions: rawMode.cache.debugSnapshot(),
+      stores: rpc.debugSnapshot(),
+      resourceGroups: resourceControl?.snapshot(),
+      feeds: feeds.debugSnapshot(),
       txn:
         this.#txn === undefined
           ? undefined
@@ -355,7 +258,7 @@ export class TikvClient {
     } catch (error) {
       return Promise.reject(error as Error);
     }
-    this.#drainUntil = Math.min(this.#drainUntil, this.#clock.monotonic() + drainMs);
+    this.#drainUntil = Math.min(this.#drainUntil, this.#parts.clock.monotonic() + drainMs);
     if (drainMs === 0) this.#closed ??= this.#close();
     this.#closing ??= this.#closed ?? this.#drain().then(() => (this.#closed ??= this.#close()));
     return this.#closing;
@@ -371,76 +274,36 @@ export class TikvClient {
    */
   async #drain(): Promise<void> {
     while (this.#closed === undefined && this.#isBusy()) {
-      const leftMs = this.#drainUntil - this.#clock.monotonic();
+      const leftMs = this.#drainUntil - this.#parts.clock.monotonic();
       if (leftMs <= 0) return;
-      await this.#clock.sleep(Math.min(drainPollMs, leftMs));
+      await this.#parts.clock.sleep(Math.min(drainPollMs, leftMs));
     }
   }
 
   #isBusy(): boolean {
     const txn = this.#txn;
     const open = txn === undefined ? 0 : txn.mode.requester.inFlight + txn.client.debugSnapshot().openTransactions;
-    return this.#raw.requester.inFlight + this.admin.inFlight + open + this.pd.debugSnapshot().callsInFlight > 0;
+    const { rawMode } = this.#parts;
+    return rawMode.requester.inFlight + this.admin.inFlight + open + this.pd.debugSnapshot().callsInFlight > 0;
   }
 
   async #close(): Promise<void> {
+    const { safeTs, resourceControl, rawMode, rpc } = this.#parts;
     const collectors = [...this.#collectors].map((collector) => collector.close());
-    this.#safeTs.close();
-    this.#resourceControl?.close();
-    this.#raw.cache.close();
+    safeTs.close();
+    resourceControl?.close();
+    rawMode.cache.close();
     const txn = this.#txn;
     if (txn !== undefined) {
       await txn.client.close();
       txn.mode.cache.close();
     }
     if (collectors.length > 0) await Promise.all(collectors);
-    this.#rpc.close();
+    rpc.close();
     this.pd.close();
   }
 
-  #openTxn(): { readonly mode: ModeRequester; readonly client: TxnClient } {
+  #assertOpen(): void {
     if (this.#closed !== undefined) throw new ClosedError('client');
-    if (this.apiVersion === 'v1ttl') {
-      throw new ConfigError('apiVersion', "is 'v1ttl': under API v1 with TTL, stores accept raw data only");
-    }
-    const { timeoutMs, redactKeys, backoffWeight, txn } = this.#options;
-    const { clock, random, logger } = this.#parts.cacheDeps;
-    const redact = txn?.redactKeys ?? redactKeys;
-    const requester = { ...this.#parts.requester, redactKeys: redact };
-    const { requesterDeps } = this.#parts;
-    const interceptors = [...(requesterDeps.interceptors ?? []), ...this.#telemetry.interceptors()];
-    const mode = createModeRequester('txn', {
-      ...this.#parts,
-      requester,
-      requesterDeps: { ...requesterDeps, interceptors },
-    });
-    const client = createTxnClient(
-      {
-        ...txn,
-        timeoutMs: txn?.timeoutMs ?? timeoutMs,
-        redactKeys: redact,
-        backoffWeight: txn?.backoffWeight ?? backoffWeight,
-      },
-      {
-        requester: mode.requester,
-        oracle: this.#telemetry.ofTimestamps(this.pd),
-        observe: this.#telemetry.ofTransactions(),
-        clock,
-        random,
-        logger,
-        safePoint: gcSafePoint(this.pd, this.keyspace?.id),
-        holdRead: (timestamp) => this.#openReads.hold(timestamp),
-        keyspace: this.keyspace,
-        feeds: this.#feeds.sourceOf('txn', mode.requester),
-        broadcastStatus: broadcastStatus(this.pd, this.#rpc, mode.requester.features),
-        splitRegions: async (keys, limits) =>
-          scatterRegions(this.pd, clock, (await splitRegionsAt(mode, keys, false, limits)).made, limits),
-      },
-    );
-    return { mode, client };
   }
-}
-
-function count(counts: Record<string, number>, name: string): void {
-  counts[name] = (counts[name] ?? 0) + 1;
 }

@@ -18,7 +18,7 @@ import { jsonReady, resolveCall, runWithin } from '@tikv-client/runtime';
 import { toKey, toRange } from '@tikv-client/txnkv';
 import type { Bytes, TxnClient, TxnRange } from '@tikv-client/txnkv';
 import type { ModeParts, ModeRequester } from '../mode/mode-requester.js';
-import { callOptionNames } from '../option-names.js';
+import { callOptionNames } from '../options.js';
 import type { ApiVersion } from '../options.js';
 import { resolveApiVersion } from '../server-config/api-version.js';
 import { probeStore, waitForApiVersion } from '../server-config/api-version-probe.js';

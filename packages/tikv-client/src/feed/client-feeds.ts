@@ -10,9 +10,9 @@ import type { Clock, Logger, Random } from '@tikv-client/runtime';
 import { rateLimitedLogger } from '@tikv-client/runtime';
 import type { MinimalTransport } from '@tikv-client/transport';
 import { MappedTransport, resolveAddressMap } from '@tikv-client/transport';
+import { protectHistory, unprotectHistory } from '../admin/history-protection.js';
 import { feedMetrics } from '../telemetry/feed-metrics.js';
 import { gcSafePoint } from '../txn/gc-safe-point.js';
-import { feedGc } from './feed-gc.js';
 
 export interface ClientFeedsParts extends Pick<StoreRpcOptions, 'channel' | 'addressMap'> {
   readonly pd: PdClient;
@@ -49,13 +49,19 @@ export class ClientFeeds {
     const codec = createKeyspaceCodec(
       keyspace === undefined ? { apiVersion: 'v1', mode } : { apiVersion: 'v2', mode, keyspaceId: keyspace.id },
     );
+    const safePoints = gcSafePoint(pd, keyspace?.id);
     const source = createFeedSource({
       clusterId: pd.clusterId,
       codec,
       cache,
       connect: (address) => this.#transport.open(address, channel),
       getTimestamp: async (limits) => pd.getTimestamp(limits),
-      gc: feedGc(pd, gcSafePoint(pd, keyspace?.id), keyspace),
+      gc: {
+        safePoint: async (limits) => (await safePoints.txnSafePoint(limits)) ?? 0n,
+        protect: async (id, timestamp, ttlSeconds, limits) =>
+          protectHistory(pd, keyspace, { id: `change-feed-${id}`, timestamp, ttlSeconds }, limits),
+        unprotect: async (id, limits) => unprotectHistory(pd, keyspace, `change-feed-${id}`, limits),
+      },
       // Raw data has no locks, and only the tracking of locks crashes a store.
       assertSupported:
         mode === 'raw'

@@ -1,1 +1,0 @@
-export const callOptionNames = ['signal', 'timeoutMs'] as const;
