@@ -12,6 +12,24 @@ jobs:
       - uses: actions/setup-node@v4
         with: { node-version: '${{ matrix.node }}' }
       - run: npm test
+  # The other tests assume Linux: its signals, /proc, symbolic links and a POSIX shell.
+  platform:
+    runs-on: ${{ matrix.os }}
+    strategy:
+      fail-fast: false
+      matrix: { os: [windows-latest, macos-latest], node: [22, 24] }
+    timeout-minutes: 30
+    defaults: { run: { shell: bash } }
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: '${{ matrix.node }}' }
+      # A data directory's lock is a socket, whose path macOS limits to about 100 bytes.
+      - if: runner.os == 'macOS'
+        run: echo TMPDIR=/private/tmp >> "$GITHUB_ENV"
+      - run: npm test -- --config e2e/platform/vitest.config.ts
+        env: { ROCKSDB_REQUIRED: '1' }
+      - run: node e2e/install/use-everything.ts
   yarn:
     runs-on: ubuntu-latest
     steps:

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { openSqlServer, SqlError } from '@tikv-client/sql-session';
 import type { SqlServer } from '@tikv-client/sql-session';
@@ -35,7 +35,8 @@ async function tidb(pathOf: (location: string) => string): Promise<SqlServer> {
     connected: () => async (call, next) => {
       const location = /^IMPORT .* FROM '([^']*)'/.exec(call.statement)?.[1];
       if (location === undefined) return next(call);
-      const statement = call.statement.replace(location, pathOf(location));
+      expect(location).not.toContain('\\');
+      const statement = call.statement.replace(location, pathOf(location).replaceAll(sep, '/'));
       const result = await next({ ...call, statement }).catch((error: unknown) => {
         const { errno, sqlState, serverMessage } = error as SqlError;
         throw new SqlError({ errno, sqlState, serverMessage, statement: call.statement });

@@ -45,6 +45,7 @@ import { runSoak } from './tikv/txn/soak.js';
 import { runSql } from './sql/run-sql.js';
 import { runSuites, runSuitesOnTidb } from './sql/run-suites.js';
 import { runTwoServers } from './sql/run-two-servers.js';
+import { runWindows } from './windows/run-windows.js';
 import { loadCaseLists, selected } from './tikv/case-lists.js';
 import { peers } from './tikv/peers.js';
 import type { Peer } from './tikv/peers.js';
@@ -226,6 +227,12 @@ export const jobs: readonly Job[] = [
     name: 'node-versions',
     about: 'transport tests and a user program on Node 22 and 24, Bun and Deno',
     run: runNodeVersions,
+  },
+  {
+    name: 'windows',
+    about: 'the commands and some tests on Node for Windows, under Wine',
+    long: true,
+    run: runWindows,
   },
   { name: 'raft', about: "etcd's own raft scripts on our raft", lane: 'other', run: runRaft },
   {

@@ -169,7 +169,8 @@ export function installNpmWithOverrides(folder: string, out: string, overrides: 
   pnpmInstall(out, '--no-frozen-lockfile', '--prefer-offline');
 }
 
-function pnpmInstall(project: string, ...flags: string[]): void {
+/** Runs the workspace's version of `pnpm install` in a project, without install scripts. */
+export function pnpmInstall(project: string, ...flags: string[]): void {
   const manifest = readFileSync(join(peersFolder, '../../package.json'), 'utf8');
   const { packageManager } = JSON.parse(manifest) as { readonly packageManager: string };
   run('npx', ['--yes', packageManager, `--dir=${project}`, 'install', ...flags, '--ignore-scripts'], '.');
@@ -180,13 +181,17 @@ export function installNode(version: number): string {
   return installFromConda(`node-${version}`, `nodejs=${version}`, 'node');
 }
 
-/** Installs a package of conda-forge into a folder of the cache and returns the path of one of its programs. */
-export function installFromConda(folder: string, wanted: string, program: string): string {
+/**
+ * Installs a package of conda-forge into a folder of the cache and returns the path of one of its programs. It is the
+ * build for this machine, unless `platform` is given.
+ */
+export function installFromConda(folder: string, wanted: string, program: string, platform?: 'win-64'): string {
   const out = join(cacheFolder, folder);
-  const path = join(out, 'bin', program);
+  const path = join(out, platform === undefined ? 'bin' : '', program);
   if (!existsSync(path)) {
     requireTool('micromamba', ['--version']);
-    run('micromamba', ['create', '-y', '-q', '-p', out, '-c', 'conda-forge', wanted], '.');
+    const flags = platform === undefined ? [] : ['--platform', platform];
+    run('micromamba', ['create', '-y', '-q', '-p', out, '-c', 'conda-forge', ...flags, wanted], '.');
   }
   return path;
 }

@@ -25,13 +25,23 @@ interface Report {
   }[];
 }
 
-/** Runs `vitest run` in the repository's root and returns one verdict per test. A run without tests is a failure. */
-export async function runVitest(args: readonly string[], env: Readonly<Record<string, string>>): Promise<Verdict[]> {
+/** Where tests run: the command line that starts Node, and the root of a checkout. */
+interface Workspace {
+  readonly node: readonly [string, ...string[]];
+  readonly folder: string;
+}
+
+/** Runs `vitest run`, by default in this checkout, and returns one verdict per test. A run without tests is a failure. */
+export async function runVitest(
+  args: readonly string[],
+  env: Readonly<Record<string, string>>,
+  { node: [program, ...nodeArgs], folder: cwd }: Workspace = { node: [process.execPath], folder: root },
+): Promise<Verdict[]> {
   const folder = mkdtempSync(join(tmpdir(), 'peers-vitest-'));
   const file = join(folder, 'report.json');
-  const vitest = join(root, 'node_modules/vitest/vitest.mjs');
-  const child = spawn(process.execPath, [vitest, 'run', ...args, '--reporter=json', `--outputFile=${file}`], {
-    cwd: root,
+  const vitest = join(cwd, 'node_modules/vitest/vitest.mjs');
+  const child = spawn(program, [...nodeArgs, vitest, 'run', ...args, '--reporter=json', `--outputFile=${file}`], {
+    cwd,
     env: { ...process.env, ...env },
     stdio: ['ignore', 'ignore', 'inherit'],
     detached: true,

@@ -1,0 +1,30 @@
+// The tests that are expected to pass on every operating system. They use the built packages:
+// `npm test -- --config e2e/platform/vitest.config.ts`. `npm run peers windows` runs them under Wine.
+import { join } from 'node:path';
+import { defineConfig } from 'vitest/config';
+
+export default defineConfig({
+  test: {
+    name: 'platform',
+    root: join(import.meta.dirname, '../..'),
+    include: [
+      'e2e/platform/commands.ts',
+      'e2e/stored/stored-data.test.ts',
+      'e2e/tikv/command/dump.test.ts',
+      'packages/engine-rocksdb/test/*.test.ts',
+      'packages/etcd-raft/test/cli/replace-member.test.ts',
+      'packages/etcd-raft/test/stored/stored-data.test.ts',
+      'packages/etcd-tikv/src/snapshot/external-sort.test.ts',
+      'packages/runtime/test/disk.test.ts',
+      'packages/sql-test/test/data-folder.test.ts',
+      'packages/text-file/src/text-file.test.ts',
+      'packages/transport/test/{grpc,http}.test.ts',
+    ],
+    maxWorkers: 2,
+    testTimeout: 180_000,
+    hookTimeout: 180_000,
+    isolate: false,
+    setupFiles: ['./tools/vitest-setup.ts', './e2e/platform/skips.ts'],
+    server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
+  },
+});
