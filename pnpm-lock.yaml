@@ -527,7 +527,7 @@ importers:
         specifier: workspace:*
         version: link:../percolator
       '@tikv-client/runtime':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../runtime
       '@tikv-client/transport':
         specifier: workspace:^
@@ -608,7 +608,7 @@ importers:
         specifier: workspace:*
         version: link:../replication
       '@tikv-client/runtime':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../runtime
       '@tikv-client/text-file':
         specifier: workspace:^
@@ -660,7 +660,7 @@ importers:
         specifier: workspace:*
         version: link:../replication
       '@tikv-client/runtime':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../runtime
       '@tikv-client/text-file':
         specifier: workspace:^
@@ -1102,7 +1102,7 @@ importers:
         specifier: workspace:^
         version: link:../etcd-raft
       '@tikv-client/runtime':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../runtime
       '@tikv-client/simulator':
         specifier: workspace:^
@@ -1209,7 +1209,7 @@ importers:
         specifier: workspace:^
         version: link:../codec
       '@tikv-client/runtime':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../runtime
       '@tikv-client/text-file':
         specifier: workspace:^

@@ -22,8 +22,3 @@ export class CommandError extends Error {
     this.kind = kind;
   }
 }
-
-/** The message of anything that was thrown. */
-export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}

@@ -1,4 +1,5 @@
 import { TikvError } from '@tikv-client/errors';
+import { messageOf } from '@tikv-client/runtime/internal';
 import type { HttpHandler, HttpRequest, HttpResponse, Listener, PlannedFault, UndoFault } from '@tikv-client/transport';
 import { tikvFault, tikvFaults } from '../faults/catalogue/catalogue.js';
 import type { FaultableCluster } from '../faults/catalogue/tikv-fault.js';
@@ -163,14 +164,10 @@ export function createAdminApi(target: () => AdminTarget | undefined): HttpHandl
       const result = await (get?.(cluster) ?? post?.(cluster, new AdminBody(request.body)));
       return reply(200, { result: result ?? null });
     } catch (thrown) {
-      return reply(thrown instanceof AdminBodyError ? 400 : 409, { error: messageOf(thrown) });
+      const error = thrown instanceof TikvError ? `${thrown.code}: ${thrown.message}` : messageOf(thrown);
+      return reply(thrown instanceof AdminBodyError ? 400 : 409, { error });
     }
   };
-}
-
-function messageOf(thrown: unknown): string {
-  const text = thrown instanceof Error ? thrown.message : String(thrown);
-  return thrown instanceof TikvError ? `${thrown.code}: ${text}` : text;
 }
 
 /** Wraps a listener so that every port that serves HTTP also serves the admin API. */

@@ -1,4 +1,4 @@
-import { messageOf } from '@tikv-client/etcd-server/internal/cli';
+import { etcdMessageOf } from '@tikv-client/etcd-server/internal/cli';
 import { StorageError } from '@tikv-client/raft-node';
 
 /** The remedy for a data directory that etcd itself wrote. */
@@ -13,7 +13,7 @@ export function directoryProblem(error: unknown): string {
 
 /** Like `directoryProblem`, with etcd's text for a missing file. */
 export function startProblem(error: unknown): string {
-  return isEtcdDirectoryError(error) ? directoryProblem(error) : messageOf(error);
+  return isEtcdDirectoryError(error) ? directoryProblem(error) : etcdMessageOf(error);
 }
 
 function isEtcdDirectoryError(error: unknown): boolean {

@@ -3,7 +3,7 @@ import {
   announceReady,
   discoveryTlsFlags,
   loggerWithFlagNames,
-  messageOf,
+  etcdMessageOf,
   peerTlsFlags,
   runServerCommand,
   serverResources,
@@ -102,9 +102,9 @@ async function serve(config: ServerConfig, log: ServerLogger, io: CommandProcess
     // The process must exit with the cause even if the disk that failed also prevents a clean shutdown.
     const deadline = systemClock.monotonic() + member.node.maxCallMs;
     await waitWithin(member.close(), systemClock, { deadline }, () => new Error('timed out')).catch((error: unknown) =>
-      log.warn('failed to stop the etcd server', { error: messageOf(error) }),
+      log.warn('failed to stop the etcd server', { error: etcdMessageOf(error) }),
     );
-    log.fatal(reason.message, { error: messageOf(reason.error) });
+    log.fatal(reason.message, { error: etcdMessageOf(reason.error) });
     return 1;
   }
   if (reason === 'removed')

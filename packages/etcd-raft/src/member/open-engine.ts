@@ -4,6 +4,7 @@ import { ConfigError } from '@tikv-client/errors';
 import { engineFamilies } from '@tikv-client/etcd-server';
 import { StorageError } from '@tikv-client/raft-node';
 import { stat } from 'node:fs/promises';
+import { messageOf } from '@tikv-client/runtime/internal';
 
 /** The storage engines for a member's keys. */
 export const engineNames = ['memory', 'rocksdb'] as const;
@@ -63,8 +64,4 @@ function exists(path: string): Promise<boolean> {
     () => true,
     () => false,
   );
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

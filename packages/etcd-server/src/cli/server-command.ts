@@ -1,4 +1,5 @@
 import { systemClock } from '@tikv-client/runtime';
+import { messageOf } from '@tikv-client/runtime/internal';
 import { etcdVersion } from '../server/server-options.js';
 import type { CommandProcess } from './command-process.js';
 import { logOutputs } from './log-outputs.js';
@@ -57,7 +58,7 @@ export async function runServerCommand<
       io.writeError(`${error.message}\n${command.usageLine}`);
       return 2;
     }
-    log.warn('failed to verify flags', { error: messageOf(error) });
+    log.warn('failed to verify flags', { error: etcdMessageOf(error) });
     return 1;
   }
   io.onUnexpected((message, fatal) => (fatal ? log.fatal(message) : log.warn(message)));
@@ -93,12 +94,12 @@ function preloadRequestModules(): void {
 }
 
 /** Returns an error's message for the log, with etcd's text for a missing file. */
-export function messageOf(error: unknown): string {
+export function etcdMessageOf(error: unknown): string {
   if (error instanceof Error && 'code' in error && error.code === 'ENOENT') {
     const { syscall, path } = error as NodeJS.ErrnoException;
     return `${syscall} ${path}: no such file or directory`;
   }
-  return error instanceof Error ? error.message : String(error);
+  return messageOf(error);
 }
 
 function logOf(values: GivenFlags['values'], io: CommandProcess, command: string): ServerLogger {

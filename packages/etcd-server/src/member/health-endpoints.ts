@@ -1,3 +1,4 @@
+import { messageOf } from '@tikv-client/runtime/internal';
 import type { Backend } from '../server/backend.js';
 import type { HttpHandler, HttpRequest, HttpResponse } from '@tikv-client/transport';
 import { clusterVersion } from '../server/cluster-version.js';
@@ -53,7 +54,7 @@ export function healthEndpoints(deps: HealthEndpointsDeps): HttpHandler {
         await serializableRead(signal);
         if (!isLocal) await linearizableRead(signal);
       } catch (error) {
-        reason = `RANGE ERROR:${reasonOf(error)}`;
+        reason = `RANGE ERROR:${messageOf(error)}`;
       }
     }
     metrics.recordHealth(reason === '');
@@ -129,7 +130,7 @@ async function runChecks(
       } catch (error) {
         allPassed = false;
         record(name, false);
-        return `[-]${name} failed: ${reasonOf(error)}\n`;
+        return `[-]${name} failed: ${messageOf(error)}\n`;
       }
     }),
   );
@@ -139,8 +140,4 @@ async function runChecks(
 
 function json(status: number, value: unknown): HttpResponse {
   return { status, headers: { 'content-type': 'application/json' }, body: JSON.stringify(value) };
-}
-
-function reasonOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

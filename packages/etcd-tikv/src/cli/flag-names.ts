@@ -1,5 +1,5 @@
 import { ConfigError } from '@tikv-client/errors';
-import { FlagError, messageOf, withFlagNames } from '@tikv-client/etcd-server/internal/cli';
+import { FlagError, etcdMessageOf, withFlagNames } from '@tikv-client/etcd-server/internal/cli';
 import type { Listener } from '@tikv-client/transport';
 
 /** The sources of the TLS options for connections to TiKV. */
@@ -25,7 +25,7 @@ const flagOfOption: Readonly<Record<string, string>> = {
 
 /** Returns an error's message with flags in place of library options. */
 export function messageWithFlags(error: unknown): string {
-  const message = messageOf(error);
+  const message = etcdMessageOf(error);
   if (!(error instanceof ConfigError))
     return withFlagNames(message, pdTlsFlags).replace(
       '; startTimeoutMs sets',

@@ -1,6 +1,6 @@
 import { Refusal } from '@tikv-client/etcd-server/internal';
 import type { Capabilities } from '@tikv-client/etcd-server/internal';
-import { messageOf } from '@tikv-client/etcd-server/internal/cli';
+import { etcdMessageOf } from '@tikv-client/etcd-server/internal/cli';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import { TikvError, TxnAbortedByGcError } from 'tikv-client';
 import { readOwnership } from '../read/ownership.js';
@@ -38,7 +38,7 @@ export function snapshotSource(deps: SnapshotSourceDeps): Capabilities['takeSnap
     const fail = (error: unknown): never => {
       open.delete(slot);
       signal.throwIfAborted();
-      logger.warn('failed to take a snapshot', { error: messageOf(error) });
+      logger.warn('failed to take a snapshot', { error: etcdMessageOf(error) });
       throw clientError(error);
     };
     const found = await latestState(deps).catch(fail);
@@ -98,7 +98,7 @@ function clientError(error: unknown): unknown {
   }
   // TiKV's errors may name other users' keys, so they are only logged.
   if (error instanceof TikvError) return new Refusal('timeout');
-  return new StatusError(StatusCode.INTERNAL, `etcdserver: failed to take a snapshot: ${messageOf(error)}`);
+  return new StatusError(StatusCode.INTERNAL, `etcdserver: failed to take a snapshot: ${etcdMessageOf(error)}`);
 }
 
 function unavailable(reason: string): StatusError {

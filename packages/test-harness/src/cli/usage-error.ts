@@ -1,5 +1,5 @@
+import { messageOf } from '@tikv-client/runtime/internal';
 import { TextFileError } from '@tikv-client/text-file';
-import { messageOf } from '../config/error-text.js';
 import { SettingsError } from '../config/settings-error.js';
 import { RecordError } from '../data/key-values/record-error.js';
 import { ModuleLoadError } from '../plugin/load-module.js';

@@ -1,4 +1,5 @@
 import { extname } from 'node:path';
+import { messageOf } from '@tikv-client/runtime/internal';
 import { readTextFile, TextFileError } from '@tikv-client/text-file';
 import { parse, TomlError } from 'smol-toml';
 import { parseJson } from '../data/parse-json.js';
@@ -38,9 +39,7 @@ export function parseConfig(name: string, text: string): unknown {
   try {
     return extension === '.toml' ? parse(text) : parseJson(text);
   } catch (error) {
-    const [why = ''] = (error instanceof Error ? error.message : String(error))
-      .replace('Invalid TOML document: ', '')
-      .split('\n');
+    const [why = ''] = messageOf(error).replace('Invalid TOML document: ', '').split('\n');
     const where = error instanceof TomlError ? `line ${error.line}, column ${error.column}: ` : '';
     throw new SettingsError([`${name}: ${where}${why}`]);
   }

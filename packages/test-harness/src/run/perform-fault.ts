@@ -1,5 +1,5 @@
 import type { Clock, Logger } from '@tikv-client/runtime';
-import { messageOf } from '../config/error-text.js';
+import { messageOf } from '@tikv-client/runtime/internal';
 import type { FaultMark } from './result.js';
 import type { TimedFault } from './schedule.js';
 

@@ -1,6 +1,7 @@
 import { getSystemErrorMap } from 'node:util';
+import { messageOf } from '@tikv-client/runtime/internal';
 import { ConfigError, InvalidArgumentError, TikvError, TooLargeError, UndeterminedError } from 'tikv-client';
-import { CommandError, messageOf } from '../command-error.js';
+import { CommandError } from '../command-error.js';
 import type { FailureKind } from '../command-error.js';
 
 export interface Failure {

@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { equalBytes } from '@tikv-client/codec';
+import { messageOf } from '@tikv-client/runtime/internal';
 import { TxnAbortedByGcError } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
-import { CommandError, messageOf } from '../command-error.js';
+import { CommandError } from '../command-error.js';
 import type { Context } from '../context/context.js';
 import { SnapshotHold } from '../context/snapshot-hold.js';
 import { assertAbsent, findResumePoint } from '../dump/dump-file.js';

@@ -1,5 +1,6 @@
+import { messageOf } from '@tikv-client/runtime/internal';
 import { ConfigError, InvalidArgumentError, TooLargeError } from 'tikv-client';
-import { CommandError, messageOf } from '../command-error.js';
+import { CommandError } from '../command-error.js';
 import type { Context } from '../context/context.js';
 
 /**

@@ -1,6 +1,7 @@
 import { InitialClusterError } from '@tikv-client/raft-node';
 import type { InitialCluster } from '@tikv-client/raft-node';
 import type { Logger } from '@tikv-client/runtime';
+import { messageOf } from '@tikv-client/runtime/internal';
 import { membersOf } from '../initial-cluster-flags.js';
 import type { SrvDiscovery } from './discovery-flags.js';
 
@@ -100,8 +101,4 @@ function portOf({ port, protocol }: URL): number {
 
 function failed(problem: string): InitialClusterError {
   return new InitialClusterError(`error setting up initial cluster: ${problem}`);
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -1,6 +1,6 @@
+import { messageOf } from '@tikv-client/runtime/internal';
 import { workloadTests } from '@tikv-client/sql-test/internal';
 import { suiteTests } from '@tikv-client/sql-test/suites';
-import { messageOf } from '../../config/error-text.js';
 import { outputSettings, runSettings, serverSettings, workloadSettings } from '../../config/settings.js';
 import { isScheduleModule, isSchedulePath, loadSchedule } from '../../plugin/load-schedule.js';
 import { parseShard } from '../../run/tests/order-jobs.js';

@@ -1,8 +1,8 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { systemClock } from '@tikv-client/runtime';
+import { messageOf } from '@tikv-client/runtime/internal';
 import { ExpectationError } from '@tikv-client/sql-test';
 import type { TestResult } from '@tikv-client/sql-test';
-import { messageOf } from '../../config/error-text.js';
 import type { Job } from '../../run/tests/job.js';
 
 interface Strays {

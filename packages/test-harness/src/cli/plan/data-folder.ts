@@ -1,8 +1,8 @@
 import { accessSync, constants, statSync } from 'node:fs';
 import { unescape } from 'node:querystring';
+import { messageOf } from '@tikv-client/runtime/internal';
 import type { DataFolderOptions } from '@tikv-client/sql-test';
 import { isUrl, parseS3Url } from '@tikv-client/sql-test/internal';
-import { messageOf } from '../../config/error-text.js';
 import type { Values } from '../../config/setting.js';
 import type { runSettings } from '../../config/settings.js';
 import type { CliIo } from '../io.js';

@@ -1,6 +1,6 @@
 import { accessSync, constants, existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { messageOf } from '../../config/error-text.js';
+import { messageOf } from '@tikv-client/runtime/internal';
 import type { Values } from '../../config/setting.js';
 import type { outputSettings } from '../../config/settings.js';
 import { UsageError } from '../usage-error.js';

@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import type { Clock } from '@tikv-client/runtime';
+import { messageOf } from '@tikv-client/runtime/internal';
 import { NotRecordedError, SqlError } from '@tikv-client/sql-session';
 import { createMessageConnection, ResponseError, StreamMessageReader, StreamMessageWriter } from 'vscode-jsonrpc/node';
 import type { MessageConnection } from 'vscode-jsonrpc/node';
@@ -69,7 +70,7 @@ export class PythonProcess {
         try {
           return await handle(method, parameters);
         } catch (error) {
-          throw new ResponseError(1, messageOf(error), errorData(error));
+          throw new ResponseError(1, serverMessageOf(error), errorData(error));
         }
       });
     }
@@ -153,9 +154,8 @@ export class PythonProcess {
   }
 }
 
-function messageOf(error: unknown): string {
-  if (error instanceof Error && 'serverMessage' in error) return String(error.serverMessage);
-  return error instanceof Error ? error.message : String(error);
+function serverMessageOf(error: unknown): string {
+  return error instanceof Error && 'serverMessage' in error ? String(error.serverMessage) : messageOf(error);
 }
 
 function errorData(error: unknown): unknown {

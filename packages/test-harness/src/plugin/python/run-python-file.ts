@@ -1,9 +1,9 @@
 import { SeededRandom } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
+import { messageOf } from '@tikv-client/runtime/internal';
 import type { SqlServer, SqlServerOptions } from '@tikv-client/sql-session';
 import type { TestFailure, TestResult } from '@tikv-client/sql-test';
 import { describeOpen, TestFaults } from '@tikv-client/sql-test/internal';
-import { messageOf } from '../../config/error-text.js';
 import { realFaultNames } from '../../target/faults/real-faults.js';
 import type { FaultInjection } from '../../target/faults/real-faults.js';
 import { PhaseTimes } from './phase-times.js';

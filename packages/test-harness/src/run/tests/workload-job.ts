@@ -1,7 +1,7 @@
 import type { Clock } from '@tikv-client/runtime';
+import { messageOf } from '@tikv-client/runtime/internal';
 import type { TestResult } from '@tikv-client/sql-test';
 import type { Target, Workload } from '@tikv-client/workloads';
-import { messageOf } from '../../config/error-text.js';
 import { measureWorkload } from '../measure-workload.js';
 import type { DemoOptions } from '../options.js';
 import type { WorkloadResult } from '../result.js';
