@@ -15,7 +15,8 @@ beforeAll(() => {
 test.each([
   ['vitest', /Tests\s+1 passed/],
   ['jest', /Tests:\s+1 passed/],
-  ['node', /# pass 1\b/],
+  // Node 20 prints TAP to a pipe, and Node 24 its `spec` format.
+  ['node', /[#ℹ] pass 1\b/],
 ])('the example that tests an anomaly of two sessions passes under %s', async (runner, passed) => {
   // Do not inherit the settings of the runner that runs this test.
   const env = { PATH: process.env['PATH'], HOME: process.env['HOME'], NO_COLOR: '1' };
