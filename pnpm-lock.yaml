@@ -484,7 +484,7 @@ importers:
         specifier: workspace:^
         version: link:../region-cache
       '@tikv-client/runtime':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../runtime
       '@tikv-client/transport':
         specifier: workspace:^
@@ -727,7 +727,7 @@ importers:
         specifier: workspace:*
         version: link:../replication
       '@tikv-client/runtime':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../runtime
       '@tikv-client/transport':
         specifier: workspace:^
@@ -1261,7 +1261,7 @@ importers:
         specifier: workspace:^
         version: link:../rpc
       '@tikv-client/runtime':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../runtime
       '@tikv-client/text-file':
         specifier: workspace:^

@@ -1,2 +1,3 @@
 // For the other packages of this project only. It may change in any release.
+export { HoldRenewer } from './hold-renewer.js';
 export { messageOf } from './message-of.js';

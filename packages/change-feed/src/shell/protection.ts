@@ -1,4 +1,5 @@
-import type { CallLimits, Timer } from '@tikv-client/runtime';
+import type { CallLimits } from '@tikv-client/runtime';
+import { HoldRenewer } from '@tikv-client/runtime/internal';
 import type { FeedDeps } from '../api/feed-deps.js';
 import type { ResolvedProtection } from '../api/watch-options.js';
 
@@ -11,16 +12,17 @@ export class Protection {
   position: bigint;
   readonly #options: ResolvedProtection;
   readonly #deps: FeedDeps;
+  readonly #intervalMs: number;
+  readonly #renewer: HoldRenewer;
   #storedPosition: bigint;
-  #timer: Timer | undefined;
-  /** Updates run one after another, so that a late renewal cannot undo a removal. */
-  #renewal = Promise.resolve();
-  #isStopped = false;
+  #stopped: Promise<void> | undefined;
 
   constructor(options: ResolvedProtection, position: bigint, deps: FeedDeps) {
     this.#options = options;
     this.position = this.#storedPosition = position;
     this.#deps = deps;
+    this.#intervalMs = Math.min(maxRenewalIntervalMs, (Number(options.ttlSeconds) * 1000) / 3);
+    this.#renewer = new HoldRenewer(deps.clock, () => this.#renew().then(() => this.#intervalMs));
   }
 
   /** Stores the protection. Rejects with `TxnAbortedByGcError` if the safe point has passed the position. */
@@ -31,33 +33,21 @@ export class Protection {
   }
 
   keepRenewing(): void {
-    if (this.#isStopped) return;
-    const intervalMs = Math.min(maxRenewalIntervalMs, (Number(this.#options.ttlSeconds) * 1000) / 3);
-    this.#timer = this.#deps.clock.setTimer(intervalMs, () => {
-      this.#renewal = this.#renew().then(() => this.keepRenewing());
-    });
+    this.#renewer.renewAfter(this.#intervalMs);
   }
 
   /** Stops renewing, and stores the final position if it has moved. Never rejects. */
   stop(): Promise<void> {
-    if (this.#halt()) {
-      this.#renewal = this.#renewal.then(() => (this.position > this.#storedPosition ? this.#renew() : undefined));
-    }
-    return this.#renewal;
+    this.#stopped ??= this.#renewer
+      .stop()
+      .then(() => (this.position > this.#storedPosition ? this.#renew() : undefined));
+    return this.#stopped;
   }
 
   async remove(limits: CallLimits): Promise<void> {
-    this.#halt();
-    await this.#renewal;
+    this.#stopped ??= this.#renewer.stop();
+    await this.#stopped;
     await this.#deps.gc.unprotect(this.#options.id, limits);
-  }
-
-  /** Returns whether renewals were still running. */
-  #halt(): boolean {
-    const wasRunning = !this.#isStopped;
-    this.#isStopped = true;
-    this.#timer?.cancel();
-    return wasRunning;
   }
 
   /**

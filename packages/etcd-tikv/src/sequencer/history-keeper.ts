@@ -1,4 +1,5 @@
-import type { Clock, Logger, Timer } from '@tikv-client/runtime';
+import type { Clock, Logger } from '@tikv-client/runtime';
+import { HoldRenewer } from '@tikv-client/runtime/internal';
 import { TxnAbortedByGcError } from 'tikv-client';
 import type { AdminClient } from 'tikv-client';
 import { decodeHead } from '../format/head.js';
@@ -10,7 +11,6 @@ import { findBatch } from '../read/event-log.js';
 import type { PositionReader } from '../read/position-reader.js';
 import { logicalBits, readAt, withTransaction } from '../read/tikv-access.js';
 import type { TikvAccess } from '../read/tikv-access.js';
-import { SharedRounds } from './shared-rounds.js';
 
 export interface HistoryKeeperDeps {
   readonly tikv: TikvAccess;
@@ -42,38 +42,36 @@ const rowsPerDelete = 1024;
  */
 export class HistoryKeeper {
   readonly #deps: HistoryKeeperDeps;
-  readonly #rounds = new SharedRounds(() => this.#round());
-  #timer: Timer | undefined;
+  readonly #renewer: HoldRenewer;
   #isClosed = false;
   /** The log has no rows before this key. Starting there avoids a scan over deleted rows. */
   #trimmedTo: Uint8Array;
 
   constructor(deps: HistoryKeeperDeps) {
     this.#deps = deps;
+    this.#renewer = new HoldRenewer(deps.clock, () => this.#round());
     this.#trimmedTo = deps.layout.log.keyOf('');
   }
 
   /** Updates the barrier and trims the log now, and periodically from then on. */
   wake(): void {
-    void this.#rounds.next();
+    this.#renewer.renewNow();
   }
 
   close(): void {
     this.#isClosed = true;
-    this.#timer?.cancel();
+    void this.#renewer.stop();
   }
 
-  async #round(): Promise<void> {
-    const { clock, logger, retentionMs = Infinity } = this.#deps;
-    this.#timer?.cancel();
-    let pauseMs = Math.min(intervalMs, retentionMs);
+  /** Resolves to the milliseconds until the next round. */
+  async #round(): Promise<number> {
+    const { logger, retentionMs = Infinity } = this.#deps;
     try {
-      if (!this.#isClosed && (await this.#advance())) pauseMs = 0;
+      return (await this.#advance()) ? 0 : Math.min(intervalMs, retentionMs);
     } catch (error) {
       if (!this.#isClosed) logger.warn('failed to move the GC barrier or trim the log', { error: String(error) });
-      pauseMs = retryMs;
+      return retryMs;
     }
-    if (!this.#isClosed) this.#timer = clock.setTimer(pauseMs, () => this.wake());
   }
 
   /** Returns whether there may be more to delete. */

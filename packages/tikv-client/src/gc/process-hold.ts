@@ -1,6 +1,7 @@
 import { PdError } from '@tikv-client/errors';
 import type { PdCallOptions, PdClient } from '@tikv-client/pd-client';
 import type { SafePointSource } from '@tikv-client/txnkv';
+import { isUnimplemented, removeHoldIn } from '../admin/gc-holds.js';
 import { gcSafePoint } from '../txn/gc-safe-point.js';
 
 /** Chooses the timestamp to hold, given the lowest one that can still be protected. */
@@ -41,18 +42,13 @@ export class ProcessHold {
       }
       return held;
     } catch (error) {
-      if (!isOfKind(error, 'unimplemented')) throw error;
+      if (!isUnimplemented(error)) throw error;
       return this.#setServiceSafePoint(choose, options);
     }
   }
 
   async remove(options: PdCallOptions): Promise<void> {
-    try {
-      for (const keyspaceId of this.#scopes) await this.#pd.gcBarriers.remove(this.#id, { keyspaceId }, options);
-    } catch (error) {
-      if (!isOfKind(error, 'unimplemented')) throw error;
-      await this.#pd.updateServiceGcSafePoint({ serviceId: this.#id, safePoint: 0n, ttlSeconds: 0n }, options);
-    }
+    for (const keyspaceId of this.#scopes) await removeHoldIn(this.#pd, this.#id, { keyspaceId }, options);
   }
 
   async #setBarrier(keyspaceId: number | undefined, choose: ChooseHold, options: PdCallOptions): Promise<bigint> {
@@ -90,8 +86,4 @@ export class ProcessHold {
       message: 'the GC safe point kept passing the service safe point being set',
     });
   }
-}
-
-function isOfKind(error: unknown, kind: PdError['kind']): boolean {
-  return error instanceof PdError && error.kind === kind;
 }

@@ -4,6 +4,7 @@ import type { PdCallOptions, PdClient } from '@tikv-client/pd-client';
 import type { PdEtcd } from '@tikv-client/pd-client/internal';
 import { jsonReady } from '@tikv-client/runtime';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
+import { HoldRenewer } from '@tikv-client/runtime/internal';
 import { collectClusterGarbage } from '../admin/collect-cluster-garbage.js';
 import type { ClusterGcResult } from '../admin/collect-cluster-garbage.js';
 import { etcdOf, findTidb, hasOwnSafePoint } from '../admin/find-tidb.js';
@@ -71,10 +72,11 @@ class RunningCollector implements GarbageCollector {
   readonly #etcd: PdEtcd;
   readonly #key: string;
   readonly #hold: ProcessHold;
+  readonly #renewer: HoldRenewer;
   readonly #stop = new AbortController();
   #state: GarbageCollectorState = 'idle';
   #round: Round | undefined;
-  #ticking: Promise<void> | undefined;
+  #firstTick: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
   #heldTimestamp: bigint | undefined;
   /** The oldest timestamp within `retentionMs` at the last renewal of the hold. */
@@ -94,14 +96,15 @@ class RunningCollector implements GarbageCollector {
     this.#etcd = etcdOf(parts.pd);
     this.#key = electionKey(ownKeyspaceId);
     this.#hold = new ProcessHold(parts.pd, id, settings.holdTtlMs, ownKeyspaceId);
+    this.#renewer = new HoldRenewer(parts.clock, () => this.#tickInBackground());
   }
 
   /** Runs the first tick, whose failure the caller receives, and the later ticks in the background. */
   async start({ deadline }: { readonly deadline: number }): Promise<void> {
     this.#parts.running.add(this);
     const first = this.#tick({ deadline, signal: this.#stop.signal });
-    this.#ticking = first.then(
-      () => this.#keepTicking(),
+    this.#firstTick = first.then(
+      () => this.#renewer.renewAfter(this.#settings.tickMs),
       () => undefined,
     );
     try {
@@ -136,18 +139,17 @@ class RunningCollector implements GarbageCollector {
     return this.close();
   }
 
-  async #keepTicking(): Promise<void> {
+  /** Resolves to the milliseconds until the next tick. */
+  async #tickInBackground(): Promise<number | undefined> {
     const { signal } = this.#stop;
-    for (;;) {
-      try {
-        await this.#parts.clock.sleep(this.#settings.tickMs, signal);
-        await this.#tick({ signal });
-        this.#tickError = undefined;
-      } catch (error) {
-        if (signal.aborted) return;
-        this.#tickError = this.#report('the garbage collector could not coordinate through PD and will retry', error);
-      }
+    try {
+      await this.#tick({ signal });
+      this.#tickError = undefined;
+    } catch (error) {
+      if (signal.aborted) return undefined;
+      this.#tickError = this.#report('the garbage collector could not coordinate through PD and will retry', error);
     }
+    return this.#settings.tickMs;
   }
 
   async #tick(options: PdCallOptions): Promise<void> {
@@ -307,7 +309,7 @@ class RunningCollector implements GarbageCollector {
     const { clock, logger, running } = this.#parts;
     this.#stop.abort(new ClosedError('garbage collector'));
     this.#round?.abort.abort();
-    await Promise.all([this.#ticking, this.#round?.finished]);
+    await Promise.all([this.#firstTick, this.#renewer.stop(), this.#round?.finished]);
     const options = { deadline: clock.monotonic() + closeTimeoutMs };
     for (const result of await Promise.allSettled([this.#releaseHold(options), this.#resign(options)])) {
       if (result.status === 'fulfilled') continue;
