@@ -1,6 +1,7 @@
 import { identityFile, lockDisk, logFolder, withRestoreMarker } from '@tikv-client/raft-node/internal';
 import { syncDirectory } from '@tikv-client/runtime';
 import type { Disk } from '@tikv-client/runtime';
+import { existsSync } from 'node:fs';
 import { rename } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 
@@ -106,11 +107,14 @@ async function move(disk: Disk, from: string, to: string): Promise<string> {
 /** Moves the old member beside the data directory, and returns its path. */
 async function keepOutgoing(data: Disk, dataDir: string, stamp: string): Promise<string> {
   const beside = `${resolve(dataDir)}.${stamp}`;
+  const keepInside = async (): Promise<string> => join(dataDir, await move(data, outgoing, `replaced.${stamp}`));
+  // On Windows, the rename would replace a file of that name.
+  if (existsSync(beside)) return keepInside();
   try {
     await rename(join(dataDir, outgoing), beside);
   } catch {
-    // The data directory is a mount point, its parent is not writable, or the name is taken.
-    return join(dataDir, await move(data, outgoing, `replaced.${stamp}`));
+    // The data directory is a mount point, or its parent is not writable.
+    return keepInside();
   }
   await syncDirectory(dirname(beside));
   return beside;

@@ -87,7 +87,7 @@ test.for([
   expect(await valueIn(folders)).toBe('saved');
 
   const [dataDir = '', log] = Array.from(command.out.matchAll(/^Kept the old data in (.*)/gm), ([, path]) => path!);
-  expect(dataDir).toMatch(/one\/data\.\d+$/);
+  expect(dataDir).toMatch(/one[/\\]data\.\d+$/);
   if (log !== undefined) await cp(log, join(dataDir, 'log'), { recursive: true });
   expect(await valueIn({ dataDir, walDir: undefined })).toBe('current');
 });

@@ -1,19 +1,22 @@
-// Skips the selected tests that cannot run under Wine. Each is a counted skip with its reason.
+// Adapts the selected tests to Wine. It does nothing elsewhere, and does not reach the processes that tests start.
+import { Socket } from 'node:net';
 import { beforeEach } from 'vitest';
 
 const isWine = process.platform === 'win32' && process.env['WINEPREFIX'] !== undefined;
 
-/** The titles of tests, by the reason. */
+// Tests use `fetch`, which turns on TCP keepalive before it connects. Under Wine the connection then fails.
+if (isWine) {
+  Socket.prototype.setKeepAlive = function (this: Socket) {
+    return this;
+  };
+}
+
+/** The titles of the tests that Wine cannot run, by the reason. Each is a counted skip. */
 const skips: Readonly<Record<string, readonly string[]>> = {
   'Wine cannot create links': ['locks its directory under every path that leads to it'],
   'Wine keeps a deleted file visible while it is open': [
     'it fails if its file is removed',
     'it fails if its file is replaced',
-  ],
-  "Node's fetch cannot connect under Wine": [
-    'it protects the snapshot in a keyspace that has its own safe point',
-    'the output of dump and restore names the cluster, the keyspace and the range',
-    "a restore to another keyspace of the dump's cluster does not warn about feeds",
   ],
 };
 
