@@ -12,7 +12,6 @@ import {
 } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build } from 'tsup';
 import { licenses } from './licenses.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
@@ -22,6 +21,9 @@ const root = join(dirname(fileURLToPath(import.meta.url)), '..');
  */
 const largeCommonJs = 'sorted-btree';
 const asked = process.argv.slice(2).map((folder) => resolve(folder));
+// The output names its sources relative to the folder in which esbuild is loaded, so that must always be the same.
+process.chdir(root);
+const { build } = await import('tsup');
 await Promise.all((asked.length > 0 ? asked : everyPackage()).map(bundle));
 
 function everyPackage() {
