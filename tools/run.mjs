@@ -17,6 +17,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { installedProgram, node, pnpm, root } from './commands.mjs';
 import { packCommands, unknownPackages } from './install/pack.mjs';
+import { affectedFolders, turbo, turboVariables } from './turbo.mjs';
 
 const [job = 'help', ...rawArgs] = process.argv.slice(2);
 const args = rawArgs[0] === '--' ? rawArgs.slice(1) : rawArgs;
@@ -68,13 +69,31 @@ const jobs = {
     await step('demo', node('packages/test-harness/dist/cli/main.js', 'demo', ...args), { failFast: false });
   },
   async test() {
-    await vitest('tests', '!soak');
+    await vitest('tests', '!soak', args);
     if (args.length > 0) return;
     await step('coverage map', node(...tsx, 'tools/coverage-map/src/main.ts', '--totals'));
   },
+  /** The tests that read a file that has changed since `--since COMMIT`, by default `main`. Other flags go to Vitest. */
+  async 'test:affected'() {
+    const [since, flags] = takeSince(args);
+    await install();
+    let folders;
+    try {
+      folders = affectedFolders(since);
+    } catch (error) {
+      process.stderr.write(`${error.message}\n`);
+      await finish(2, 'selection');
+    }
+    process.stdout.write(`affected since ${since}: ${folders.join(', ') || 'nothing'}\n`);
+    if (folders.length > 0) await vitest('tests', '!soak', [...folders.map((folder) => `${folder}/`), ...flags]);
+  },
+  async turbo() {
+    await install();
+    await step('turbo', turbo(...args), { env: { ...process.env, ...turboVariables } });
+  },
   /** The extra seeds and long runs that `test` leaves out. */
   async soak() {
-    await vitest('soak', 'soak', { TEST_SOAK: '1' });
+    await vitest('soak', 'soak', args, { TEST_SOAK: '1' });
   },
   async check() {
     await bundle();
@@ -91,6 +110,7 @@ const jobs = {
     await step('API reports', node(...tsx, 'tools/api/src/main.ts'));
     await step('reference pages', node(...tsx, 'tools/reference/src/main.ts'));
     await step('Python and Go', node(...tsx, 'tools/languages/src/main.ts'));
+    await step('turbo', node('tools/check-turbo.mjs'));
     await step('installations', node('tools/install/check.mjs'));
     await step('release dry run', node('tools/release-dry-run.mjs'));
   },
@@ -193,7 +213,7 @@ async function bundle(needs) {
 }
 
 /** Builds, runs the tests of `project`, and writes their results to `reports/NAME.json`. */
-async function vitest(name, project, variables = {}) {
+async function vitest(name, project, vitestArgs, variables = {}) {
   await bundle();
   mkdirSync(join(root, 'reports'), { recursive: true });
   const reporters = ['minimal', './tools/vitest-progress.ts', './tools/vitest-closing-line.ts', 'json'];
@@ -203,9 +223,18 @@ async function vitest(name, project, variables = {}) {
     `--outputFile.json=reports/${name}.json`,
     ...(process.stdout.isTTY ? [] : ['--no-color']),
   ];
-  await step(name, node('node_modules/vitest/vitest.mjs', 'run', ...flags, ...args), {
+  await step(name, node('node_modules/vitest/vitest.mjs', 'run', ...flags, ...vitestArgs), {
     env: { ...environment, ...variables, TEST_BUILT_PACKAGES: '1' },
   });
+}
+
+/** Splits `--since COMMIT` or `--since=COMMIT` from the other arguments. */
+function takeSince(all) {
+  const words = all.flatMap((word) =>
+    word.startsWith('--since=') ? ['--since', word.slice('--since='.length)] : word,
+  );
+  const at = words.indexOf('--since');
+  return at === -1 ? ['main', words] : [words[at + 1] ?? '', words.toSpliced(at, 2)];
 }
 
 /** Checks the types of everything and writes the packages' declarations. */
