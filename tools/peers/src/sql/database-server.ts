@@ -1,10 +1,11 @@
-import { spawn, spawnSync } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts } from '@tikv-client/simulator';
+import { launch } from '../runner/launch.js';
+import type { ServerProcess } from '../runner/launch.js';
 import { cacheFolder, PeerUnavailable } from '../runner/toolchains.js';
 
 /** How a MySQL-compatible server is installed, named and started. */
@@ -88,7 +89,7 @@ export class DatabaseServer implements AsyncDisposable {
   readonly #program: string;
   readonly #folder: string;
   readonly #flags: readonly string[];
-  #process: ChildProcess | undefined;
+  #process: ServerProcess | undefined;
 
   private constructor(distribution: Distribution, program: string, port: number, folder: string, flushAtCommit: 0 | 1) {
     this.#distribution = distribution;
@@ -146,35 +147,22 @@ export class DatabaseServer implements AsyncDisposable {
 
   /** Restarts the server on the same data. */
   async restart(): Promise<void> {
-    await this.#end('SIGTERM');
-    const child = spawn(this.#program, this.#flags, { stdio: ['ignore', 'ignore', 'pipe'], env: environment });
-    let log = '';
-    child.stderr.on('data', (chunk: Buffer) => {
-      log = (log + chunk.toString()).slice(-4_000);
-    });
-    this.#process = child;
+    await this.#process?.stopWith('SIGTERM');
+    const server = launch([this.#program, ...this.#flags], { env: environment });
+    this.#process = server;
     while (!(await takesConnections(this.port))) {
-      if (child.exitCode !== null || child.signalCode !== null)
-        throw new Error(`${this.#distribution.program} ended: ${log}`);
+      if (!server.running) throw new Error(`${this.#distribution.program} ended: ${server.output}`);
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
   }
 
   /** Kills the process with SIGKILL. */
-  kill(): Promise<void> {
-    return this.#end('SIGKILL');
-  }
-
-  pause(): void {
-    this.#process?.kill('SIGSTOP');
-  }
-
-  resume(): void {
-    this.#process?.kill('SIGCONT');
+  async kill(): Promise<void> {
+    await this.#process?.kill();
   }
 
   async stop(): Promise<void> {
-    await this.#end('SIGKILL');
+    await this.kill();
     rmSync(this.#folder, { recursive: true, force: true });
   }
 
@@ -189,17 +177,6 @@ export class DatabaseServer implements AsyncDisposable {
     const { status, stdout, stderr } = spawnSync(program, flags, { encoding: 'utf8', env: environment });
     if (status !== 0)
       throw new Error(`${program} did not create a data directory: ${`${stdout}${stderr}`.slice(-800)}`);
-  }
-
-  async #end(signal: NodeJS.Signals): Promise<void> {
-    const child = this.#process;
-    this.#process = undefined;
-    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
-    const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()));
-    child.kill(signal);
-    // A paused process handles no signal until it is resumed.
-    child.kill('SIGCONT');
-    await ended;
   }
 }
 
