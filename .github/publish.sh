@@ -1,10 +1,5 @@
 #!/usr/bin/env bash
-# Publishes the changed packages, with their manifests and the links in their READMEs pointing to this repository.
+# Publishes the new versions to npm's configured registry, and tags them. The release workflow pushes the tags.
 set -euo pipefail
-repository=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY
-node --import tsx tools/finish-tarballs.ts --base-url "$repository/blob/$GITHUB_SHA"
-# npm accepts provenance only if the manifest names the repository that built the package.
-for folder in packages/*; do
-  (cd "$folder" && npm pkg set repository.type=git "repository.url=git+$repository.git" "repository.directory=$folder")
-done
-npx --yes pnpm@12.21.0 exec changeset publish
+npm run release:publish -- --registry "$(npm config get registry)" --repository "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+npx --no-install changeset tag

@@ -1,8 +1,9 @@
-// Prepares packages for use outside the repository.
+// Prepares the tarballs in a folder for use outside the repository, and adds the manual pages that each README links to.
 //
-//   finish-tarballs.ts FOLDER          rewrites the tarballs in FOLDER so that they install without a registry, adds the
-//                                      manual pages that each README links to, and adds the script that installs them
-//   finish-tarballs.ts --base-url URL  rewrites the READMEs in place to link to URL; for a release from a throwaway checkout
+//   finish-tarballs.ts FOLDER   makes the tarballs install without a registry, and adds the script that installs them
+//     --for-registry            keeps their dependencies instead
+//     --repository URL          names this GitHub repository in the manifests, and links the READMEs to its pages
+import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -12,14 +13,16 @@ import { readRepository } from './tidy/src/repository.js';
 import type { Manifest } from './tidy/src/repository.js';
 
 const root = join(import.meta.dirname, '..');
-const { values, positionals } = parseArgs({ options: { 'base-url': { type: 'string' } }, allowPositionals: true });
+const { values, positionals } = parseArgs({
+  options: { 'for-registry': { type: 'boolean' }, repository: { type: 'string' } },
+  allowPositionals: true,
+});
+const { 'for-registry': isForRegistry = false, repository } = values;
 const { files, members } = readRepository(root);
 const folderByName = new Map(members.map(({ manifest, folder }) => [manifest.name, folder]));
 
-if (values['base-url'] !== undefined) {
-  for (const { folder } of members.filter(({ packageName }) => packageName !== undefined))
-    writeFiles(join(root, folder), packedManual(files, folder, values['base-url']));
-}
+const baseUrl = repository === undefined ? undefined : `${repository}/blob/${currentCommit()}`;
+
 positionals.forEach(finish);
 
 function finish(folder: string): void {
@@ -30,11 +33,20 @@ function finish(folder: string): void {
   for (const { file, scratch, manifest } of tarballs) {
     const source = folderByName.get(manifest.name);
     if (source === undefined) throw new Error(`${file}: ${manifest.name} is not a package of this workspace`);
-    const text = `${JSON.stringify(withoutRegistryLookups(manifest, packed), undefined, 2)}\n`;
-    writeFiles(join(scratch, 'package'), new Map([...packedManual(files, source), ['package.json', text]]));
+    const finished = {
+      ...(isForRegistry ? manifest : withoutRegistryLookups(manifest, packed)),
+      // npm accepts provenance only if the manifest names the repository that built the package.
+      ...(repository !== undefined && { repository: { type: 'git', url: `git+${repository}.git`, directory: source } }),
+    };
+    const text = `${JSON.stringify(finished, undefined, 2)}\n`;
+    writeFiles(join(scratch, 'package'), new Map([...packedManual(files, source, baseUrl), ['package.json', text]]));
     writeTarball(scratch, file);
   }
-  copyFileSync(join(root, 'tools/install/install-tarballs.mjs'), join(folder, 'install.mjs'));
+  if (!isForRegistry) copyFileSync(join(root, 'tools/install/install-tarballs.mjs'), join(folder, 'install.mjs'));
+}
+
+function currentCommit(): string {
+  return execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim();
 }
 
 function unpack(folder: string, file: string) {

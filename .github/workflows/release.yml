@@ -17,12 +17,14 @@ jobs:
         with: { node-version: 20 }
       - run: npm test
       - run: npm run check
+      - name: publishing to a local registry
+        run: node tools/install/check.mjs registry
       - name: audit of dependencies
         run: npx --yes pnpm@12.21.0 audit --prod
       # Opens the version pull request while changesets are pending. Only a run that is started by hand publishes.
       - uses: changesets/action@v1
         with:
-          version: npx --yes pnpm@12.21.0 exec changeset version
+          version: npm run release:version
           publish: ${{ github.event_name == 'workflow_dispatch' && 'bash .github/publish.sh' || '' }}
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { node, root } from '../commands.mjs';
 import { checkGitInstall, checkNpx, snapshotRepository } from './check-git.mjs';
 import { checkNpmOverride, checkPnpmOverride, checkYarnOverride } from './check-override.mjs';
+import { checkRegistry, checkRegistryGuard } from './check-registry.mjs';
 import { checkDocumentedCommands, checkRootManifest } from './check-sources.mjs';
 import { checkCount, checkNpm, checkPnpm, checkYarn } from './check-tarballs.mjs';
 import { packCommands } from './pack.mjs';
@@ -35,12 +36,14 @@ const defaultChecks = {
   npm: async (folder) => checkNpm(folder, await defaultTarballs()),
   'etcd3-npm': async (folder) => checkNpmOverride(folder, await etcd3Tarball()),
   'etcd3-pnpm': async (folder) => checkPnpmOverride(folder, await etcd3Tarball()),
+  'registry-guard': checkRegistryGuard,
   manifest: checkRootManifest,
   docs: checkDocumentedCommands,
 };
-// Yarn downloads every dependency again, so these run only by name. The workflow has a job for them.
+// These download every dependency again, so they run only by name. The workflows run them.
 const checks = {
   ...defaultChecks,
+  registry: async (folder) => checkRegistry(folder, await repository()),
   'yarn-4': (folder) => checkWithYarn(folder, '@yarnpkg/cli-dist@4.19.0'),
   'yarn-1': (folder) => checkWithYarn(folder, 'yarn@1.22.22'),
 };

@@ -23,24 +23,43 @@ export function packCommands(folder, args) {
   const others = selection.filter((name) => name !== etcd3 && name !== toolkitSubpath(etcd3));
   return {
     ...(others.length > 0 && withDependencies(folder, others, args.includes('--no-rocksdb'))),
-    ...(others.length < selection.length && { 'pack etcd3': node('--import', 'tsx', 'tools/pack-etcd3.mjs', folder) }),
+    ...(others.length < selection.length && { 'pack etcd3': packEtcd3(folder) }),
   };
+}
+
+/** The commands that write the tarballs of exactly the named packages to `folder`, for publishing. */
+export function registryPackCommands(folder, names, repository) {
+  const filters = names.filter((name) => name !== etcd3).map((name) => `--filter=${name}`);
+  return [
+    ...(filters.length > 0 ? [packWithPnpm(folder, filters)] : []),
+    ...(names.includes(etcd3) ? [packEtcd3(folder)] : []),
+    finishTarballs('--for-registry', ...(repository === undefined ? [] : ['--repository', repository]), folder),
+  ];
 }
 
 function withDependencies(folder, selection, omitsRocksDb) {
   const filters = selection.map((name) => `--filter-prod=${name}...`);
   // pnpm selects optional peer dependencies too, and RocksDB's binaries are larger than everything else together.
   if (omitsRocksDb) filters.push(`--filter-prod=!${rocksDb}`);
-  return {
-    pack: pnpm(
-      '--reporter=silent',
-      '--recursive',
-      '--fail-if-no-match',
-      ...filters,
-      'pack',
-      '--pack-destination',
-      folder,
-    ),
-    'finish the tarballs': node('--import', 'tsx', 'tools/finish-tarballs.ts', folder),
-  };
+  return { pack: packWithPnpm(folder, filters), 'finish the tarballs': finishTarballs(folder) };
+}
+
+function packWithPnpm(folder, filters) {
+  return pnpm(
+    '--reporter=silent',
+    '--recursive',
+    '--fail-if-no-match',
+    ...filters,
+    'pack',
+    '--pack-destination',
+    folder,
+  );
+}
+
+function packEtcd3(folder) {
+  return node('--import', 'tsx', 'tools/pack-etcd3.mjs', folder);
+}
+
+function finishTarballs(...args) {
+  return node('--import', 'tsx', 'tools/finish-tarballs.ts', ...args);
 }
