@@ -24,7 +24,11 @@ const moreSeeds = [
 ];
 
 /** Files that need a process to themselves, because they count its handles or watch its memory. */
-const alone = ['e2e/tikv/component/closing.test.ts', 'packages/transport/test/robustness.test.ts'];
+const alone = [
+  'e2e/tikv/component/closing.test.ts',
+  'packages/sql-test/test/every-order.test.ts',
+  'packages/transport/test/robustness.test.ts',
+];
 
 /** Projects do not extend the root configuration: an inherited `maxWorkers` would override the flag `--maxWorkers`. */
 function project(test: NonNullable<TestProjectInlineConfiguration['test']>): TestProjectInlineConfiguration {

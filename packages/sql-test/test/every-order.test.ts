@@ -472,10 +472,15 @@ describe('memory does not grow with the number of orders', () => {
     const interrupt = new AbortController();
     const heap: number[] = [];
     const onProgress = (progress: string): void => {
-      if (!/^(?:600|1,600) of/.test(progress)) return;
+      // The same count can be reported more than once.
+      if (!progress.startsWith(heap.length === 0 ? '600 of' : '1,600 of')) return;
       // V8 frees the bytecode of earlier tests only after several collections, which would hide a leak.
-      for (let round = 0; round < 8; round++) collect();
-      if (heap.push(process.memoryUsage().heapUsed) === 2) interrupt.abort();
+      // A single reading is sometimes about 300 kB too high, so the lowest one counts.
+      const readings = Array.from({ length: 12 }, () => {
+        collect();
+        return process.memoryUsage().heapUsed;
+      });
+      if (heap.push(Math.min(...readings)) === 2) interrupt.abort();
     };
     await search({ maxOrders: 10_000, signal: interrupt.signal, onProgress });
     // Compiled code adds about 150 bytes per order over this stretch. One retained connection name per session adds 350.
