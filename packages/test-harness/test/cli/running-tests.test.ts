@@ -89,7 +89,10 @@ describe('running tests', () => {
     const tests = [
       body('query', `A.query('USE nowhere');`),
       body('refusal', `t.expect.refused(A.query('SELECT VERSION()'), 1062, 'a key that is taken');`),
-      body('timer', `setTimeout(() => { throw new Error('too late'); }, 0);`),
+      body(
+        'timer',
+        `setTimeout(() => { throw new Error('too late'); }, 0); await new Promise((done) => setTimeout(done, 0));`,
+      ),
       body('good', ''),
     ];
     write('strays.js', `export const tests = [${tests.join(', ')}];\n`);
