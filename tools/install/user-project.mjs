@@ -29,7 +29,11 @@ export function run(cwd, command, variables = {}) {
 }
 
 /** Like `run`, but the command has only the variables in `env`. */
-export async function runIn(env, cwd, [program, ...args]) {
+export async function runIn(env, cwd, command) {
+  return (await outputOf(env, cwd, command)).stdout;
+}
+
+async function outputOf(env, cwd, [program, ...args]) {
   const child = spawn(program, args, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'], timeout: timeoutMs });
   let [stdout, stderr] = ['', ''];
   child.stdout.setEncoding('utf8').on('data', (text) => (stdout += text));
@@ -37,7 +41,7 @@ export async function runIn(env, cwd, [program, ...args]) {
   const [status, signal] = await once(child, 'close');
   if (status !== 0)
     throw new Error(`${[program, ...args].join(' ')} exited with ${status ?? signal}\n${stdout}${stderr}`);
-  return stdout;
+  return { stdout, stderr };
 }
 
 /** Runs a command that includes `shortDemo`. The exit code is the demo's verdict. */
@@ -49,19 +53,24 @@ export async function runDemo(cwd, command, variables) {
 /** Checks that an installed command prints its help, and the versions that it has in `workspace`. */
 export async function checkCommand(cwd, command, workspace = root) {
   assert.match(await run(cwd, npx('--no-install', command, '--help')), /usage/i);
-  const output = await run(cwd, npx('--no-install', command, '--version'));
+  const { stdout: output, stderr } = await outputOf(userEnvironment(), cwd, npx('--no-install', command, '--version'));
   const toolkit = readManifest(workspace);
   // The root package has a second name for one command, so find the package by the path of the program.
   const { manifest } = publishedPackages(workspace).find((one) =>
     toolkit.bin[command].includes(`/${one.manifest.name}/`),
   );
-  const [lines, expected] = output.startsWith('etcd Version: ')
+  const isEtcd = output.startsWith('etcd Version: ');
+  const [lines, expected] = isEtcd
     ? [
         output.split('\n').slice(4),
         [`tikv-toolkit Version: ${toolkit.version}`, `${command} Version: ${manifest.version}`],
       ]
-    : [output.split('\n'), [toolkit.version, `${manifest.name} ${manifest.version}`]];
+    : [output.split('\n'), [toolkit.version]];
   assert.deepEqual(lines, [...expected, ''], `${command} --version printed\n${output}`);
+  assert.ok(
+    isEtcd || stderr.includes(`${manifest.name} ${manifest.version}\n`),
+    `${command} --version wrote\n${stderr}`,
+  );
 }
 
 /** Starts `etcd-tikv` on its embedded cluster, which it loads on demand, and writes a key through it. */

@@ -23,13 +23,15 @@ for (const output of [process.stdout, process.stderr]) output.on('error', () => 
 
 runCluster({
   args: process.argv.slice(2),
-  version: `${toolkitVersion}\n${packageName} ${version}`,
+  version: toolkitVersion,
   writeOut: (text) => process.stdout.write(text),
   writeError: (text) => process.stderr.write(text),
   stopped,
 }).then(
   (exitCode) => {
     process.exitCode = exitCode;
+    // Scripts read the whole of stdout as the release, so the package's version goes to stderr.
+    if (process.argv[2] === '--version') process.stderr.write(`${packageName} ${version}\n`);
     // Exiting frees the memory at once. A natural exit would tear down the data structures first.
     if (isStopping) process.exit();
   },

@@ -68,7 +68,9 @@ async function main(): Promise<void> {
     onReport: (again) => void (reportAgain = again),
     interactive: process.stdin.isTTY && process.stdout.isTTY,
   };
-  const exitCode = await runHarness(process.argv.slice(2), io, `${toolkitVersion}\n${packageName} ${version}`);
+  const exitCode = await runHarness(process.argv.slice(2), io, toolkitVersion);
+  // Scripts read the whole of stdout as the release, so the package's version goes to stderr.
+  if (process.argv[2] === '--version') process.stderr.write(`${packageName} ${version}\n`);
   if (exitCode !== 0 && !uncaught.signal.aborted) process.exitCode = exitCode;
 }
 

@@ -24,8 +24,10 @@ void runTikvCommand(process.argv.slice(2), {
   stderr: outputOf(process.stderr),
   env: process.env,
   signal: interruption.signal,
-  version: `${toolkitVersion}\n${packageName} ${version}`,
+  version: toolkitVersion,
 }).then((exitCode) => {
+  // Scripts read the whole of stdout as the release, so the package's version goes to stderr.
+  if (process.argv[2] === '--version' || process.argv[2] === '-V') process.stderr.write(`${packageName} ${version}\n`);
   // Exit explicitly, because an open stdin, or a stdout whose reader has stalled, would keep the process alive.
   process.stderr.write('', () => process.exit(exitCode));
 });
