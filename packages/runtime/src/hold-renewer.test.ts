@@ -20,3 +20,18 @@ test.each([
   expect([...events, `stopped at ${clock.monotonic()}`]).toEqual(expected);
   expect(clock.pendingTimers).toBe(0);
 });
+
+test('a renewal that resolves to undefined schedules no other', async () => {
+  const clock = new SimulatedClock();
+  const delays = [10, undefined];
+  const events: number[] = [];
+  const renewer = new HoldRenewer(clock, async () => {
+    events.push(clock.monotonic());
+    if (delays.length === 0) void renewer.stop();
+    return delays.shift();
+  });
+  renewer.renewAfter(10);
+  await clock.runUntil(clock.sleep(100));
+  expect(events).toEqual([10, 20]);
+  expect(clock.pendingTimers).toBe(0);
+});

@@ -567,13 +567,15 @@ describe('ranges', () => {
     ['workspace:^', '/internal', source, pin],
     ['workspace:^', '/internal/cli', source, pin],
     ['workspace:^', '/internal', testFile, []],
+    ['workspace:^', '/internal', 'tools/tidy/src/more.ts', []],
+    ['workspace:^', '/internalize', source, []],
     ['workspace:*', '', source, widen],
     ['^0.4.0', '', source, widen],
   ])('%s with an import of "%s" in %s', (range, entry, file, expected) => {
     const found = findings({
       ...sound,
       'packages/codec/package.json': manifest('@tikv-client/codec', {
-        exports: { '.': {}, './internal': {}, './internal/cli': {} },
+        exports: { '.': {}, './internal': {}, './internal/cli': {}, './internalize': {} },
         devDependencies: { 'fast-check': 'catalog:' },
       }),
       'packages/pd-client/package.json': manifest('@tikv-client/pd-client', {
@@ -583,6 +585,19 @@ describe('ranges', () => {
       [file]: `import '@tikv-client/codec${entry}';\n`,
     });
     expect(found).toEqual(expected);
+  });
+
+  test('private members and third-party packages may have any range', () => {
+    const found = findings({
+      'tools/tidy/package.json': manifest('@tikv-client/tidy', {
+        dependencies: { '@tikv-client/codec': 'workspace:*' },
+      }),
+      'packages/checkers/package.json': manifest('@tikv-client/checkers', {
+        dependencies: { ws: 'catalog:' },
+        peerDependencies: { vitest: '^4.0.0' },
+      }),
+    });
+    expect(found.filter((line) => line.endsWith('[ranges]'))).toEqual([]);
   });
 });
 
