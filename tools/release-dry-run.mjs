@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { node, readManifest, root } from './commands.mjs';
 import { createProject, run } from './install/user-project.mjs';
 import { publishedPackages } from './install/workspace.mjs';
@@ -20,6 +21,7 @@ try {
   checkManifests();
   const next = await checkPending();
   await checkScenarios();
+  await checkRejections();
   process.stdout.write(`release dry run: ${next}\n`);
 } finally {
   rmSync(copy, { recursive: true, force: true });
@@ -58,13 +60,31 @@ async function checkScenarios() {
   );
 }
 
+/** The script rejects a work tree in which it would compute wrong versions. */
+async function checkRejections() {
+  const patch = { name: '@tikv-client/backoff', bump: 'patch', summary: 'A dry run.' };
+  writeChangeset(copy, patch);
+  await assert.rejects(setVersions(copy), /are uncommitted/, 'an interrupted run leaves its changesets');
+  await commit();
+
+  await run(copy, ['git', 'clone', '--quiet', '--depth=1', pathToFileURL(copy).href, 'shallow']);
+  await assert.rejects(setVersions(join(copy, 'shallow')), /--unshallow/);
+
+  await setVersions(copy);
+  await assert.rejects(setVersions(copy), /are uncommitted/, 'the previous run is not committed');
+}
+
+function setVersions(workspace) {
+  return run(workspace, node(join(root, 'tools/release/version.mjs')));
+}
+
 /** Adds changesets and cuts a release. Returns the bump of each package that changed. Names have no scope. */
 async function release(bumps = {}) {
   for (const [name, bump] of Object.entries(bumps))
     writeChangeset(copy, { name: `@tikv-client/${name}`, bump, summary: 'A dry run.' });
   await commit();
   const before = members.map((member) => readManifest(join(copy, member)));
-  await run(copy, node(join(root, 'tools/release/version.mjs')));
+  await setVersions(copy);
   checkManifests();
   await commit();
   const changes = before.map(({ name, version = '' }, index) => {

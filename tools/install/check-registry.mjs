@@ -1,6 +1,6 @@
 // Checks the release scripts and installations by name, on a registry that runs on loopback.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { node, npm, readManifest, root } from '../commands.mjs';
@@ -29,6 +29,9 @@ export async function checkRegistry(folder, repository) {
     };
 
     await setVersions(clone);
+    createProject(clone, { 'packages/backoff/src/draft.ts': '' });
+    await assert.rejects(publish(), /are uncommitted/);
+    rmSync(join(clone, 'packages/backoff/src/draft.ts'));
     assert.equal((await publish()).length, publishedPackages().length, 'not every package was published');
     const commands = await useCommands(install, clone);
     const client = await useLibraries(install, commands);
@@ -74,10 +77,16 @@ export async function checkRegistryGuard(folder) {
 }
 
 async function setVersions(clone) {
+  await commit(clone);
   await run(clone, npm('run', 'release:version'));
+  await commit(clone);
+}
+
+async function commit(clone) {
   const settings = ['user.name=check', 'user.email=check@localhost', 'commit.gpgSign=false'];
   const git = ['git', ...settings.flatMap((setting) => ['-c', setting])];
-  await run(clone, [...git, 'commit', '--quiet', '--no-verify', '--allow-empty', '--all', '--message=Release']);
+  await run(clone, [...git, 'add', '--all']);
+  await run(clone, [...git, 'commit', '--quiet', '--no-verify', '--allow-empty', '--message=Release']);
 }
 
 async function useCommands(install, clone) {

@@ -9,6 +9,7 @@ import { registryPackCommands } from '../install/pack.mjs';
 import { publishedPackages } from '../install/workspace.mjs';
 import { requestedBumps } from './changesets.mjs';
 import { inDependencyOrder } from './plan.mjs';
+import { uncommittedChanges } from './work-tree.mjs';
 
 const usage = `Usage: npm run release:publish -- --registry URL [--repository URL]
 
@@ -21,6 +22,9 @@ const { registry, repository } = readFlags();
 const target = [`--registry=${registry}`, `--@tikv-client:registry=${registry}`];
 if (requestedBumps(root).size > 0)
   exit(1, 'Changesets are pending, so the code is newer than its versions. Run npm run release:version first.');
+const uncommitted = uncommittedChanges(root);
+if (uncommitted !== '')
+  exit(1, `${uncommitted}These changes are uncommitted, so nothing was published. Commit or discard them.`);
 
 const manifests = await unpublished(inDependencyOrder(publishedPackages().map(({ manifest }) => manifest)));
 if (manifests.length > 0) buildAndPublish();

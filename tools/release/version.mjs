@@ -7,8 +7,13 @@ import { installedProgram, readManifest } from '../commands.mjs';
 import { publishedPackages } from '../install/workspace.mjs';
 import { requestedBumps, writeChangeset } from './changesets.mjs';
 import { highestBump, impliedBumps } from './plan.mjs';
+import { isShallow, uncommittedChanges } from './work-tree.mjs';
 
 const workspace = process.cwd();
+// A run on top of an interrupted or uncommitted one would raise the same versions again.
+const uncommitted = uncommittedChanges(workspace);
+if (uncommitted !== '')
+  fail(`${uncommitted}These changes are uncommitted. Commit them, or discard them if an interrupted run made them.`);
 const packages = publishedPackages(workspace);
 const requested = requestedBumps(workspace);
 
@@ -29,6 +34,8 @@ if (requested.size === 0) {
 
 /** The packages whose published code has changed since the commit that last set the root package's version. */
 function editedPackages() {
+  // The oldest commit of a shallow clone appears to set the version, so earlier edits would not be released.
+  if (isShallow(workspace)) fail('A shallow clone may lack the previous release. Run git fetch --unshallow first.');
   const previous = run(['git', 'log', '-1', '--format=%H', '-G^  "version":', '--', 'package.json']).trim();
   const files = run(['git', 'diff', '--name-only', '--no-renames', '-z', previous, '--', 'packages'])
     .split('\0')
@@ -55,6 +62,11 @@ function recordRelease(version) {
     const file = join(folder, 'package.json');
     writeFileSync(file, readFileSync(file, 'utf8').replace(/(?<="toolkitVersion": ")[^"]*/, version));
   }
+}
+
+function fail(message) {
+  process.stderr.write(`${message}\n`);
+  process.exit(1);
 }
 
 function run([program, ...args]) {
