@@ -1,4 +1,5 @@
 import { SimulatedClock } from '@tikv-client/runtime';
+import { TxnAbortedByGcError } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
 import { expect, test } from 'vitest';
 import type { Context } from './context.js';
@@ -8,8 +9,8 @@ import type { HoldSettings } from './snapshot-hold.js';
 interface Scene {
   readonly clock: SimulatedClock;
   readonly hold: SnapshotHold;
-  /** While it is set, PD rejects every request. */
-  isDown: boolean;
+  /** While it is set, PD rejects every request with it. */
+  error?: Error;
 }
 
 /** Runs `body`, waits for ten minutes, and returns the requests to PD and the warnings. PD responds after one second. */
@@ -19,7 +20,7 @@ async function eventsOf(settings: Partial<HoldSettings>, body: (scene: Scene) =>
   const send = async (request: string): Promise<void> => {
     events.push(`${clock.monotonic() / 1000}: ${request}`);
     await clock.sleep(1000);
-    if (scene.isDown) throw new Error('down');
+    if (scene.error !== undefined) throw scene.error;
   };
   const admin: Record<string, (hold: { readonly ttlSeconds: bigint }) => Promise<void>> = {
     protectHistory: ({ ttlSeconds }) => send(`hold for ${ttlSeconds}`),
@@ -31,7 +32,6 @@ async function eventsOf(settings: Partial<HoldSettings>, body: (scene: Scene) =>
   const scene: Scene = {
     clock,
     hold: new SnapshotHold({ admin } as unknown as TikvClient, context, all),
-    isDown: false,
   };
   await clock.runUntil(body(scene).then(() => clock.sleep(600_000)));
   return events;
@@ -68,9 +68,21 @@ test('a hold that is kept during a renewal ends with its final TTL', async () =>
 
 test('a hold is released even if setting it failed, and a failed release is a warning', async () => {
   const events = await eventsOf({}, async (scene) => {
-    scene.isDown = true;
+    scene.error = new Error('down');
     await expect(scene.hold.start()).rejects.toThrow('down');
     await scene.hold.release();
   });
   expect(events).toEqual(['0: hold for 40', '1: release', 'scan holds back garbage collection until it expires: down']);
+});
+
+test.each([
+  ['continues after an outage', new Error('down'), ['0', '11', '22']],
+  ['stops once garbage collection has passed its timestamp', new TxnAbortedByGcError(1n, 2n), ['0', '11']],
+])('renewing %s', async (_, error, seconds) => {
+  const events = await eventsOf({ maxAgeMs: 23_000 }, async (scene) => {
+    await scene.hold.start();
+    scene.error = error;
+  });
+  expect(events.filter((event) => event.endsWith('hold for 40'))).toEqual(seconds.map((at) => `${at}: hold for 40`));
+  expect(events).toContain(`cannot hold back garbage collection: ${error.message}`);
 });
