@@ -237,6 +237,13 @@ describe('subclasses in other packages', () => {
     expect(new Silent() instanceof Silent).toBe(true);
     expect(new Coded() instanceof Silent).toBe(false);
   });
+
+  test('a subclass that inherits its codes does not match the errors of its parent', () => {
+    class Special extends errors.ClosedError {}
+    expect(new Special('client') instanceof Special).toBe(true);
+    expect(new Special('client') instanceof errors.ClosedError).toBe(true);
+    expect(new errors.ClosedError('client') instanceof Special).toBe(false);
+  });
 });
 
 test('two copies of the package recognise each other', async () => {

@@ -88,8 +88,9 @@ export class TikvError extends Error {
   static override [Symbol.hasInstance](this: unknown, value: unknown): boolean {
     if (typeof value !== 'object' || value === null || !(brand in value)) return false;
     if (this === TikvError) return true;
-    const wanted = (this as { readonly codes?: readonly TikvErrorCode[] }).codes;
-    // A class without `codes` is a copy of the base class or a subclass that declares none, so use the prototype chain.
+    const type = this as { readonly codes?: readonly TikvErrorCode[] };
+    // Inherited codes describe the parent class, so a class without its own uses the prototype chain.
+    const wanted = Object.hasOwn(type, 'codes') ? type.codes : undefined;
     if (wanted === undefined) return Function.prototype[Symbol.hasInstance].call(this as () => void, value);
     return wanted.includes((value as unknown as TikvError).code);
   }
