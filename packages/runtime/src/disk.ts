@@ -62,7 +62,7 @@ export interface Disk {
   rename(from: string, to: string): Promise<void>;
   /** Removes a file, or a directory with its contents. Does nothing if the path does not exist. */
   remove(path: string): Promise<void>;
-  /** Makes creations, renames and removals within a folder durable. */
+  /** Makes creations, renames and removals within a folder durable, if the file system can sync a folder. */
   syncFolder(path: string): Promise<void>;
 }
 
