@@ -47,7 +47,8 @@ export function sidebarOf(files: Files): DefaultTheme.SidebarItem[] {
 function sitePathOf(path: string): string {
   if (!path.endsWith('.md')) return `source/${path.replaceAll('.', '-')}.md`;
   if (path === 'README.md') return 'overview.md';
-  return path.replace(/^docs\//, '').replace(/README\.md$/, 'index.md');
+  // VitePress ignores folders whose names begin with a dot.
+  return path.replace(/^(docs\/|\.)/, '').replace(/README\.md$/, 'index.md');
 }
 
 function listingOf(path: string, source: string): string {
