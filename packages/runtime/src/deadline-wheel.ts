@@ -13,6 +13,8 @@ export interface DeadlineWheelOptions<T> {
   readonly resolutionMs?: number | undefined;
   /** The maximum number of entries, at most 1,048,576. @default 1_048_576 */
   readonly maxEntries?: number | undefined;
+  /** Whether the process may exit while the wheel's timer is pending. @default false */
+  readonly unref?: boolean | undefined;
 }
 
 /** A small integer that identifies an entry of a `DeadlineWheel`. Stale handles are detected. */
@@ -37,6 +39,7 @@ export class DeadlineWheel<T> {
   readonly #onExpired: (owner: T) => void;
   readonly #resolutionMs: number;
   readonly #maxEntries: number;
+  readonly #unref: boolean;
   readonly #heads = new Int32Array(slotCount + 1).fill(none);
   #owners: (T | undefined)[] = [];
   #ticks: number[] = [];
@@ -56,6 +59,7 @@ export class DeadlineWheel<T> {
     this.#onExpired = options.onExpired;
     this.#resolutionMs = options.resolutionMs ?? 10;
     this.#maxEntries = options.maxEntries ?? 2 ** indexBits;
+    this.#unref = options.unref ?? false;
     if (!(this.#resolutionMs > 0)) throw new RangeError(`resolutionMs must be above 0, got ${this.#resolutionMs}`);
     if (!(this.#maxEntries >= 1 && this.#maxEntries <= 2 ** indexBits)) {
       throw new RangeError(`maxEntries must be in [1, ${2 ** indexBits}], got ${this.#maxEntries}`);
@@ -155,6 +159,7 @@ export class DeadlineWheel<T> {
     this.#timer?.cancel();
     this.#armedTick = tick;
     this.#timer = this.#clock.setTimer(tick * this.#resolutionMs - this.#clock.monotonic(), () => this.#fire());
+    if (this.#unref) this.#timer.unref();
   }
 
   #fire(): void {

@@ -123,6 +123,11 @@ export interface ChannelOptions {
    */
   readonly idleTimeoutMs?: number | undefined;
   /**
+   * Whether the process may exit while the connection has no call or stream. The grpc-js transport ignores it.
+   * @default false
+   */
+  readonly allowExitOnIdle?: boolean | undefined;
+  /**
    * The maximum size of a received message in bytes, from 1 to 2³¹ − 1. Larger messages fail with RESOURCE_EXHAUSTED.
    * @default 256 MiB
    */

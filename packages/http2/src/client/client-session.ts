@@ -69,7 +69,8 @@ export class ClientSession implements MessageLink {
     this.#options = options;
     this.maxReceiveBytes = options.maxReceiveBytes;
     this.isPacking = options.compression === 'gzip';
-    this.#deadlines = new DeadlineWheel({ clock, onExpired: (call) => call.onExpired(), resolutionMs: 5 });
+    // The socket keeps the process alive during a call. The wheel's timer outlasts the last call.
+    this.#deadlines = new DeadlineWheel({ clock, onExpired: (call) => call.onExpired(), resolutionMs: 5, unref: true });
     this.connection = new Connection(
       {
         isServer: false,

@@ -45,6 +45,7 @@ export class Http2Connection implements Dialed, CallHost {
   readonly #events: DialEvents<Http2Connection>;
   readonly #silence: SilenceWatch;
   readonly #pingTimeoutMs: number;
+  readonly #allowExitOnIdle: boolean;
   #timer: Timer;
   #phase: 'dialing' | 'ready' | 'doubted' | 'over' = 'dialing';
   #stage = 'name resolution';
@@ -67,6 +68,7 @@ export class Http2Connection implements Dialed, CallHost {
     this.#clock = clock;
     this.#target = target;
     this.#events = events;
+    this.#allowExitOnIdle = options.allowExitOnIdle === true;
     this.startedAt = clock.monotonic();
     this.#progressAt = this.startedAt;
     const { address, path, tls } = target;
@@ -146,7 +148,9 @@ export class Http2Connection implements Dialed, CallHost {
 
   callStarted(): void {
     this.#calls += 1;
-    if (this.#calls === 1) this.#silence.begin();
+    if (this.#calls > 1) return;
+    this.#silence.begin();
+    if (this.#allowExitOnIdle) this.#link?.socket.ref();
   }
 
   /** The socket of a draining connection is closed when its last call ends. */
@@ -154,6 +158,7 @@ export class Http2Connection implements Dialed, CallHost {
     this.#calls -= 1;
     if (this.#calls > 0) return;
     this.#silence.end();
+    if (this.#allowExitOnIdle) this.#link?.socket.unref();
     if (this.#phase === 'over') this.#close('the connection is closed');
   }
 
@@ -260,6 +265,7 @@ export class Http2Connection implements Dialed, CallHost {
     if (this.#phase !== 'dialing') return;
     this.#phase = 'ready';
     this.#timer.cancel();
+    if (this.#allowExitOnIdle) this.#link?.socket.unref();
     this.#events.onReady(this);
   }
 

@@ -17,6 +17,8 @@ export interface ResolvedChannelOptions {
   readonly keepaliveTimeoutMs: number;
   /** The time without a call after which the connection is closed, in milliseconds. */
   readonly idleTimeoutMs: number;
+  /** Whether the process may exit while the connection has no call. */
+  readonly allowExitOnIdle?: boolean | undefined;
   /** The maximum size of a received message, in bytes. */
   readonly maxReceiveBytes: number;
   /** The HTTP/2 flow-control window, in bytes. */
@@ -37,6 +39,7 @@ const names = new Set([
   'keepaliveTimeMs',
   'keepaliveTimeoutMs',
   'idleTimeoutMs',
+  'allowExitOnIdle',
   'maxReceiveBytes',
   'windowBytes',
   'compression',
@@ -60,7 +63,10 @@ const tlsNames = new Set([
 export function resolveChannelOptions(options: ChannelOptions): ResolvedChannelOptions {
   rejectUnknown(options, names, '');
   if (options.tls !== undefined) rejectUnknown(options.tls, tlsNames, 'tls.');
-  const { authority, compression } = options;
+  const { allowExitOnIdle, authority, compression } = options;
+  if (allowExitOnIdle !== undefined && typeof allowExitOnIdle !== 'boolean') {
+    throw new ConfigError('allowExitOnIdle', `must be a boolean, got ${describeValue(allowExitOnIdle)}`);
+  }
   if (compression !== undefined && compression !== 'gzip') {
     throw new ConfigError('compression', `must be 'gzip' or omitted, got ${describeValue(compression)}`);
   }
@@ -74,6 +80,7 @@ export function resolveChannelOptions(options: ChannelOptions): ResolvedChannelO
     keepaliveTimeMs: within('keepaliveTimeMs', options.keepaliveTimeMs ?? 10_000, 100, 86_400_000),
     keepaliveTimeoutMs: within('keepaliveTimeoutMs', options.keepaliveTimeoutMs ?? 3_000, 10, 600_000),
     idleTimeoutMs: within('idleTimeoutMs', options.idleTimeoutMs ?? 1_800_000, 10, 2 ** 31 - 1),
+    allowExitOnIdle,
     maxReceiveBytes: within('maxReceiveBytes', options.maxReceiveBytes ?? 256 * mebibyte, 1, 2 ** 31 - 1),
     windowBytes: within('windowBytes', options.windowBytes ?? 16 * mebibyte, 65_535, 2 ** 31 - 1),
     compression,
