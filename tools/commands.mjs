@@ -15,6 +15,11 @@ export function node(...args) {
   return [process.execPath, ...args];
 }
 
+/** Runs a TypeScript program that reads the workspace's packages from their sources. */
+export function typeScript(...args) {
+  return node('--conditions=source', '--import', 'tsx', ...args);
+}
+
 export function npm(...args) {
   return npmProgram('npm', args);
 }

@@ -15,7 +15,8 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { installedProgram, node, pnpm, root } from './commands.mjs';
+import { checks, selectChecks } from './checks.mjs';
+import { installedProgram, node, pnpm, root, typeScript } from './commands.mjs';
 import { packCommands, unknownPackages } from './install/pack.mjs';
 import { affectedFolders, turbo, turboVariables } from './turbo.mjs';
 
@@ -32,7 +33,6 @@ const environment = {
 };
 const parts = [];
 
-const tsx = ['--conditions=source', '--import', 'tsx'];
 const installFlags = [
   '--frozen-lockfile',
   '--config.confirmModulesPurge=false',
@@ -71,19 +71,13 @@ const jobs = {
   async test() {
     await vitest('tests', '!soak', args);
     if (args.length > 0) return;
-    await step('coverage map', node(...tsx, 'tools/coverage-map/src/main.ts', '--totals'));
+    await step('coverage map', typeScript('tools/coverage-map/src/main.ts', '--totals'));
   },
   /** The tests that read a file that has changed since `--since COMMIT`, by default `main`. Other flags go to Vitest. */
   async 'test:affected'() {
     const [since, flags] = takeSince(args);
     await install();
-    let folders;
-    try {
-      folders = affectedFolders(since);
-    } catch (error) {
-      process.stderr.write(`${error.message}\n`);
-      await finish(2, 'selection');
-    }
+    const folders = await orUsageError(() => affectedFolders(since));
     process.stdout.write(`affected since ${since}: ${folders.join(', ') || 'nothing'}\n`);
     if (folders.length > 0) await vitest('tests', '!soak', [...folders.map((folder) => `${folder}/`), ...flags]);
   },
@@ -95,31 +89,27 @@ const jobs = {
   async soak() {
     await vitest('soak', 'soak', args, { TEST_SOAK: '1' });
   },
+  /** Runs the named steps of `checks.mjs`, or its default ones. */
   async check() {
-    await bundle();
-    await types();
-    await readmes();
-    await step(
-      'lint',
-      installedProgram('oxlint', 'oxlint', '--type-aware', '--deny-warnings', 'packages', 'e2e', 'tools', 'examples'),
-    );
-    await step('format', installedProgram('oxfmt', 'oxfmt', '--check', '.'));
-    await step('tidy', node(...tsx, 'tools/tidy/src/main.ts'));
-    await step('unused code', installedProgram('knip', 'knip', '--no-progress', '--no-config-hints'));
-    await step('generated code', node(...tsx, 'tools/codegen/src/main.ts', '--check'));
-    await step('API reports', node(...tsx, 'tools/api/src/main.ts'));
-    await step('reference pages', node(...tsx, 'tools/reference/src/main.ts'));
-    await step('Python and Go', node(...tsx, 'tools/languages/src/main.ts'));
-    await step('turbo', node('tools/check-turbo.mjs'));
-    await step('installations', node('tools/install/check.mjs'));
-    await step('release dry run', node('tools/release-dry-run.mjs'));
+    const names = await orUsageError(() => selectChecks(args));
+    const stages = { install: [install], bundle: [bundle], types: [bundle, types] };
+    const done = new Set();
+    for (const name of names) {
+      for (const stage of stages[checks[name].needs].filter((one) => !done.has(one))) {
+        await stage();
+        done.add(stage);
+      }
+      for (const command of checks[name].commands()) await step(name, command);
+    }
+    const others = Object.keys(checks).filter((name) => !names.includes(name));
+    if (args.length === 0) process.stdout.write(`Not run: ${others.join(', ')}. Name them, or pass "all".\n`);
   },
   /** Rewrites the reports in `api/` and the generated blocks in `docs/reference`. Fails on a removal that `api/removed.json` does not list. */
   async api() {
     await bundle();
     await types();
-    await step('API reports', node(...tsx, 'tools/api/src/main.ts', '--write'));
-    await step('reference pages', node(...tsx, 'tools/reference/src/main.ts', '--write'));
+    await step('API reports', typeScript('tools/api/src/main.ts', '--write'));
+    await step('reference pages', typeScript('tools/reference/src/main.ts', '--write'));
   },
   /** Builds the documentation site; `npm run docs serve` serves it on loopback. Its dependencies have their own lockfile. */
   async docs() {
@@ -145,15 +135,15 @@ const jobs = {
   },
   async codegen() {
     await install();
-    await step('codegen', node(...tsx, 'tools/codegen/src/main.ts', ...args));
+    await step('codegen', typeScript('tools/codegen/src/main.ts', ...args));
   },
   async peers() {
     await bundle();
-    await step('peers', node(...tsx, 'tools/peers/src/main.ts', ...args));
+    await step('peers', typeScript('tools/peers/src/main.ts', ...args));
   },
   async 'raft-script'() {
     await install();
-    await step('raft-script', node(...tsx, 'tools/peers/src/raft/raft-script.ts', ...args));
+    await step('raft-script', typeScript('tools/peers/src/raft/raft-script.ts', ...args));
   },
   async bench() {
     await bundle();
@@ -161,21 +151,21 @@ const jobs = {
   },
   async simulate() {
     await install();
-    await step('simulate', node(...tsx, 'e2e/simulation/main.ts', ...args));
+    await step('simulate', typeScript('e2e/simulation/main.ts', ...args));
   },
   async mutate() {
     await install();
     // Ctrl-C also reaches the tool. Wait until it has cleaned up and printed its report.
     process.on('SIGINT', () => undefined);
-    await step('mutate', node('--disable-warning=ExperimentalWarning', ...tsx, 'tools/mutate/src/main.ts', ...args));
+    await step('mutate', typeScript('--disable-warning=ExperimentalWarning', 'tools/mutate/src/main.ts', ...args));
   },
   async 'coverage-map'() {
     await install();
-    await step('coverage map', node(...tsx, 'tools/coverage-map/src/main.ts', ...args));
+    await step('coverage map', typeScript('tools/coverage-map/src/main.ts', ...args));
   },
   async removals() {
     await install();
-    await step('removals', node(...tsx, 'tools/coverage-map/src/removals/main.ts'));
+    await step('removals', typeScript('tools/coverage-map/src/removals/main.ts'));
   },
 };
 
@@ -242,9 +232,14 @@ async function types() {
   await step('types', node('tools/emit-types.mjs'));
 }
 
-async function readmes() {
-  await step('examples in the docs', node(...tsx, 'e2e/readme/main.ts'));
-  await step('their types', node('node_modules/typescript-native/bin/tsc', '-p', 'e2e/readme'));
+/** Returns the result of `read`. If it throws, prints the message and exits with code 2. */
+async function orUsageError(read) {
+  try {
+    return await read();
+  } catch (error) {
+    process.stderr.write(`${error.message}\n`);
+    return finish(2, 'arguments');
+  }
 }
 
 async function step(name, [command, ...commandArgs], { failFast = true, env = environment } = {}) {

@@ -16,7 +16,7 @@ jobs:
       - uses: actions/setup-node@v4
         with: { node-version: 20 }
       - run: npm test
-      - run: npm run check
+      - run: npm run check all
       - name: publishing to a local registry
         run: node tools/install/check.mjs registry
       - name: audit of dependencies

@@ -1,4 +1,4 @@
-// A user's program that runs the servers, with the features that load code on first use. `npm run check` bundles it with
+// A user's program that runs the servers, with the features that load code on first use. `npm run check all` bundles it with
 // the command in docs/installing.md, and runs the bundle.
 import { strictEqual } from 'node:assert';
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';

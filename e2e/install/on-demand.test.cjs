@@ -1,5 +1,5 @@
 // A user's Jest tests of the features that load code on first use. Jest runs the CommonJS build in a sandbox that has its
-// own globals and no `import()`. `npm run check` runs this file in a project that installed the packages.
+// own globals and no `import()`. `npm run check all` runs this file in a project that installed the packages.
 const events = require('node:events');
 const { get } = require('node:http');
 const { createEmbeddedCluster } = require('@tikv-client/embedded-tikv');

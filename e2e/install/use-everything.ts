@@ -1,4 +1,4 @@
-// A user's program: both clients against both servers, over real sockets. `npm run check` runs it in projects that
+// A user's program: both clients against both servers, over real sockets. `npm run check all` runs it in projects that
 // installed the packages, as ESM and as CommonJS, and the `node-versions` peer runs it on Bun and Deno.
 import { deepStrictEqual, ok, rejects, strictEqual } from 'node:assert';
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
