@@ -54,6 +54,11 @@ export interface StateMachine<Result> {
    * `persist` is called between two calls of `apply`, and the next `apply` does not wait for it.
    */
   readonly persist?: ((index: bigint) => Promise<void>) | undefined;
+  /**
+   * Resolves with the cause if the state machine finds outside these methods that it cannot go on, for example because
+   * a read met damaged data. The member then fails as if `apply` had thrown. It must not reject.
+   */
+  readonly failed?: Promise<Error> | undefined;
   /** Captures the current state. It is called between two calls of `apply`. */
   snapshot(): StateMachineSnapshot;
   /**

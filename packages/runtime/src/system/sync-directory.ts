@@ -1,4 +1,5 @@
 import { open } from 'node:fs/promises';
+import type { Logger } from '../logger.js';
 
 /** The environment of `syncDirectory`, which tests can replace. */
 export interface SyncDirectoryDeps {
@@ -8,14 +9,16 @@ export interface SyncDirectoryDeps {
     | undefined;
   /** The operating system. @default process.platform */
   readonly platform?: string | undefined;
+  /** Receives a warning if the sync is skipped. @default no warning */
+  readonly logger?: Pick<Logger, 'warn'> | undefined;
 }
 
 /** Some file systems cannot sync a directory, and a directory can be writable without being readable. */
 const unsupported = new Set(['EACCES', 'EINVAL', 'EISDIR', 'ENOTSUP', 'EPERM']);
 
 /**
- * Makes creations, renames and removals within a directory durable. It does nothing if the file system or the
- * directory's permissions do not allow that. Other failures, such as `EIO` and `ENOENT`, are Node's system errors.
+ * Makes creations, renames and removals within a directory durable. The sync is skipped if the file system or the
+ * directory's permissions do not allow it. Other failures, such as `EIO` and `ENOENT`, are Node's system errors.
  */
 export async function syncDirectory(path: string, deps: SyncDirectoryDeps = {}): Promise<void> {
   try {
@@ -27,6 +30,8 @@ export async function syncDirectory(path: string, deps: SyncDirectoryDeps = {}):
       await directory.close();
     }
   } catch (error) {
-    if (!unsupported.has((error as NodeJS.ErrnoException).code ?? '')) throw error;
+    const { code = '' } = error as NodeJS.ErrnoException;
+    if (!unsupported.has(code)) throw error;
+    deps.logger?.warn('cannot sync a directory; a power failure can lose its newest files', { path, code });
   }
 }

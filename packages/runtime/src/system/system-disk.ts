@@ -4,6 +4,7 @@ import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathNames, systemError } from '../disk.js';
 import type { Disk, DiskFile } from '../disk.js';
+import type { Logger } from '../logger.js';
 import { PaddedFile } from './padded-file.js';
 import { isLockName, lockFolder } from './folder-lock.js';
 import { syncDirectory } from './sync-directory.js';
@@ -26,6 +27,11 @@ export interface SystemDiskOptions {
    * @default false
    */
   readonly inlineWrites?: boolean | undefined;
+  /**
+   * Receives one warning, the first time that the file system or the permissions do not allow a directory sync.
+   * @default no warning
+   */
+  readonly logger?: Pick<Logger, 'warn'> | undefined;
 }
 
 /**
@@ -38,8 +44,13 @@ export interface SystemDiskOptions {
  * await file.close();
  * ```
  */
-export function createSystemDisk(root: string, { inlineWrites = false }: SystemDiskOptions = {}): Disk {
+export function createSystemDisk(root: string, { inlineWrites = false, logger }: SystemDiskOptions = {}): Disk {
   const at = (path: string) => join(root, ...pathNames(path));
+  let hasWarned = false;
+  const warnOnce: Logger['warn'] = (message, fields) => {
+    if (!hasWarned) logger?.warn(message, fields);
+    hasWarned = true;
+  };
   return {
     lock: () => lockFolder(root),
     open: async (path, { durable = false, zerosAhead = 0 } = {}) => {
@@ -54,7 +65,7 @@ export function createSystemDisk(root: string, { inlineWrites = false }: SystemD
     makeFolder: async (path) => void (await mkdir(at(path), { recursive: true })),
     rename: async (from, to) => rename(at(from), at(to)),
     remove: async (path) => rm(at(path), { recursive: true, force: true }),
-    syncFolder: async (path) => syncDirectory(at(path)),
+    syncFolder: async (path) => syncDirectory(at(path), { logger: { warn: warnOnce } }),
   };
 }
 
