@@ -1,9 +1,12 @@
+import { matchAcrossCopies } from './match-across-copies.js';
+
 /**
  * The bytes are not valid in their encoding. Every decoder throws it. Retrying the request that returned them does not help.
  */
 export class DecodeError extends Error {
   static {
     this.prototype.name = 'DecodeError';
+    matchAcrossCopies(this, 'DecodeError');
   }
   readonly code = 'DECODE';
   /**
@@ -28,6 +31,7 @@ export class DecodeError extends Error {
 export class KeyOutOfBoundError extends Error {
   static {
     this.prototype.name = 'KeyOutOfBoundError';
+    matchAcrossCopies(this, 'KeyOutOfBoundError');
   }
   readonly code = 'KEY_OUT_OF_BOUND';
 

@@ -1,5 +1,10 @@
+import { matchAcrossCopies } from './match-across-copies.js';
+
 /** A key or value that its codec cannot encode. A `PrefixView` reports it as the client's `InvalidArgumentError`. */
 export class EncodeError extends TypeError {
+  static {
+    matchAcrossCopies(this, 'EncodeError');
+  }
   /** The part that is wrong, such as `key[1]`. */
   readonly field: string;
   /** A description of the allowed values. */

@@ -33,10 +33,12 @@ export {
   TxnNotFoundError,
   WriteConflictError,
 } from './key-errors.js';
+export { withCallerStack, withOuterCallerStack } from './caller-stack.js';
 export { checkDeps } from './check-deps.js';
 export { OptionWarnings, checkConfigNames, checkNames, checkOptions } from './check-options.js';
 export type { KnownNames } from './check-options.js';
 export { checkTimestamp } from './check-timestamp.js';
+export { DeletionBounds } from './deletion-bounds.js';
 export { describeValue } from './describe-value.js';
 export { isRecord } from './is-record.js';
 export type {

@@ -1,4 +1,4 @@
-import { shareSignal } from './share-signal.js';
+import { addAbortListener, removeAbortListener } from './abort-listeners.js';
 
 /** A combined signal, as returned by `followSignals`. */
 export interface FollowingSignal {
@@ -31,8 +31,8 @@ export function followSignals(...others: readonly (AbortSignal | undefined)[]): 
       release();
       controller.abort(other.reason);
     };
-    shareSignal(other).addEventListener('abort', onAbort);
-    releases.push(() => other.removeEventListener('abort', onAbort));
+    addAbortListener(other, onAbort);
+    releases.push(() => removeAbortListener(other, onAbort));
   }
   return { signal: controller.signal, release };
 }

@@ -1,4 +1,6 @@
 // Clock, Random, Logger and Disk, with system and simulated versions.
+export { addAbortListener, removeAbortListener } from './abort-listeners.js';
+export type { AbortListener } from './abort-listeners.js';
 export type { Clock, Timer } from './clock.js';
 export { deadlineAfter, remainingMs, resolveCall } from './deadline.js';
 export type { CallLimits, CallOptions, RefuseArgument } from './deadline.js';

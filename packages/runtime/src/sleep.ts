@@ -1,5 +1,5 @@
+import { addAbortListener, removeAbortListener } from './abort-listeners.js';
 import type { Clock } from './clock.js';
-import { shareSignal } from './share-signal.js';
 
 /** Implements `Clock.sleep` with `setTimer`. It leaves no listener or timer behind. */
 export function sleepOn(clock: Pick<Clock, 'setTimer'>, ms: number, signal?: AbortSignal): Promise<void> {
@@ -13,9 +13,9 @@ export function sleepOn(clock: Pick<Clock, 'setTimer'>, ms: number, signal?: Abo
       reject(signal?.reason);
     };
     const timer = clock.setTimer(ms, () => {
-      signal?.removeEventListener('abort', onAbort);
+      removeAbortListener(signal, onAbort);
       resolve();
     });
-    if (signal !== undefined) shareSignal(signal).addEventListener('abort', onAbort, { once: true });
+    addAbortListener(signal, onAbort);
   });
 }

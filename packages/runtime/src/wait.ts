@@ -1,6 +1,6 @@
+import { addAbortListener, removeAbortListener } from './abort-listeners.js';
 import type { Clock } from './clock.js';
 import type { CallLimits } from './deadline.js';
-import { shareSignal } from './share-signal.js';
 
 type WaitingClock = Pick<Clock, 'monotonic' | 'setTimer'>;
 type Limits = Pick<CallLimits, 'deadline'> & { readonly signal?: AbortSignal | undefined };
@@ -58,10 +58,10 @@ function onEnd(clock: WaitingClock, limits: Limits, end: (reason: unknown) => vo
   // A call without a deadline needs no timer.
   const timer =
     deadline === Infinity ? undefined : clock.setTimer(Math.max(0, deadline - clock.monotonic()), onDeadline);
-  if (signal !== undefined) shareSignal(signal).addEventListener('abort', onAbort, { once: true });
+  addAbortListener(signal, onAbort);
   const release = (): void => {
     timer?.cancel();
-    signal?.removeEventListener('abort', onAbort);
+    removeAbortListener(signal, onAbort);
   };
   return release;
 }

@@ -212,6 +212,8 @@ describe('values', () => {
 
   test.each([
     [new Map(), 'got a Map'],
+    [{ hash: Uint8Array.of(7) }, 'got an object (Uint8Array) in member "hash"'],
+    [Float32Array.of(0.5), 'got an object (Float32Array)'],
     [{ a: [{ tags: new Set([1]) }] }, 'got a Set in member "tags"'],
     [[1n], 'got a bigint in member "0"'],
     [{ toJSON: () => new Map() }, 'got a Map'],
@@ -234,12 +236,12 @@ describe('values', () => {
     expect(json().encode(value)).toBe('{"at":"1970-01-01T00:00:00.000Z","set":[1],"list":[null]}');
   });
 
-  test('of classes, boxed primitives and typed arrays are stored as JSON.stringify writes them', () => {
+  test('of classes, boxed primitives and Buffers are stored as JSON.stringify writes them', () => {
     class Point {
       readonly x = 1;
     }
-    const value = [new Point(), Object.create(null), Object('a'), Object(1), Uint8Array.of(7), new Uint8Array(0), null];
-    expect(json().encode(value)).toBe('[{"x":1},{},"a",1,{"0":7},{},null]');
+    const value = [new Point(), Object.create(null), Object('a'), Object(1), Buffer.of(7), null];
+    expect(json().encode(value)).toBe('[{"x":1},{},"a",1,{"type":"Buffer","data":[7]},null]');
   });
 
   test.each([[''], [' '], [[]], [false], [null], [1.5], ['seven']])('such as %j are not integers', (value) => {

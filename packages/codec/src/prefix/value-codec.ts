@@ -15,8 +15,9 @@ export interface ValueCodec<V> {
  * Stores values as JSON. Decoded values are not validated against `V`.
  *
  * Values that JSON cannot represent are rejected at any depth, unless a `toJSON` method converts them: a `bigint`,
- * `NaN`, an infinity, an invalid `Date`, and built-in objects such as a `Map`, `Set`, `Promise` or `Error`. Everything
- * else follows `JSON.stringify`: a `Date` is read back as a string, and `undefined` members are dropped.
+ * `NaN`, an infinity, an invalid `Date`, and built-in objects such as a `Map`, `Set`, `Promise`, `Error` or typed array.
+ * Everything else follows `JSON.stringify`: a `Date` is read back as a string, a `Buffer` as `{ type, data }`, and
+ * `undefined` members are dropped.
  */
 export function json<V = unknown>(): ValueCodec<V> {
   return {
@@ -59,7 +60,7 @@ function unsupportedKind(value: unknown): readonly [kind: string, remedy: string
   if (types.isPromise(value)) return ['a Promise', 'await a Promise first'];
   if (types.isDate(value)) return ['an invalid Date', 'use a valid Date'];
   if (types.isBoxedPrimitive(value)) return unsupportedKind(value.valueOf());
-  if (types.isTypedArray(value)) return undefined;
+  if (types.isTypedArray(value)) return [typeName(value), 'convert a typed array with Array.from(), or to base64'];
   // Built-in objects such as RegExp, ArrayBuffer and iterators keep their contents where JSON does not look.
   const kind = typeName(value);
   const isOpaque = types.isNativeError(value) || (kind !== 'an object' && Object.keys(value).length === 0);
