@@ -28,8 +28,8 @@ class ScriptedMember {
   statusFrom = 1n;
   statusError: StatusError | undefined;
   isProxy = false;
-  /** The watch ID in a rejection. */
-  rejectionId = -1n;
+  /** Before 3.4.22 and 3.5.6, a rejection has the requested ID, and silences a watch with that ID (etcd-io/etcd#14563). */
+  rejectsWithId = false;
   acceptsPassword = true;
   acceptsTokens = true;
   logins = 0;
@@ -85,12 +85,13 @@ class ScriptedMember {
     if (request?.$case === 'progressRequest') this.progressRequests += 1;
     if (request?.$case === 'cancelRequest') stream.canceled.push(request.cancelRequest.watchId);
     if (request?.$case !== 'createRequest') return;
-    const { key, rangeEnd, startRevision: from } = request.createRequest;
-    const rejection = { watchId: this.rejectionId, created: true, canceled: true };
+    const { key, rangeEnd, startRevision: from, watchId } = request.createRequest;
+    const rejection = { watchId: this.rejectsWithId ? watchId : -1n, created: true, canceled: true };
+    for (const [name, { id }] of stream.watches) if (id === rejection.watchId) stream.watches.delete(name);
     if (!this.#accepts(call)) return stream.send({ ...rejection, cancelReason: invalidToken });
     if (rangeEnd.length > 0 && Buffer.compare(key, rangeEnd) >= 0)
       return stream.send({ ...rejection, ...(this.isProxy && { header: undefined }) });
-    const id = BigInt(stream.watches.size);
+    const id = this.isProxy || watchId === 0n ? BigInt(stream.watches.size) : watchId;
     stream.watches.set(Buffer.from(key).toString(), { id, from });
     stream.send({ watchId: id, created: true });
   }
@@ -212,10 +213,11 @@ describe('progress', () => {
     const { member, run, wait, watch } = await setUp();
     await watch('a');
     const old = await watch('b', 3n);
-    member.open[0]!.send({ watchId: 1n, canceled: true, compactRevision: 5n });
+    const watchId = member.open[0]!.watches.get('b')!.id;
+    member.open[0]!.send({ watchId, canceled: true, compactRevision: 5n });
     await expect(run(old.next())).rejects.toMatchObject({ kind: 'compacted' });
     await wait(100);
-    expect(member.open[0]!.canceled).toEqual([1n]);
+    expect(member.open[0]!.canceled).toEqual([watchId]);
   });
 });
 
@@ -225,7 +227,7 @@ describe('a new watch after the token has expired', () => {
     const first = await watch('a');
     member.expireTokens();
     await watch('b');
-    member.streams[0]!.send({ watchId: 0n, events: [{ kv: { modRevision: 11n } }] });
+    member.streams[0]!.send({ watchId: member.open[0]!.watches.get('a')!.id, events: [{ kv: { modRevision: 11n } }] });
     expect((await run(first.next())).value?.revision).toBe(11n);
     first.close();
     await wait(100);
@@ -266,11 +268,11 @@ describe('a new watch after the token has expired', () => {
     expect(outages).not.toContain('a');
   });
 
-  test('moves the other watches if an old etcd silences one of them by its rejection', async () => {
-    const { member, watch } = await setUp({ version: '3.5.5', rejectionId: 0n });
+  test('does not make an old etcd silence another watch by its rejection', async () => {
+    const { member, watch } = await setUp({ version: '3.5.5', rejectsWithId: true });
     await watch('a');
     member.expireTokens();
     await watch('b');
-    expect(member.open.map(({ watches }) => [...watches.keys()])).toEqual([['a', 'b']]);
+    expect(member.open.map(({ watches }) => [...watches.keys()])).toEqual([['a'], ['b']]);
   });
 });

@@ -151,11 +151,11 @@ describe('a cluster that is replaced by another one', () => {
             ),
         }),
         [Watch.path]: (stream) => {
-          let lastId = 0n;
           return {
             onMessage(bytes) {
-              if (Watch.request.decode(bytes).requestUnion?.$case !== 'createRequest') return;
-              const watchId = (lastId += 1n);
+              const { requestUnion: request } = Watch.request.decode(bytes);
+              if (request?.$case !== 'createRequest') return;
+              const { watchId } = request.createRequest;
               const send = (fields: object) =>
                 stream.send(
                   Watch.response.encode(Watch.response.fromPartial({ header: state.header, watchId, ...fields })),

@@ -52,7 +52,7 @@ export interface AttemptDeps {
   readonly caller: {
     metadata(leaderless?: boolean): Metadata;
     judge(status: Status, endpoint: string): Verdict;
-    noteFailure(endpoint: string, verdict: Verdict, channel: Channel): void;
+    noteFailure(endpoint: string, verdict: Verdict): void;
   };
 }
 
@@ -234,12 +234,7 @@ export class Attempts<Req, Res> {
       // A timeout after less than `attemptTimeoutMs` does not show that the member has failed.
       const cutShort = (isTooSlow || timedOut) && waitedMs < settings.attemptTimeoutMs;
       const { kind } = verdict.reason;
-      if (!cutShort && (kind === 'unavailable' || kind === 'noLeader')) {
-        // After a timeout, keep the connection: replacing it would cancel the other calls on it. If it is dead,
-        // keepalive will detect that.
-        if (timedOut && status.unsent !== true) endpoints.noteUnable(endpoint);
-        else caller.noteFailure(endpoint, verdict, channel);
-      }
+      if (!cutShort && (kind === 'unavailable' || kind === 'noLeader')) caller.noteFailure(endpoint, verdict);
       return { verdict, cutShort };
     }
     endpoints.noteSuccess(endpoint);

@@ -5,7 +5,7 @@ import { authMethods } from '@tikv-client/etcd-proto';
 import type { DeepPartial, Method } from '@tikv-client/etcd-proto';
 import { followSignals, resolveCall, shareSignal, waitWithin } from '@tikv-client/runtime';
 import type { CallLimits, CallOptions, Clock, Random, Timer } from '@tikv-client/runtime';
-import type { Channel, Metadata, Status } from '@tikv-client/http2';
+import type { Metadata, Status } from '@tikv-client/http2';
 import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import { Attempts } from './attempts.js';
 import type { AttemptDeps, AttemptTimeouts, CallManner, Outcome, Success } from './attempts.js';
@@ -260,12 +260,12 @@ export class EtcdCaller {
     return judgeStatus(status, endpoint, this.tokens.canRenew);
   }
 
-  /** Makes later calls prefer other members. The connection is replaced unless the error came from etcd itself. */
-  noteFailure(endpoint: string, { reason, isMoved }: Verdict, channel?: Channel): void {
-    if (isMoved === true) return;
-    const { endpoints } = this.#deps;
-    if (reason.text.startsWith('etcdserver: ')) endpoints.noteUnable(endpoint);
-    else endpoints.noteFailure(endpoint, channel);
+  /**
+   * Makes later calls prefer other members. The channel stays open, because it reconnects by itself, and behind a proxy
+   * one failed call says nothing about the others.
+   */
+  noteFailure(endpoint: string, { isMoved }: Verdict): void {
+    if (isMoved !== true) this.#deps.endpoints.noteUnable(endpoint);
   }
 
   close(): void {

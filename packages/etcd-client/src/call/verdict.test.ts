@@ -11,7 +11,19 @@ test.each([
   // The server has executed the request, but the response is too large.
   ['fault', RESOURCE_EXHAUSTED, 'Received message larger than max (100047 vs 10000)'],
   // The member stopped after it proposed the request to Raft, before it learned the result.
-  ['fault', UNKNOWN, 'raft: stopped'],
+  ['unknown', UNKNOWN, 'raft: stopped'],
+  // etcd's gRPC proxy keeps the message and drops the code.
+  ['unknown', UNKNOWN, 'etcdserver: request timed out'],
+  ['unknown', UNKNOWN, 'etcdserver: leader changed'],
+  ['unknown', UNKNOWN, 'etcdserver: server stopped'],
+  ['refuse', UNKNOWN, 'etcdserver: key not found'],
+  ['refuse', UNKNOWN, 'etcdserver: permission denied'],
+  ['refuse', UNAVAILABLE, 'etcdserver: unhealthy cluster'],
+  // Neither etcd's prefix nor a familiar phrase proves anything.
+  ['fault', UNKNOWN, 'etcdserver: an error of a future release'],
+  ['fault', UNKNOWN, 'open /var/lib/etcd/member/wal/1.tmp: permission denied'],
+  ['unknown', UNAVAILABLE, 'upstream reset: too many requests'],
+  ['fault', 99 as StatusCode, 'a code of a future release'],
   ['again', UNKNOWN, 'raft proposal dropped'],
   ['again', UNKNOWN, 'etcdserver: too many requests'],
   ['again', UNAVAILABLE, 'etcdserver: no leader'],

@@ -1,6 +1,7 @@
 import { StatusCode, describeStatus } from '@tikv-client/http2';
 import type { Status } from '@tikv-client/http2';
 import { EtcdError, kindOfText } from './etcd-error.js';
+import { isInterruption, isRejection, isTransient } from './etcd-messages.js';
 
 /**
  * The classification of a failed attempt.
@@ -28,8 +29,10 @@ export const movedStatus: Status = {
   message: 'the member failed a health check, and the client has moved to a new connection',
 };
 
-/** Transient errors that etcd returns before it proposes anything to Raft. */
-const transientErrors = ['no leader', 'not capable', 'too many requests', 'raft proposal dropped'];
+/** Raft did not accept the proposal. */
+const proposalDropped = 'raft proposal dropped';
+/** Errors of a member that is stopping, and of a proxy that has given up, which have no prefix. */
+const bareInterruption = /^(?:raft: stopped|context (?:canceled|deadline exceeded))$/;
 /**
  * Errors for a missing or invalid token. A client that connected before authentication was enabled gets "user name is
  * empty".
@@ -40,7 +43,11 @@ const staleAuthRevision = 'revision of auth store is old';
 /** grpc-go's error for a request that it rejected before any service saw it. */
 const requestTooLong = 'grpc: received message larger than max';
 
-/** Classifies a status that is not OK. `hasUser` is whether this client can fetch a token. */
+/**
+ * Classifies a status that is not OK. `hasUser` is whether this client can fetch a token.
+ *
+ * A request counts as not executed only with proof: it was not sent, or the message or the code is that of a rejection.
+ */
 export function judgeStatus(status: Status, endpoint: string, hasUser: boolean): Verdict {
   const { code, message, unsent } = status;
   const text = message.startsWith('etcdserver: ') ? message : describeStatus(status);
@@ -57,16 +64,16 @@ export function judgeStatus(status: Status, endpoint: string, hasUser: boolean):
   if (message.includes(staleAuthRevision)) {
     return { kind: hasUser ? 'authenticate' : 'again', reason: reason('other'), isOvertaken: true };
   }
-  if (transientErrors.some((words) => message.includes(words))) return { kind: 'again', reason: reason('unavailable') };
+  if (isTransient(message) || message === proposalDropped) return { kind: 'again', reason: reason('unavailable') };
   // The code is UNAVAILABLE up to etcd 3.5, and FAILED_PRECONDITION from 3.6.
   if (message.includes('not supported for learner'))
     return { kind: 'again', reason: reason('unavailable'), isLearner: true };
   if (unsent === true) return { kind: 'again', reason: reason('unavailable') };
+  if (isInterruption(message) || bareInterruption.test(message))
+    return { kind: 'unknown', reason: reason('unavailable') };
+  if (isRejection(message)) return { kind: 'refuse', reason: reason('other') };
   switch (code) {
     case StatusCode.UNAVAILABLE:
-      // The caller decides whether to retry a membership change that is temporarily rejected.
-      if (message.includes('unhealthy cluster')) return { kind: 'refuse', reason: reason('unhealthyCluster') };
-      return { kind: 'unknown', reason: reason('unavailable') };
     case StatusCode.DEADLINE_EXCEEDED:
     case StatusCode.CANCELLED:
     case StatusCode.INTERNAL:
@@ -74,21 +81,16 @@ export function judgeStatus(status: Status, endpoint: string, hasUser: boolean):
       return { kind: 'unknown', reason: reason('unavailable') };
     case StatusCode.UNIMPLEMENTED:
       return { kind: 'refuse', reason: reason('unimplemented') };
-    case StatusCode.RESOURCE_EXHAUSTED:
-      if (message.startsWith(requestTooLong)) return { kind: 'refuse', reason: reason('requestTooLarge') };
-      return { kind: rejectionOrFault(message), reason: reason('other') };
-    case StatusCode.UNKNOWN:
-    case StatusCode.DATA_LOSS:
-      return { kind: rejectionOrFault(message), reason: reason('other') };
-    default:
+    case StatusCode.INVALID_ARGUMENT:
+    case StatusCode.NOT_FOUND:
+    case StatusCode.ALREADY_EXISTS:
+    case StatusCode.PERMISSION_DENIED:
+    case StatusCode.FAILED_PRECONDITION:
+    case StatusCode.OUT_OF_RANGE:
+    case StatusCode.UNAUTHENTICATED:
       return { kind: 'refuse', reason: reason('other') };
+    default:
+      if (message.startsWith(requestTooLong)) return { kind: 'refuse', reason: reason('requestTooLarge') };
+      return { kind: 'fault', reason: reason('other') };
   }
-}
-
-/**
- * etcd's own error messages mean that the request was rejected. Any other message means that the response is too large
- * for this client, or that the member is failing.
- */
-function rejectionOrFault(message: string): 'refuse' | 'fault' {
-  return message.startsWith('etcdserver: ') || kindOfText(message) !== 'other' ? 'refuse' : 'fault';
 }

@@ -63,6 +63,8 @@ export interface Opened {
 
 /** The prefix that grpc-go adds when it formats a status as text. */
 const goStatus = /^rpc error: code = \w+ desc = /;
+/** How etcd's gRPC proxy rejects a watch when it loses the member that checks the permission. */
+const goOutage = /^rpc error: code = (?:Unavailable|Canceled|DeadlineExceeded) /;
 
 const firstPauseMs = 50;
 const maxPauseMs = 1_000;
@@ -256,7 +258,8 @@ export class WatchHub {
     }
     const { kind } = this.#deps.caller.judge({ code: 2, message: cancelReason }, stream.endpoint);
     if (kind === 'authenticate') return this.#retire(stream);
-    if (kind === 'again' || cancelReason === '') return this.#abandon(stream, cancelReason);
+    const isOutage = kind === 'again' || kind === 'unknown' || goOutage.test(response.cancelReason);
+    if (isOutage || cancelReason === '') return this.#abandon(stream, cancelReason);
     const { endpoint } = stream;
     this.#fail(watched, new EtcdError({ kind: kindOfText(cancelReason), message: cancelReason, endpoint }));
   }
@@ -313,6 +316,7 @@ export class WatchHub {
       this.#stream = undefined;
       this.#rejected = stream;
       this.#retired.add(stream);
+      for (const watched of stream.withdraw()) if (watched.state.kind === 'asked') watched.state = { kind: 'idle' };
       this.#closeIfUnused(stream);
     }
     this.#connect();

@@ -4,7 +4,7 @@ import type { Channel, ClientStream, Status } from '@tikv-client/http2';
 import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import type { EtcdCaller } from '../call/etcd-caller.js';
 import { connectTimeoutMs } from '../call/options.js';
-import { Fifo } from './fifo.js';
+import { CreateRequests } from './create-requests.js';
 import { supportsProgress } from './progress-support.js';
 
 type Response = etcdserverpb.WatchResponse;
@@ -37,6 +37,14 @@ interface Live<W> {
   readonly requestsBefore: number;
 }
 
+/** A create request, either for a watch or to identify the member. */
+type Create<W> = { readonly request: etcdserverpb.WatchCreateRequest } & (
+  | { readonly watch: W }
+  | { readonly onMember: (memberId: bigint) => void }
+);
+
+/** The wait for a response to a create request that all others are queued behind. */
+const serialTimeoutMs = 10_000;
 /** The watch ID of a response to a progress request. */
 const allWatches = -1n;
 /** The interval of progress requests. A watch of idle keys resumes from a revision that is at most about this old. */
@@ -56,15 +64,19 @@ export class WatchStream<W> {
   readonly #events: WatchStreamEvents<W>;
   readonly #channel: Channel;
   readonly #call: ClientStream;
-  /** The handlers of the pending create requests. The server acknowledges them in order. */
-  readonly #pending = new Fifo<(response: Response) => void>();
+  readonly #pending = new CreateRequests<Create<W>>(({ request }, watchId) =>
+    this.#sendCreate({ ...request, watchId }),
+  );
   readonly #live = new Map<bigint, Live<W>>();
   /** The timer that abandons an unresponsive member. It is cancelled when a watch has been created. */
   #timeout: Timer | undefined;
+  #serialTimeout: Timer | undefined;
   #progressTimer: Timer | undefined;
   #supportsProgress: boolean | undefined;
   #progressRequests = 0;
   #progressResponses = 0;
+  /** The settled create requests whose callbacks are still to come. */
+  #unreported = 0;
   #isClosed = false;
 
   /** `patience` multiplies the timeouts for an unresponsive member. */
@@ -82,18 +94,27 @@ export class WatchStream<W> {
         if (!this.#isClosed) events.onEnd(status);
       },
     });
-    if (endpoints.addresses.length > 1) this.#startTimeout(patience);
+    this.#startTimeout(patience);
     this.#scheduleProgress();
   }
 
   /** The number of live watches and pending create requests. */
   get size(): number {
-    return this.#live.size + this.#pending.length;
+    return this.#live.size + this.#pending.size + this.#unreported;
   }
 
-  create(watch: W, createRequest: etcdserverpb.WatchCreateRequest): void {
-    this.#pending.push((response) => this.#acknowledged(watch, response));
-    this.#send({ $case: 'createRequest', createRequest });
+  create(watch: W, request: etcdserverpb.WatchCreateRequest): void {
+    this.#pending.add({ watch, request });
+  }
+
+  /** Removes and returns the watches whose create requests have not been sent. */
+  withdraw(): W[] {
+    const watches: W[] = [];
+    for (const create of this.#pending.withdraw()) {
+      if ('watch' in create) watches.push(create.watch);
+      else this.#pending.add(create);
+    }
+    return watches;
   }
 
   cancel(watchId: bigint): void {
@@ -104,6 +125,7 @@ export class WatchStream<W> {
   close(why: string): void {
     this.#isClosed = true;
     this.#timeout?.cancel();
+    this.#serialTimeout?.cancel();
     this.#progressTimer?.cancel();
     this.#live.clear();
     this.#call.cancel(why);
@@ -116,9 +138,12 @@ export class WatchStream<W> {
       this.#events.onBroken(`${this.endpoint} ${why}`);
     };
     this.#timeout = clock.setTimer(connectTimeoutMs * patience, () => {
-      if (this.#channel.state !== 'ready') return giveUp('cannot connect');
+      if (this.#channel.state !== 'ready')
+        return endpoints.addresses.length > 1 ? giveUp('cannot connect') : this.#startTimeout(patience);
+      if (answerMs === Infinity) return;
+      // Even with one address, a proxy may pass the next stream to another member.
       this.#timeout = clock.setTimer(answerMs * patience, () => {
-        if (this.#pending.length > 0) giveUp('no response');
+        if (this.#pending.size > 0) giveUp('no response');
       });
     });
   }
@@ -132,7 +157,7 @@ export class WatchStream<W> {
       return this.#events.onBroken(`malformed response: ${String(error)}`);
     }
     this.#deps.endpoints.noteSuccess(this.endpoint);
-    if (response.created) return this.#pending.shift()?.(response);
+    if (response.created) return this.#settle(response);
     if (response.watchId === allWatches) return this.#progressed(response);
     const live = this.#live.get(response.watchId);
     if (live === undefined) return;
@@ -142,14 +167,29 @@ export class WatchStream<W> {
     this.#events.onCanceled(live.watch, response);
   }
 
-  #acknowledged(watch: W, response: Response): void {
-    if (response.canceled) {
-      // Before 3.4.22 and 3.5.6, etcd's rejection has the ID 0, and silences the watch with that ID (etcd-io/etcd#14563).
-      const hasSilenced = this.#live.has(response.watchId);
-      this.#events.onCanceled(watch, response);
-      if (hasSilenced && !this.#isClosed) this.#events.onBroken('the member dropped a watch when it rejected another');
-      return;
+  #sendCreate(createRequest: etcdserverpb.WatchCreateRequest): void {
+    this.#send({ $case: 'createRequest', createRequest });
+    if (!this.#pending.isSerial || this.#isClosed) return;
+    // etcd's gRPC proxy does not respond if the member behind it rejects the watch.
+    this.#serialTimeout = this.#deps.clock.setTimer(serialTimeoutMs, () =>
+      this.#events.onBroken(`${this.endpoint} did not acknowledge a watch`),
+    );
+  }
+
+  #settle(latest: Response): void {
+    this.#serialTimeout?.cancel();
+    const settled = this.#pending.take(latest);
+    this.#unreported = settled.length;
+    for (const [create, response] of settled) {
+      if (this.#isClosed) return;
+      this.#unreported -= 1;
+      if (!('watch' in create)) create.onMember(response.header?.memberId ?? 0n);
+      else if (response.canceled) this.#events.onCanceled(create.watch, response);
+      else this.#acknowledged(create.watch, response);
     }
+  }
+
+  #acknowledged(watch: W, response: Response): void {
     this.#timeout?.cancel();
     const createdAt = response.header?.revision ?? 0n;
     this.#live.set(response.watchId, { watch, createdAt, requestsBefore: this.#progressRequests });
@@ -175,10 +215,7 @@ export class WatchStream<W> {
   }
 
   #identify(): Promise<bigint> {
-    return new Promise((resolve) => {
-      this.#pending.push(({ header }) => resolve(header?.memberId ?? 0n));
-      this.#send({ $case: 'createRequest', createRequest: emptyRange });
-    });
+    return new Promise((onMember) => this.#pending.add({ request: emptyRange, onMember }));
   }
 
   /**
