@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { open } from 'node:fs/promises';
 import type { RpcInterceptor } from 'tikv-client';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { needProgram } from '../../../tools/vitest-need-program.js';
 import { withTxn } from '../txn/txn-setup.js';
 import { afterRequest, commandFor, fill, jsonLines, scratchFile, setUp } from './run-command.js';
 
@@ -48,6 +49,7 @@ test('an interrupted dump stays protected after it was repeated without --resume
 
 describe('a named pipe', () => {
   function namedPipe(): string {
+    needProgram('mkfifo');
     const path = scratchFile();
     execFileSync('mkfifo', [path]);
     return path;

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SimulatedClock } from '@tikv-client/runtime';
 import { expect, onTestFinished, test } from 'vitest';
+import { needProgram } from '../../../tools/vitest-need-program.js';
 import { ServerProcess } from '../src/index.js';
 
 /** A program that prints its process ID and runs until it is terminated. */
@@ -19,6 +20,7 @@ function pids(output: string): string[] {
 }
 
 test('a server is killed, started again, paused, resumed and stopped', async () => {
+  needProgram('ps');
   await using server = new ServerProcess({ command: [process.execPath, '-e', program] });
   await expect.poll(() => server.output).toContain('tick');
   await server.kill();
@@ -38,6 +40,7 @@ test('a server is killed, started again, paused, resumed and stopped', async () 
 });
 
 test('killing a shell command also kills the processes that it started', async () => {
+  needProgram('ps');
   const server = new ServerProcess({
     command: `'${process.execPath}' -e 'setInterval(() => {}, 1e6)' & echo "up $!"; wait`,
   });
@@ -97,11 +100,12 @@ function stateOf(pid: string): string {
 }
 
 test('a simple shell command leaves no process after it is killed', async () => {
+  needProgram('ps');
   const folder = mkdtempSync(join(tmpdir(), 'server-process-'));
   try {
     const file = join(folder, 'server.mjs');
     writeFileSync(file, program);
-    const server = new ServerProcess({ command: `${process.execPath} ${file}` });
+    const server = new ServerProcess({ command: `'${process.execPath}' '${file}'` });
     await expect.poll(() => pids(server.output)).toHaveLength(1);
     const [pid] = pids(server.output);
     await server.kill();

@@ -7,13 +7,15 @@ import { systemClock } from '@tikv-client/runtime';
 import { parseRecording, replayServer } from '@tikv-client/sql-session';
 import { failure, ScriptedServer } from '@tikv-client/sql-session/internal';
 import type { TestResult } from '@tikv-client/sql-test';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeEach, describe, expect, test } from 'vitest';
+import { needProgram } from '../../../tools/vitest-need-program.js';
 import { findPythonFiles } from '../src/plugin/python/find-python-files.js';
 import { runPythonFile } from '../src/plugin/python/run-python-file.js';
 import type { PythonRunOptions } from '../src/plugin/python/run-python-file.js';
 import { statementsBeforeFailure } from '../src/report/failure-trace.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'harness-python-'));
+beforeEach(() => needProgram('python3'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 function write(name: string, text: string): string {

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { ConfigError } from '@tikv-client/errors';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { needProgram } from '../../../tools/vitest-need-program.js';
 import { parseConnectionUrl } from './connection-url.js';
 import { resolveTikvClientOptions } from './options.js';
 
@@ -100,6 +101,7 @@ describe('a connection URL', () => {
   });
 
   test('reads a pipe only once', () => {
+    needProgram('mkfifo');
     const directory = mkdtempSync(join(tmpdir(), 'url-'));
     const path = join(directory, 'pipe');
     execFileSync('mkfifo', [path]);

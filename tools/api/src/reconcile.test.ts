@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { needProgram } from '../../vitest-need-program.js';
 import { formatList } from './name-list.js';
 import type { Row } from './name-list.js';
 import { packageReports } from './package-reports.js';
@@ -50,6 +51,7 @@ test('a removal is accepted only with a reason', () => {
 });
 
 test('deleting a committed report does not hide a removal', () => {
+  needProgram('git');
   update(flags(['--mode'], ['--seed']));
   const settings = ['user.name=test', 'user.email=test@localhost', 'commit.gpgsign=false'].flatMap((one) => [
     '-c',

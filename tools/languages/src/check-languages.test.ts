@@ -4,11 +4,13 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { TestContext } from 'vitest';
+import { needProgram } from '../../vitest-need-program.js';
 import { checkLanguages } from './check-languages.js';
 import { selectFiles } from './select-files.js';
 
 /** Checks a repository without any commit. Files whose names start with `old` are exempt. */
 function check(files: Record<string, string>): ReturnType<typeof checkLanguages> {
+  needProgram('git');
   const root = mkdtempSync(join(tmpdir(), 'languages-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   execFileSync('git', ['init', '--quiet'], { cwd: root });

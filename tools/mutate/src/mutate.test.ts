@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
+import { needProgram } from '../../vitest-need-program.js';
 import { mutate } from './mutate.js';
 import { runTests } from './run-tests.js';
 import { Sandbox } from './sandbox.js';
@@ -36,6 +37,7 @@ test(
   'mutants of the changed lines run in a copy, also in programs that tests start',
   { timeout: 300_000 },
   async () => {
+    needProgram('git');
     const root = fixture({
       '.gitignore': 'node_modules\n',
       'package.json': '{ "type": "module" }',

@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { needProgram } from '../../../../tools/vitest-need-program.js';
 import { readFlags } from './member-flags.js';
 
 let folder: string;
@@ -115,6 +116,7 @@ describe('a configuration file', () => {
   });
 
   test('may be a pipe, which can be read only once', async () => {
+    needProgram('mkfifo');
     const pipe = join(folder, 'pipe');
     execFileSync('mkfifo', [pipe]);
     // The loop gives a second reader an empty file, where it would otherwise block.

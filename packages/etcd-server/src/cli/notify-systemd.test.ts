@@ -10,7 +10,7 @@ test('readiness is reported through systemd-notify', async () => {
   const outputFile = join(folder, 'told');
   const environment = { PATH: folder, NOTIFY_SOCKET: '/run/systemd/notify' };
   await expect(notifySystemd(environment, true)).rejects.toMatchObject({ code: 'ENOENT' });
-  await writeFile(join(folder, 'systemd-notify'), `#!/bin/sh\necho "$1 $NOTIFY_SOCKET" > ${outputFile}\n`, {
+  await writeFile(join(folder, 'systemd-notify'), `#!/bin/sh\necho "$1 $NOTIFY_SOCKET" > "${outputFile}"\n`, {
     mode: 0o755,
   });
   expect(await notifySystemd(environment, true)).toBe('successfully notified init daemon');

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
+import { needProgram } from '../../../../tools/vitest-need-program.js';
 
 // Node cannot open a pseudo-terminal, so this Python script does. Once the program has printed, the script closes the
 // terminal and then the program's stdin.
@@ -13,8 +14,8 @@ os.close(master)
 child.stdin.close()
 print(child.wait())`;
 
-test('a program keeps its exit code after its terminal has hung up', (context) => {
-  context.skip(spawnSync('python3', ['-c', 'import pty']).status !== 0, 'needs Python with pseudo-terminals');
+test('a program keeps its exit code after its terminal has hung up', () => {
+  needProgram('python3');
   const program = `
     import { keepExitCodeAfterHangup } from '${new URL('hung-up-terminal.ts', import.meta.url).href}';
     keepExitCodeAfterHangup();

@@ -6,6 +6,9 @@ import { afterAll } from 'vitest';
 import { runHarness } from '../../src/cli/run-harness.js';
 import { isUsageError } from '../../src/cli/usage-error.js';
 
+/** In a command line this path is taken literally, because it may contain spaces or `@`. */
+const packages = join(import.meta.dirname, '../../..');
+
 export interface Ended {
   readonly code: number;
   readonly lines: readonly string[];
@@ -41,7 +44,15 @@ export function programInFolder(): Program {
       const lines: string[] = [];
       statusLines.length = 0;
       const port = words.includes('CLOSED') ? String((await freePorts(1))[0]) : undefined;
-      const args = words.split(' ').map((word) => word.replace('@', `${folder}/`).replace('CLOSED', port ?? ''));
+      const args = words
+        .replaceAll(packages, '\0')
+        .split(' ')
+        .map((word) =>
+          word
+            .replace('@', `${folder}/`)
+            .replace('CLOSED', port ?? '')
+            .replaceAll('\0', () => packages),
+        );
       const print = (line: string): void => void lines.push(line);
       const printStatus = (line: string): void => void statusLines.push(line);
       try {

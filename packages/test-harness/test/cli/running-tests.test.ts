@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { needProgram } from '../../../../tools/vitest-need-program.js';
 import { startImportServer } from '../../src/index.js';
 import type { TestRunResult } from '../../src/run/tests/run-result.js';
 import { programInFolder } from './program.js';
@@ -149,6 +150,7 @@ describe('running tests', () => {
   });
 
   test('a Python file that cannot be loaded fails, and the other files in its directory still run', async () => {
+    needProgram('python3');
     mkdirSync(join(folder, 'plugins'));
     write('plugins/test_broken.py', 'import nothing_of_this_name\n');
     const work = '    def execute(self, context):\n        return PyState.completed()\n';
@@ -164,6 +166,7 @@ describe('running tests', () => {
   });
 
   test('Python handlers run on a recording', async () => {
+    needProgram('python3');
     write(
       'rows.py',
       [

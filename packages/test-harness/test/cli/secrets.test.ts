@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ScriptedServer } from '@tikv-client/sql-session/internal';
 import { expect, test } from 'vitest';
+import { needProgram } from '../../../../tools/vitest-need-program.js';
 import { formatRecording, parseRecording, recordServer, replayServer, startImportServer } from '../../src/index.js';
 import type { SqlServer } from '../../src/index.js';
 import { programInFolder } from './program.js';
@@ -38,6 +39,7 @@ test('a password in a statement reaches no output, and its recording still repla
 });
 
 test('a password from a file is masked wherever a plugin prints or sends it', async () => {
+  needProgram('python3');
   write('password', '\ufeffSesame\\2\r\n');
   write(
     'chatty.py',
