@@ -72,6 +72,12 @@ const tree: readonly [errors.TikvError, string, TikvErrorCode, string][] = [
     'TXN_ABORTED_BY_GC',
     'older than the GC safe point 8',
   ],
+  [
+    new errors.NestedTransactionError({ runs: 3, committedAt: [5n, 7n] }),
+    'NestedTransactionError',
+    'NESTED_TRANSACTION',
+    'up to 3 runs of the callback, last at 7',
+  ],
   [new errors.CommitTsLagError(5n, 7n), 'CommitTsLagError', 'COMMIT_TS_LAG', '5 is not above 7'],
   [new errors.StoreLimitError('s:1', 10), 'StoreLimitError', 'STORE_LIMIT', '10 requests'],
   [new errors.ThrottledError('web', 1.5), 'ThrottledError', 'THROTTLED', 'resource group web is out of request units'],

@@ -90,3 +90,32 @@ export class CommitTsLagError extends TikvError {
     this.limit = limit;
   }
 }
+
+/**
+ * A `runTransaction` callback keeps conflicting with another transaction that it runs itself. The outer transaction is
+ * not committed. The nested one is committed, up to once for each run of the callback.
+ */
+export class NestedTransactionError extends TikvError {
+  static readonly codes = ['NESTED_TRANSACTION'] as const;
+  static {
+    this.prototype.name = 'NestedTransactionError';
+  }
+  declare readonly code: 'NESTED_TRANSACTION';
+  /** How often the callback ran. */
+  readonly runs: number;
+  /** The commit timestamps, or etcd revisions, of the conflicting nested transactions. The first run is not recorded. */
+  readonly committedAt: readonly bigint[];
+
+  constructor(fields: { readonly runs: number; readonly committedAt: readonly bigint[] }, options?: TikvErrorOptions) {
+    const { runs, committedAt } = fields;
+    super(
+      'NESTED_TRANSACTION',
+      'the callback of runTransaction conflicts with a transaction nested in it. The outer transaction is not ' +
+        `committed. The nested one was committed in up to ${runs} runs of the callback, last at ${committedAt.at(-1)}. ` +
+        'Pass the outer transaction to the inner code instead',
+      options,
+    );
+    this.runs = runs;
+    this.committedAt = committedAt;
+  }
+}

@@ -72,10 +72,22 @@ export class ClosedError extends TikvError {
   }
 }
 
+/** The transaction whose commit is undetermined. Another client can pass it to `getOutcome`. */
+export interface UndeterminedTransaction {
+  readonly startTs: bigint;
+  /** The primary key, whose record decides the outcome. */
+  readonly primary: Uint8Array;
+  /** Determines whether the transaction committed. It waits while the primary lock is live, up to `timeoutMs`. */
+  outcome(options?: {
+    readonly timeoutMs?: number | undefined;
+    readonly signal?: AbortSignal | undefined;
+  }): Promise<{ readonly kind: 'committed'; readonly commitTs: bigint | undefined } | { readonly kind: 'rolledBack' }>;
+}
+
 /**
  * The outcome of a write is unknown: it may have been applied, or may be applied later. It is thrown when an attempt
  * that must not be repeated, such as a commit or compare-and-swap, gets no response. It is never retried. Call
- * `outcome()` on a transaction, or read the key, to find out.
+ * `transaction.outcome()` after a commit, or read the key, to find out.
  */
 export class UndeterminedError extends TikvError {
   static readonly codes = ['UNDETERMINED'] as const;
@@ -85,6 +97,8 @@ export class UndeterminedError extends TikvError {
   declare readonly code: 'UNDETERMINED';
   /** The operation, such as `commit` or `compareAndSwap`. */
   readonly operation: string;
+  /** The transaction, if `runTransaction` or `Transaction.commit` of the TiKV client threw the error. */
+  declare readonly transaction?: UndeterminedTransaction;
 
   constructor(operation: string, options?: TikvErrorOptions) {
     const { cause } = options ?? {};

@@ -41,6 +41,7 @@ export {
   KeyExistsError,
   KeyLockedError,
   LatchConflictError,
+  NestedTransactionError,
   PdError,
   RegionError,
   RegionUnavailableError,
@@ -217,3 +218,4 @@ export type {
   TupleType,
   ValueCodec,
 } from '@tikv-client/codec';
+export type { UndeterminedTransaction } from '@tikv-client/errors';

@@ -1,5 +1,5 @@
 import { kvrpcpb } from '@tikv-client/kvproto';
-import type { CallLimits, CallOptions } from '@tikv-client/runtime';
+import type { CallLimits, CallOptions, CallbackCalls } from '@tikv-client/runtime';
 import { callOptionNames } from '../arguments/call-options.js';
 import type { CommitComponents } from '../commit/committer.js';
 import { Committer } from '../commit/committer.js';
@@ -16,6 +16,8 @@ import { checkReadTimestamp } from '../snapshot/open-snapshot.js';
 import { StartTsCheck } from '../snapshot/start-ts-check.js';
 import { MemBuffer } from '../state/membuffer/mem-buffer.js';
 import { TransactionCore } from '../state/transaction-core.js';
+import type { NestedCommits } from '../transaction/nested-commits.js';
+import type { BegunTransaction } from '../transaction/run-transaction.js';
 import { ObservedTransaction } from '../transaction/observed-transaction.js';
 import type { ResolvedTransactionOptions, TransactionOptions } from '../transaction/transaction-options.js';
 import { transactionOptionNames } from '../transaction/transaction-options.js';
@@ -45,6 +47,7 @@ export const beginOptionNames: ReadonlySet<string> = new Set([
 export interface TransactionHost {
   readonly components: ClientComponents;
   readonly open: OpenTransactions;
+  readonly nestedCommits: NestedCommits;
   readonly broadcast: BroadcastStatus | undefined;
   /** Throws if the client is closed. */
   assertOpen(): void;
@@ -60,7 +63,8 @@ export async function beginTransaction(
   given: bigint | undefined,
   limits: CallLimits,
   retryCause?: RetryCause,
-): Promise<Transaction> {
+  calls?: CallbackCalls,
+): Promise<BegunTransaction> {
   host.assertOpen();
   let components = withRequestSettings(withRetryCause(host.components, retryCause), requests);
   const startTs = given ?? (await components.timestamps.fresh(limits));
@@ -88,12 +92,12 @@ export async function beginTransaction(
   const heartbeat = new Heartbeat(components, core);
   const locks = core.pessimistic ? new PessimisticLocks(components, core, heartbeat) : undefined;
   const committer = new Committer(components, core, locks, heartbeat);
-  const own = { components, core, locks, committer };
+  const own = { components, core, locks, committer, calls };
   const onEnd = track(host, core);
   const transaction =
     observe === undefined ? new Transaction(own, onEnd) : new ObservedTransaction(own, onEnd, observe);
   host.open.begun(core, transaction, committer);
-  return transaction;
+  return { txn: transaction, core };
 }
 
 export async function beginPipelined(
@@ -144,5 +148,6 @@ function track(host: TransactionHost, core: TransactionCore): () => void {
   return () => {
     hold?.release();
     host.open.ended(core);
+    if (core.state.kind === 'committed') host.nestedCommits.committed(core);
   };
 }

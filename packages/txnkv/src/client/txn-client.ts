@@ -31,6 +31,7 @@ import type { OpenSnapshotOptions } from '../snapshot/open-snapshot.js';
 import { openSnapshot } from '../snapshot/open-snapshot.js';
 import type { Snapshot } from '../snapshot/snapshot.js';
 import { watchRange } from '../snapshot/watch-range.js';
+import { NestedCommits } from '../transaction/nested-commits.js';
 import type { RunOptions } from '../transaction/run-transaction.js';
 import { runOptionNames, runTransaction } from '../transaction/run-transaction.js';
 import { resolveTransactionOptions } from '../transaction/transaction-options.js';
@@ -68,6 +69,8 @@ export class TxnClient {
   readonly #keyspace: TxnKeyspace | undefined;
   readonly #host: TransactionHost;
   readonly #nested = new NestedOptions();
+  /** The `runTransaction` calls in progress. */
+  #runs = 0;
   #closing: Promise<void> | undefined;
 
   constructor(options: TxnClientOptions, deps: TxnClientDeps) {
@@ -77,9 +80,18 @@ export class TxnClient {
     this.#host = {
       components: this.#components,
       open: new OpenTransactions(deps.clock, deps.logger, this.#options.warnOnLeak),
+      nestedCommits: new NestedCommits(),
       broadcast: deps.broadcastStatus,
       assertOpen: () => this.#assertOpen(),
     };
+  }
+
+  /**
+   * The amount of work that a drain waits for, even while it has no request in flight: `runTransaction` calls, open
+   * transactions, and calls that are waiting for a lock. It is 0 when the client is idle.
+   */
+  get inFlight(): number {
+    return this.#runs + this.#host.open.count + this.#components.resolver.waiting;
   }
 
   /**
@@ -94,7 +106,7 @@ export class TxnClient {
       const startTs = options?.startTs === undefined ? undefined : checkTimestamp('startTs', options.startTs);
       // For snapshots, this value means "the latest version". No commit timestamp could exceed it.
       if (startTs === maxTs) throw new InvalidArgumentError('startTs', 'a timestamp', String(startTs));
-      return beginTransaction(this.#host, settings, startTs, this.#limits(options));
+      return beginTransaction(this.#host, settings, startTs, this.#limits(options)).then(({ txn }) => txn);
     } catch (error) {
       return Promise.reject(error as Error);
     }
@@ -105,7 +117,8 @@ export class TxnClient {
    * snapshot may fix, such as a write conflict. It never retries after an `UndeterminedError`.
    *
    * `fn` may run several times, so its side effects must be repeatable. Its `signal` is aborted when the call is
-   * cancelled or times out.
+   * cancelled or times out. It must await its calls: if it returns early and a write follows, the transaction fails with
+   * `InvalidArgumentError`. If it keeps conflicting with a transaction nested in it, the error is `NestedTransactionError`.
    *
    * @example
    * ```ts
@@ -126,11 +139,17 @@ export class TxnClient {
     }
     const limits = this.#limits(options);
     const retryCause = new RetryCause(this.#components.clock, limits.deadline);
-    return runTransaction({ ...this.#components, retryCause }, fn, {
-      begin: async () => beginTransaction(this.#host, settings, undefined, limits, retryCause),
-      maxRetries,
-      limits,
-    });
+    this.#runs += 1;
+    try {
+      return await runTransaction({ ...this.#components, retryCause }, fn, {
+        begin: (calls) => beginTransaction(this.#host, settings, undefined, limits, retryCause, calls),
+        nestedCommits: this.#host.nestedCommits,
+        maxRetries,
+        limits,
+      });
+    } finally {
+      this.#runs -= 1;
+    }
   }
 
   /**
@@ -301,6 +320,18 @@ export class TxnClient {
   async history(key: Bytes, options?: CallOptions): Promise<KeyHistory> {
     checkOptions(options, callOptionNames);
     return describeKey(this.#components, toKey(key, 'key', this.#options.maxKeyBytes), this.#limits(options));
+  }
+
+  /**
+   * Waits for the background part of the commits and rollbacks that have ended so far. Call it before a platform freezes
+   * the process, because readers would otherwise wait for the remaining locks to expire. Unlike `backgroundIdle`, it
+   * ignores work that begins later. A timeout or abort ends only the wait.
+   */
+  async waitForBackground(options?: CallOptions): Promise<void> {
+    checkOptions(options, callOptionNames);
+    const { background, clock } = this.#components;
+    const limits = resolveCall(clock, options, this.#options.timeoutMs, InvalidArgumentError.of);
+    await until(background.settled(), 'background work', clock, limits);
   }
 
   /**

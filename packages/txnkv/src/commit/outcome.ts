@@ -1,5 +1,6 @@
 import { backoffKinds } from '@tikv-client/backoff';
 import { KeyLockedError } from '@tikv-client/errors';
+import type { RedactMode, UndeterminedError, UndeterminedTransaction } from '@tikv-client/errors';
 import { jsonReady } from '@tikv-client/runtime';
 import type { CallLimits } from '@tikv-client/runtime';
 import { lazyBackoffer } from '../request/new-backoffer.js';
@@ -51,6 +52,16 @@ export async function getOutcome(
     );
     // Wait at most until the lock expires.
     const maxWaitMs = status.kind === 'alive' ? components.timestamps.waitMs(startTs, ttlMs) : maxRecheckPauseMs;
-    await context.backoffer().backoffWithMax(backoffKinds.txnLock, maxWaitMs, reason);
+    await components.resolver.pause(context.backoffer().backoffWithMax(backoffKinds.txnLock, maxWaitMs, reason));
   }
+}
+
+/** Lets the receiver of the error find the outcome. Logs show the start timestamp, and the key unless it is redacted. */
+export function nameTransaction(
+  error: UndeterminedError,
+  transaction: UndeterminedTransaction,
+  redact: RedactMode,
+): void {
+  Object.defineProperties(transaction, { outcome: { enumerable: false }, primary: { enumerable: redact === 'off' } });
+  Object.assign(error, { transaction });
 }

@@ -47,9 +47,14 @@ export class BackgroundWork {
     return true;
   }
 
+  /** Resolves when the tasks that are running now have ended. */
+  async settled(): Promise<void> {
+    await Promise.all(this.#running.keys());
+  }
+
   /** Resolves when no task is running, including tasks started in the meantime. */
   async idle(): Promise<void> {
-    while (this.#running.size > 0) await Promise.all(this.#running.keys());
+    while (this.#running.size > 0) await this.settled();
   }
 
   /**

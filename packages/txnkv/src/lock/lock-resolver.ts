@@ -65,6 +65,7 @@ export class LockResolver {
   readonly #query: StatusQuery;
   readonly #cleaner: LockCleaner;
   readonly #resolving = new Set<readonly ResolvingLock[]>();
+  #pausing = 0;
 
   constructor(components: LockComponents) {
     this.#components = components;
@@ -147,6 +148,21 @@ export class LockResolver {
       }
     }
     return outcomes;
+  }
+
+  /** The number of calls that are resolving a lock, or pausing before they check it again. */
+  get waiting(): number {
+    return this.#resolving.size + this.#pausing;
+  }
+
+  /** Counts the caller as `waiting` during its backoff. */
+  async pause(backoff: Promise<unknown>): Promise<void> {
+    this.#pausing += 1;
+    try {
+      await backoff;
+    } finally {
+      this.#pausing -= 1;
+    }
   }
 
   /** The locks that calls are currently resolving. */

@@ -17,6 +17,11 @@ import { fetchPage, firstCursor, isOver } from './scan-page.js';
 import type { SnapshotIterateOptions, SnapshotScanOptions, TxnPair, ValueEntry } from './snapshot-options.js';
 import type { SnapshotReader } from './snapshot-reader.js';
 
+/** Observes the pages that an iterator's consumer waits for. */
+interface PageWaits {
+  track(page: Promise<ScanPage>): Promise<ScanPage>;
+}
+
 /**
  * Implements the reads of snapshots and transactions, and validates their arguments. A transaction's own writes take
  * precedence over its snapshot.
@@ -121,6 +126,7 @@ export class ReadView {
     range: TxnRange,
     options: SnapshotIterateOptions | undefined,
     reverse: boolean,
+    waits?: PageWaits,
   ): AsyncIterableIterator<TxnPair> {
     const plan = this.#plan(range, options, reverse);
     // Validate the options now, not in the first iteration.
@@ -131,7 +137,7 @@ export class ReadView {
     }
     const abort = new AbortController();
     const end = (): void => abort.abort(new Error('the iteration has ended'));
-    return new EndableIterator(this.#pairs(plan, options, limit, abort), end);
+    return new EndableIterator(this.#pairs(plan, options, limit, abort, waits), end);
   }
 
   async *#pairs(
@@ -139,6 +145,7 @@ export class ReadView {
     options: SnapshotIterateOptions | undefined,
     limit: number,
     abort: AbortController,
+    waits: PageWaits | undefined,
   ): AsyncGenerator<TxnPair, void, undefined> {
     let left = limit;
     const fetch = (cursor: Uint8Array): Promise<ScanPage> => {
@@ -158,7 +165,8 @@ export class ReadView {
       let cursor = firstCursor(plan);
       let ahead = cursor === undefined ? undefined : fetch(cursor);
       while (cursor !== undefined) {
-        const page: ScanPage = await (ahead ?? fetch(cursor));
+        const fetching: Promise<ScanPage> = ahead ?? fetch(cursor);
+        const page: ScanPage = await (waits?.track(fetching) ?? fetching);
         // A page that seems to reach the limit may not, because the transaction's deletes can hide pairs.
         ahead = page.next === undefined || page.pairs.length >= left ? undefined : fetch(page.next);
         for (const pair of this.#merged(plan, cursor, page)) {

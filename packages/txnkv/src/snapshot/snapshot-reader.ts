@@ -158,7 +158,8 @@ export class SnapshotReader {
     const [first] = locks;
     if (first === undefined) return;
     const reason = keyLockedError(first, settings.redactKeys);
-    await backoffer().backoffWithMax(backoffKinds.txnLockFast, found.ttlMs > 0 ? found.ttlMs : Infinity, reason);
+    const maxMs = found.ttlMs > 0 ? found.ttlMs : Infinity;
+    await resolver.pause(backoffer().backoffWithMax(backoffKinds.txnLockFast, maxMs, reason));
   }
 
   /** Throws if the safe point has passed the timestamp. */

@@ -1,8 +1,8 @@
 import { bytesAsTheyAre } from '@tikv-client/codec';
 import type { TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
-import { InvalidArgumentError, KeyExistsError, checkOptions } from '@tikv-client/errors';
-import type { CallLimits, CallOptions } from '@tikv-client/runtime';
-import { EndableIterator, followSignals, resolveCall } from '@tikv-client/runtime';
+import { InvalidArgumentError, KeyExistsError, UndeterminedError, checkOptions } from '@tikv-client/errors';
+import type { CallLimits, CallOptions, CallbackCalls } from '@tikv-client/runtime';
+import { followSignals, resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { copyOf, toBytes, toKeys, toOwnKey } from '../arguments/bytes.js';
 import { callOptionNames, rejectOptions } from '../arguments/call-options.js';
@@ -24,11 +24,14 @@ import { SnapshotReader } from '../snapshot/snapshot-reader.js';
 import type { SnapshotIterateOptions, SnapshotScanOptions, TxnPair } from '../snapshot/snapshot-options.js';
 import type { CommitOptions } from '../commit/commit-options.js';
 import { commitOptionNames, resolveCommitConstraints } from '../commit/commit-options.js';
+import type { CommitConstraints } from '../commit/commit-constraints.js';
+import { nameTransaction } from '../commit/outcome.js';
 import { LockStatement } from './lock-statement.js';
 import { lockOptimistically } from './optimistic-locks.js';
 import type { TransactionCore, TransactionMode } from '../state/transaction-core.js';
 import type { TransactionState } from '../state/transaction-state.js';
 import { TxnPrefix } from './txn-prefix.js';
+import { whileActive } from './while-active.js';
 
 /** The components of one transaction. */
 export interface TransactionParts {
@@ -37,6 +40,8 @@ export interface TransactionParts {
   /** The pessimistic locks, or `undefined` in an optimistic transaction. */
   readonly locks: PessimisticLocks | undefined;
   readonly committer: Committer;
+  /** Set if the transaction belongs to `runTransaction`. */
+  readonly calls?: CallbackCalls | undefined;
 }
 
 /**
@@ -121,7 +126,7 @@ export class Transaction {
   get(key: Bytes, options?: CallOptions): Promise<Uint8Array | undefined> {
     try {
       this.#own.core.assertActive();
-      return this.#view.get(key, options);
+      return this.#track(this.#view.get(key, options));
     } catch (error) {
       return Promise.reject(error as Error);
     }
@@ -130,7 +135,7 @@ export class Transaction {
   /** Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones. */
   async batchGet(keys: readonly Bytes[], options?: CallOptions): Promise<(Uint8Array | undefined)[]> {
     this.#own.core.assertActive();
-    return this.#view.batchGet(keys, options);
+    return this.#track(this.#view.batchGet(keys, options));
   }
 
   /** Reads the first `limit` pairs of the range, in ascending key order. */
@@ -149,13 +154,13 @@ export class Transaction {
    */
   scanIterator(range: TxnRange, options?: SnapshotIterateOptions): AsyncIterableIterator<TxnPair> {
     this.#own.core.assertActive();
-    return whileActive(this.#own.core, this.#view.iterate(range, options, false));
+    return whileActive(this.#own.core, this.#view.iterate(range, options, false, this.#own.calls));
   }
 
   /** Like `scanIterator`, in descending key order. */
   reverseScanIterator(range: TxnRange, options?: SnapshotIterateOptions): AsyncIterableIterator<TxnPair> {
     this.#own.core.assertActive();
-    return whileActive(this.#own.core, this.#view.iterate(range, options, true));
+    return whileActive(this.#own.core, this.#view.iterate(range, options, true, this.#own.calls));
   }
 
   /**
@@ -249,6 +254,7 @@ export class Transaction {
    */
   revertToCheckpoint(checkpoint: Checkpoint): void {
     this.#own.core.assertActive();
+    this.#own.calls?.noteWrite();
     this.#own.core.buffer.revertToCheckpoint(checkpoint);
   }
 
@@ -265,7 +271,7 @@ export class Transaction {
   async lockKeys(keys: readonly Bytes[], options?: LockKeysOptions): Promise<LockedKey[]> {
     checkOptions(options, lockKeysOptionNames);
     const targets = this.#keys(keys);
-    const findings = await this.#lock(targets, options, {});
+    const findings = await this.#track(this.#lock(targets, options, {}));
     const { locks, core } = this.#own;
     return targets.map(({ key }, index) => {
       const { exists, value } = findings[index] ?? { exists: undefined, value: undefined };
@@ -313,7 +319,7 @@ export class Transaction {
   async batchGetForUpdate(keys: readonly Bytes[], options?: LockWaitOptions): Promise<(Uint8Array | undefined)[]> {
     checkOptions(options, lockWaitOptionNames);
     const targets = this.#keys(keys);
-    const findings = await this.#lock(targets, options, { returnValues: true });
+    const findings = await this.#track(this.#lock(targets, options, { returnValues: true }));
     const { core, components } = this.#own;
     return targets.map(({ key }, index) => {
       const value = core.buffer.get(key)?.value ?? findings[index]?.value;
@@ -334,15 +340,26 @@ export class Transaction {
    * ```
    */
   async commit(options?: CommitOptions): Promise<CommitResult> {
-    const { core, locks, committer } = this.#own;
+    const { core, locks, calls } = this.#own;
     core.assertActive();
     const limits = this.#limits(options, commitOptionNames);
     const constraints = resolveCommitConstraints(options);
     this.#assertNotLocking('it commits');
     if (locks?.inStatement === true)
       throw new InvalidArgumentError('transaction', 'free of open statements (call end() or cancel() first)');
+    return calls?.trackCommit(limits, (both) => this.#commit(constraints, both)) ?? this.#commit(constraints, limits);
+  }
+
+  async #commit(constraints: CommitConstraints, limits: CallLimits): Promise<CommitResult> {
     try {
-      return await committer.commit(constraints, limits);
+      return await this.#own.committer.commit(constraints, limits);
+    } catch (error) {
+      const { startTs, primaryKey: primary } = this;
+      if (error instanceof UndeterminedError && primary !== undefined) {
+        const transaction = { startTs, primary, outcome: this.outcome.bind(this) };
+        nameTransaction(error, transaction, this.#own.components.settings.redactKeys);
+      }
+      throw error;
     } finally {
       this.#onEnd();
     }
@@ -387,10 +404,14 @@ export class Transaction {
 
   async #scan(range: TxnRange, options: SnapshotScanOptions | undefined, reverse: boolean): Promise<TxnPair[]> {
     this.#own.core.assertActive();
-    const pairs = await this.#view.scan(range, options, reverse);
+    const pairs = await this.#track(this.#view.scan(range, options, reverse));
     // The buffer must not be read after the transaction ends.
     this.#own.core.assertActive();
     return pairs;
+  }
+
+  #track<T>(call: Promise<T>): Promise<T> {
+    return this.#own.calls?.track(call) ?? call;
   }
 
   /** A copy of a key that may be written now. */
@@ -404,6 +425,7 @@ export class Transaction {
   #ownKey(key: Bytes): Uint8Array {
     const { components, core, locks } = this.#own;
     core.assertActive();
+    this.#own.calls?.noteWrite();
     const bytes = toOwnKey(key, 'key', components.settings.maxKeyBytes);
     if (locks?.lastLockFailed(bytes) === true) {
       throw new InvalidArgumentError('key', 'locked before it is written, because the last attempt to lock it failed');
@@ -448,6 +470,8 @@ export class Transaction {
       return await locking;
     } finally {
       either.release();
+      // A callback that has already returned cannot know whether it got the lock.
+      this.#own.calls?.noteWrite();
       if (this.#locking === over) this.#locking = undefined;
     }
   }
@@ -481,19 +505,6 @@ export class Transaction {
     checkOptions(options, names);
     const { clock, settings } = this.#own.components;
     return resolveCall(clock, options, settings.timeoutMs, InvalidArgumentError.of);
-  }
-}
-
-/** Ends an iteration with an error when the transaction ends: its buffer may be empty by then. */
-function whileActive(core: TransactionCore, pairs: AsyncIterableIterator<TxnPair>): AsyncIterableIterator<TxnPair> {
-  return new EndableIterator(steps(core, pairs), () => void pairs.return?.().catch(ignore));
-}
-
-async function* steps(core: TransactionCore, pairs: AsyncIterable<TxnPair>): AsyncGenerator<TxnPair, void, undefined> {
-  for await (const pair of pairs) {
-    core.assertActive();
-    yield pair;
-    core.assertActive();
   }
 }
 
