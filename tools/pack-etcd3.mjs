@@ -21,6 +21,11 @@ const manifest = readManifest(join(root, source));
  */
 const restoreNames = `for (const [value, exported] of Object.entries(module.exports))
   if (typeof exported === 'function') Object.defineProperty(exported, 'name', { value });`;
+/** esbuild exports getters that cannot be redefined, so `jest.spyOn` and `sinon.stub` could not replace a class. */
+const allowStubs = `module.exports = Object.defineProperty({ ...module.exports }, '__esModule', { value: true });`;
+/** The modules in `etcd3/lib` whose exports are in the main entry. */
+const innerModules = 'auth builder election errors index lease lock namespace options range rpc stm watch'.split(' ');
+const entries = ['index', 'lib-util'];
 
 const folder = resolve(process.argv[2]);
 mkdirSync(folder, { recursive: true });
@@ -29,6 +34,7 @@ const contents = join(scratch, 'package');
 
 const bundled = await bundle(join(contents, 'dist'));
 writeFiles(join(contents, 'dist/types'), declarations());
+writeFiles(join(contents, 'lib'), libFiles());
 writeFiles(contents, packedManual(readRepository(root).files, source));
 writeFileSync(join(contents, 'LICENSE'), readFileSync(join(root, 'LICENSE')));
 writeFileSync(join(contents, 'dist/LICENSES.txt'), licenses(bundled));
@@ -38,8 +44,24 @@ writeTarball(scratch, `tikv-client-etcd3-${manifest.version}.tgz`);
 function packedManifest() {
   const { name, version, description, license, engines } = manifest;
   const [main, types] = ['./dist/index.cjs', './dist/types/index.d.ts'];
-  const exports = { '.': { types, default: main }, './package.json': './package.json' };
+  const exports = {
+    '.': { types, default: main },
+    './lib': './lib/index.js',
+    './lib/*': './lib/*.js',
+    './lib/*.js': './lib/*.js',
+    './package.json': './package.json',
+  };
   return { name, version, description, license, engines, type: 'commonjs', main, types, exports };
+}
+
+/** Returns the contents of `lib`, by path. They are real files, because older resolvers do not read `exports`. */
+function libFiles() {
+  return new Map(
+    [...innerModules.map((name) => [name, 'index']), ['util', 'lib-util']].flatMap(([name, entry]) => [
+      [`${name}.js`, `module.exports = require('../dist/${entry}.cjs');\n`],
+      [`${name}.d.ts`, `export * from '../dist/types/${entry}.js';\n`],
+    ]),
+  );
 }
 
 /** Returns the files that went into the bundle. */
@@ -48,7 +70,7 @@ async function bundle(outDir) {
   await build({
     config: false,
     silent: true,
-    entry: { index: join(root, source, manifest.exports['.'].source) },
+    entry: Object.fromEntries(entries.map((name) => [name, join(root, source, `src/${name}.ts`)])),
     outDir,
     outExtension: () => ({ js: '.cjs' }),
     tsconfig: join(root, source, 'tsconfig.json'),
@@ -57,7 +79,7 @@ async function bundle(outDir) {
     platform: 'node',
     removeNodeProtocol: false,
     noExternal: [/./],
-    footer: { js: restoreNames },
+    footer: { js: `${restoreNames}\n${allowStubs}` },
     esbuildOptions(options) {
       options.conditions = ['source'];
       options.metafile = true;
@@ -67,7 +89,7 @@ async function bundle(outDir) {
   return Object.keys(inputs);
 }
 
-/** Returns the declarations that the entry point reaches, by path. */
+/** Returns the declarations that the entry points reach, by path. */
 function declarations() {
   const [src, outDir] = [join(root, source, 'src'), join(scratch, 'types')];
   const config = {
@@ -81,13 +103,13 @@ function declarations() {
       rootDir: src,
       outDir,
     },
-    files: [join(src, 'index.ts')],
+    files: entries.map((name) => join(src, `${name}.ts`)),
   };
   writeFileSync(join(scratch, 'tsconfig.json'), JSON.stringify(config));
   const tsc = join(root, 'node_modules/typescript-native/bin/tsc');
   execFileSync(process.execPath, [tsc, '-p', scratch], { stdio: 'inherit' });
   // The loop also visits the entries that it adds.
-  const texts = new Map([['index.d.ts', '']]);
+  const texts = new Map(entries.map((name) => [`${name}.d.ts`, '']));
   for (const file of texts.keys()) {
     const text = withoutOurImports(readFileSync(join(outDir, file), 'utf8'));
     texts.set(file, text);

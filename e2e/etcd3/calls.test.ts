@@ -101,7 +101,7 @@ describe('a call', () => {
     const calls: unknown[] = [];
     client.mock({ exec: async <T>(...call: unknown[]) => (calls.push(call.slice(0, 2)), { kvs: [] } as T) });
     await client.put('k').value('v');
-    await expect(client.stm().transact((tx) => tx.put('k'))).rejects.toBeInstanceOf(etcd3.GRPCNotImplementedError);
+    await expect(client.watch().key('k').create()).rejects.toBeInstanceOf(etcd3.GRPCNotImplementedError);
     client.unmock();
     expect(await run(client.get('k'))).toBeNull();
     expect(calls).toEqual([['KV', 'put']]);
@@ -127,7 +127,10 @@ test('a namespace keeps a single key and an unbounded range inside its prefix', 
 test('an ignored option causes one process warning, however many clients have it', () => {
   const emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => emitWarning.mockRestore());
-  const options = { hosts: [...etcd().cluster.endpoints], grpcOptions: { 'grpc.only_in_this_test': 1 } };
+  const options = {
+    hosts: [...etcd().cluster.endpoints],
+    grpcOptions: { 'grpc.only_in_this_test': 1, 'grpc.enable_http_proxy': 0 },
+  };
   for (let count = 0; count < 2; count += 1) new etcd3.Etcd3(options).close();
   expect(emitWarning.mock.calls).toEqual([
     [expect.stringContaining('only_in_this_test'), { code: 'ETCD3_IGNORED_OPTION' }],
@@ -190,6 +193,35 @@ describe('a software transaction', () => {
   test('rejects a request that it cannot honour', async () => {
     const stm = connect().stm();
     await expect(run(stm.transact((tx) => tx.get('k').revision(1)))).rejects.toThrow('"revision" is not supported');
-    await expect(run(stm.transact((tx) => tx.put('k').touch()))).rejects.toThrow('"ignore_value" is not supported');
+    await expect(run(stm.transact((tx) => tx.put('k').getPrevious()))).rejects.toThrow('"prev_kv" is not supported');
+  });
+
+  test("can keep a key's value or lease, and reads the result", async () => {
+    const client = connect();
+    const lease = client.lease(600, { autoKeepAlive: false });
+    for (const key of ['touched', 'leased']) await run(lease.put(key).value('old'));
+    const work = async (tx: etcd3.SoftwareTransaction) => {
+      await tx.put('touched').touch();
+      await tx.put('leased').value('new').ignoreLease();
+      await tx.put('fresh').value('new');
+      await tx.put('fresh').touch();
+      return Promise.all(['fresh', 'leased', 'touched'].map((key) => tx.get(key).string()));
+    };
+    expect(await run(client.stm().transact(work))).toEqual(['new', 'new', 'old']);
+    expect((await run(client.getAll().exec())).kvs.map((kv) => [String(kv.value), kv.version, kv.lease])).toEqual([
+      ['new', '1', '0'],
+      ['new', '2', await lease.grant()],
+      ['old', '2', '0'],
+    ]);
+  });
+
+  test('that touches a missing or deleted key writes nothing', async () => {
+    const client = connect();
+    await run(client.put('deleted'));
+    for (const key of ['missing', 'deleted']) {
+      const touch = client.stm().transact(async (tx) => (await tx.delete().key('deleted'), tx.put(key).touch()));
+      await expect(run(touch)).rejects.toBeInstanceOf(etcd3.GRPCInvalidArgumentError);
+    }
+    expect((await run(client.getAll().exec())).kvs).toMatchObject([{ version: '1' }]);
   });
 });

@@ -51,6 +51,26 @@ describe('the package and etcd3', () => {
     expect({ ...ours }).toMatchObject(Object.fromEntries(tables.filter(([name]) => names(ours).includes(name))));
   });
 
+  test('send the same reads and writes of a software transaction to a mock', async () => {
+    const record = async (api: typeof ours) => {
+      const client = connect(api);
+      const calls: unknown[] = [];
+      const exec = async <T>(_service: string, method: string, { key, compare, success }: Record<string, unknown>) => {
+        calls.push([method, key, compare, success]);
+        const kvs = [{ value: Buffer.from('4'), mod_revision: '7' }];
+        return { kvs, header: { revision: '9' }, succeeded: calls.length > 2 } as T;
+      };
+      client.mock({ exec });
+      const result = await client.stm({ isolation: ours.Isolation.Serializable }).transact(async (tx) => {
+        await tx.put('a').value(Number(await tx.get('a')) + 1);
+        await tx.delete().prefix('b');
+        return [await tx.get('a'), await tx.get('b1')];
+      });
+      return { result, calls };
+    };
+    expect(await record(ours)).toEqual({ ...(await record(theirs)), result: ['5', null] });
+  });
+
   test('return the same responses to reads of the same data', async () => {
     const writer = connect(ours);
     const lease = writer.lease(600, { autoKeepAlive: false });

@@ -10,7 +10,10 @@ import { until } from '../etcd/client/until.js';
 export function useSimulatedCluster() {
   let etcd: EmbeddedEtcd;
   let clients: Etcd3[] = [];
+  const warnings: string[] = [];
+  const logger = { ...silentLogger, warn: (message: string) => void warnings.push(message) };
   beforeEach(async () => {
+    warnings.length = 0;
     etcd = await EmbeddedEtcd.start({ members: 3, withUsers: false });
     clients = [];
   });
@@ -20,10 +23,12 @@ export function useSimulatedCluster() {
   });
   return {
     etcd: () => etcd,
+    /** Returns the clients' warnings that contain a text. */
+    warnings: (text: string): string[] => warnings.filter((message) => message.includes(text)),
     /** Creates a client on the network host `host`. */
     connect: (host = 'client', options: Partial<IOptions> = {}): Etcd3 => {
       const { clock, network, cluster } = etcd;
-      const deps = { clock, transport: network.from(host), random: new SeededRandom(3), logger: silentLogger };
+      const deps = { clock, transport: network.from(host), random: new SeededRandom(3), logger };
       clients.push(new Etcd3({ hosts: [...cluster.endpoints], ...options }, deps));
       return clients.at(-1) as Etcd3;
     },

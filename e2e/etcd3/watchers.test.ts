@@ -3,7 +3,7 @@ import type { IKeyValue, IWatchResponse } from '@tikv-client/etcd3';
 import { expect, test } from 'vitest';
 import { collect, useSimulatedCluster } from './simulated.js';
 
-const { etcd, connect, run, pass, until } = useSimulatedCluster();
+const { etcd, connect, run, pass, until, warnings } = useSimulatedCluster();
 const values = (kvs: IKeyValue[]): string[] => kvs.map(({ value }) => value.toString());
 
 test('a watcher delivers the changes made during an outage once and in order', async () => {
@@ -47,6 +47,14 @@ test('a watcher emits an error if changes that it has missed were compacted', as
   expect(errors[0]).toBeInstanceOf(EtcdError);
   expect((errors[0] as Error).message).toContain('compacted');
   expect(puts).toEqual([]);
+  expect(warnings('no more events')).toEqual([]);
+});
+
+test('an observer that fails without an error listener gives a warning', async () => {
+  const client = connect();
+  await run(client.election('e').observe());
+  await run(client.put('election/e/without-lease'));
+  await until(() => warnings('"election/e/" delivers no more events').length === 1);
 });
 
 test('a progress notification advances the revision without a data event', async () => {
@@ -116,11 +124,12 @@ test('cancel stops a batch that is being delivered, and ends the watcher once', 
   expect([puts.length, ends.length]).toEqual([1, 1]);
 });
 
-test('closing the client ends its watchers without an error, and rejects a pending create', async () => {
+test('closing the client ends its watchers without an error, also one that is being created', async () => {
   const client = connect();
   const ends = collect(await run(client.watch().key('k').create()), 'end');
   const pending = client.watch().key('k').create();
   client.close();
-  await expect(run(pending)).rejects.toBeInstanceOf(ClientClosedError);
+  expect((await run(pending)).id).toBeNull();
+  await expect(client.watch().key('k').create()).rejects.toBeInstanceOf(ClientClosedError);
   await until(() => ends.length === 1);
 });

@@ -4,12 +4,14 @@ import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { KeyvEtcd } from '@keyv/etcd';
 import etcd3, * as named from 'etcd3';
+import { Watcher } from 'etcd3/lib/watch.js';
 
 const require = createRequire(import.meta.url);
 assert.equal(require('etcd3/package.json').name, '@tikv-client/etcd3');
 assert.equal(etcd3, require('etcd3'));
 for (const [name, exported] of Object.entries(etcd3)) assert.equal(named[name], exported, `import { ${name} }`);
 for (const name of ['EtcdError', 'Lease', 'Lock']) assert.equal(etcd3[name].name, name);
+assert.equal(Watcher, named.Watcher);
 
 const { createEtcdCluster } = await import(pathToFileURL(process.argv[2]));
 const cluster = await createEtcdCluster();

@@ -27,7 +27,7 @@ export class Etcd3 extends Namespace {
   readonly cluster: ClusterClient = new ClusterClient(this.pool);
 
   /**
-   * Creates a client. `deps` are those of `createEtcdClient`, and their logger also receives the warnings about ignored options.
+   * Creates a client. `deps` are those of `createEtcdClient`, and their logger also receives the warnings.
    * @throws `ConfigError` for an invalid option, and for an unsupported one that concerns security.
    */
   constructor(options: IOptions = { hosts: '127.0.0.1:2379' }, deps: EtcdClientDeps = {}) {
@@ -56,7 +56,7 @@ export class Etcd3 extends Namespace {
     return new User(this.auth, name);
   }
 
-  /** Sends unary calls to `mock.exec` instead of etcd, until `unmock`. New streams and software transactions fail meanwhile. */
+  /** Sends unary calls to `mock.exec` instead of etcd, until `unmock`. New streams fail meanwhile. */
   mock<Mock extends Partial<ICallable>>(mock: Mock): Mock {
     this.pool.mock = mock;
     return mock;

@@ -190,7 +190,7 @@ export {
   WatchClient,
 } from './services/clients.js';
 export type { IDuplexStream, IRequestStream, IResponseStream } from './services/streams.js';
-export { Isolation, SoftwareTransaction } from './stm.js';
-export type { ISTMOptions } from './stm.js';
+export { Isolation, SoftwareTransaction } from './stm/software-transaction.js';
+export type { ISTMOptions } from './stm/software-transaction.js';
 export { WatchBuilder } from './watch/watch-builder.js';
 export { Watcher } from './watch/watcher.js';

@@ -1,4 +1,4 @@
-import type { Connection } from './call/connection.js';
+import type { Connection, ICallable } from './call/connection.js';
 import { ComparatorBuilder } from './kv/comparator-builder.js';
 import type { comparator, compareTarget } from './kv/comparator-builder.js';
 import { MultiRangeBuilder, SingleRangeBuilder } from './kv/read-builders.js';
@@ -17,10 +17,10 @@ export class KeySpace {
   /** The connection that a client shares with its namespaces. It is not part of the API. */
   readonly pool: Connection;
 
-  constructor(prefix: Buffer, pool: Connection) {
+  constructor(prefix: Buffer, pool: Connection, calls: ICallable = pool) {
     this.prefix = prefix;
     this.pool = pool;
-    this.kv = new KVClient(pool);
+    this.kv = new KVClient(calls);
   }
 
   /** Starts a read of one key. */

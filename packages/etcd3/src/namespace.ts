@@ -6,8 +6,8 @@ import type { Rangable } from './kv/range.js';
 import { Lock } from './lock.js';
 import { toBuffer } from './rpc/fields.js';
 import { LeaseClient, WatchClient } from './services/clients.js';
-import { SoftwareTransaction } from './stm.js';
-import type { ISTMOptions } from './stm.js';
+import { SoftwareTransaction } from './stm/software-transaction.js';
+import type { ISTMOptions } from './stm/software-transaction.js';
 
 /** The keys under a prefix, as returned by `namespace`. The client itself is the namespace of all keys. */
 export class Namespace extends KeySpace {
@@ -28,7 +28,7 @@ export class Namespace extends KeySpace {
 
   /** Returns a lock on a key, which is not acquired yet. */
   lock(key: string | Buffer): Lock {
-    return new Lock(new KeySpace(this.prefix, this.pool), key);
+    return new Lock(new KeySpace(this.prefix, this.pool, this.pool.coordination), key);
   }
 
   /** Returns an election. A leader that dies is replaced after `ttl` seconds, by default 60. */

@@ -16,7 +16,8 @@ import type { PutOptions } from '../kv/operations.js';
 import type { Txn } from '../kv/txn.js';
 import type { Isolation, SoftwareTransaction, SoftwareTransactionPrefix } from './software-transaction.js';
 import { TransactionPrefix } from './transaction-prefix.js';
-import { WriteBuffer, idOf } from './write-buffer.js';
+import { WriteBuffer, idOf, isPartial, overlay } from './write-buffer.js';
+import type { BufferedPut } from './write-buffer.js';
 
 /** The reads and buffered writes of one run of a software transaction's callback. */
 export class Attempt implements SoftwareTransaction {
@@ -50,17 +51,18 @@ export class Attempt implements SoftwareTransaction {
     const { key } = toRange(toBytes(given, 'key'), 'key');
     const written = this.#writes.find(key);
     if (written === 'deleted') return undefined;
-    if (written !== undefined) return new KeyValue({ ...written, createRevision: 0n, modRevision: 0n, version: 0n });
+    if (written !== undefined && !isPartial(written)) return uncommitted(written);
     const id = idOf(key);
     if (!this.#reads.has(id)) this.#reads.set(id, this.#read(key, id));
     const kv = await this.#reads.get(id);
+    if (kv === undefined) return undefined;
     // A copy, because the caller owns the bytes.
-    return kv === undefined ? undefined : new KeyValue(kv);
+    return written === undefined ? new KeyValue(kv) : uncommitted(overlay(written, kv));
   }
 
-  put(key: Bytes, value: Bytes, options?: Pick<PutOptions, 'lease'>): void {
+  put(key: Bytes, value: Bytes, options?: Omit<PutOptions, 'previous'>): void {
     this.#assertOpen();
-    checkOptions(options, ['lease']);
+    checkOptions(options, ['lease', 'keepLease', 'ignoreValue']);
     this.#writes.put(putRequest(key, value, options));
   }
 
@@ -122,4 +124,8 @@ export class Attempt implements SoftwareTransaction {
   #assertOpen(): void {
     if (this.#isClosed) throw new ClosedError('software transaction');
   }
+}
+
+function uncommitted({ key, value, lease }: BufferedPut): KeyValue {
+  return new KeyValue({ key, value, lease, createRevision: 0n, modRevision: 0n, version: 0n });
 }

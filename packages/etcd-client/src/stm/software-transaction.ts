@@ -39,8 +39,8 @@ export interface SoftwareTransaction {
    * transaction has written has the buffered value, with a version and revisions of 0.
    */
   get(key: Bytes): Promise<KeyValue | undefined>;
-  /** Buffers a write. Without `lease`, the key loses any lease that it has. */
-  put(key: Bytes, value: Bytes, options?: Pick<PutOptions, 'lease'>): void;
+  /** Buffers a write. Without `lease` or `keepLease`, the key loses any lease that it has. */
+  put(key: Bytes, value: Bytes, options?: Omit<PutOptions, 'previous'>): void;
   /** Buffers the deletion of a key or range. */
   delete(range: KeyOrRange): void;
   /** Returns a typed view of this transaction's keys under a prefix. The arguments are those of `EtcdClient.prefix`. */

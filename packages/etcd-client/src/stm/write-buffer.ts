@@ -1,5 +1,6 @@
 import { compareBytes, isEmptyRange, nextKey, rangeContains } from '@tikv-client/codec';
 import type { KeyRange } from '@tikv-client/codec';
+import { InvalidArgumentError } from '@tikv-client/errors';
 import type { KeyOrRange, WireRange } from '../arguments/key-range.js';
 import { operation } from '../kv/txn.js';
 import type { Operation } from '../kv/txn.js';
@@ -8,6 +9,20 @@ export interface BufferedPut {
   readonly key: Uint8Array;
   readonly value: Uint8Array;
   readonly lease: bigint;
+  readonly ignoreValue?: boolean | undefined;
+  readonly ignoreLease?: boolean | undefined;
+}
+
+/** Returns the effect of a put on the earlier state of its key, whose value or lease it may keep. */
+export function overlay(put: BufferedPut, earlier: BufferedPut): BufferedPut {
+  const { value, ignoreValue } = put.ignoreValue === true ? earlier : put;
+  const { lease, ignoreLease } = put.ignoreLease === true ? earlier : put;
+  return { key: put.key, value, ignoreValue, lease, ignoreLease };
+}
+
+/** Whether a put keeps the value or lease of its key. */
+export function isPartial(put: BufferedPut): boolean {
+  return put.ignoreValue === true || put.ignoreLease === true;
 }
 
 /** Returns a string that identifies a key in a `Map`. */
@@ -22,9 +37,13 @@ export class WriteBuffer {
   readonly #deletedRanges: KeyRange[] = [];
 
   put(put: BufferedPut): void {
+    if (put.ignoreLease === true && put.lease !== 0n)
+      throw new InvalidArgumentError('lease', 'omitted if keepLease is set');
+    const earlier = isPartial(put) ? this.find(put.key) : undefined;
+    if (earlier === 'deleted') throw new InvalidArgumentError('key', 'an existing key, to keep its value or lease');
     const id = idOf(put.key);
     this.#deletedKeys.delete(id);
-    this.#puts.set(id, put);
+    this.#puts.set(id, earlier === undefined ? put : overlay(put, earlier));
   }
 
   delete({ key, rangeEnd }: WireRange): void {
@@ -54,7 +73,9 @@ export class WriteBuffer {
   }
 
   operations(): Operation[] {
-    const puts = [...this.#puts.values()].map(({ key, value, lease }) => operation.put(key, value, { lease }));
+    const puts = [...this.#puts.values()].map(({ key, value, lease, ignoreValue, ignoreLease }) =>
+      operation.put(key, value, { lease, ignoreValue, keepLease: ignoreLease }),
+    );
     return [...this.#deletions().map((range) => operation.delete(range)), ...puts];
   }
 
@@ -67,7 +88,7 @@ export class WriteBuffer {
     const kept = this.#putKeys().sort(compareBytes);
     const ranges = this.#deletedRanges
       .flatMap((range) => splitAround(range, kept))
-      .map(({ startKey, endKey }) => ({ start: startKey, end: endKey.length === 0 ? undefined : endKey }));
+      .map(({ startKey, endKey }) => (endKey.length === 0 ? { start: startKey } : { start: startKey, end: endKey }));
     return [...this.#deletedKeys.values(), ...ranges];
   }
 }

@@ -3,9 +3,10 @@ import { expect, test } from 'vitest';
 import { toClientOptions } from './client-options.js';
 import type { IOptions } from './options.js';
 import { UnsupportedOptions } from './unsupported-options.js';
+import { Warnings } from './warnings.js';
 
 const [ca, key, cert] = ['ca', 'key', 'cert'].map((name) => Buffer.from(name)) as [Buffer, Buffer, Buffer];
-const convert = (options: object, unsupported = new UnsupportedOptions(() => {}), env = {}) =>
+const convert = (options: object, unsupported = new UnsupportedOptions(new Warnings(() => {})), env = {}) =>
   toClientOptions({ hosts: 'a:1', ...options } as IOptions, unsupported, env);
 
 test("grpc-js's variable for ciphers is honoured, and the one for roots is rejected where it would apply", () => {
@@ -46,6 +47,7 @@ test('credentials, the user and the supported channel options are passed on', ()
     user: 'u',
     password: 'p',
     channel: {
+      allowExitOnIdle: true,
       authority: 'authority',
       keepaliveTimeMs: 6_000,
       keepaliveTimeoutMs: 500,
@@ -67,7 +69,9 @@ test.each([
   { auth: 'u:p' },
   { grpcOptions: { 'grpc.ssl_target_name_override': 'name' } },
   { grpcOptions: { 'grpc.http_connect_creds': 'u:p' } },
-  { grpcOptions: { 'grpc.enable_http_proxy': 1 } },
+  { hosts: undefined, host: 'b' },
+  { hosts: 'https://a:1', ca },
+  { auth: { username: 'u', password: 'p' }, tls: true },
   { grpcOptions: { 'grpc.http_connect_target': 'a:1' } },
   { grpcOptions: { channelFactoryOverride: {} } },
 ])('the options %j are rejected', (options) => {
@@ -79,14 +83,35 @@ test('a channel option that is null has its default', () => {
   expect(convert({ grpcOptions })).toEqual(convert({}));
 });
 
-test('each option that has no effect is reported once', () => {
+/** Returns the warnings of two clients with the same options. */
+function warningsOf(options: object, env = {}): string[] {
   const warnings: string[] = [];
-  const unsupported = new UnsupportedOptions((message) => warnings.push(message));
-  const options = { faultHandling: {}, grpcOptions: { 'grpc.primary_user_agent': 'me' }, defaultCallOptions: {} };
-  convert(options, unsupported);
-  convert(options, unsupported);
-  expect(warnings.map((message) => /option (\S+)\. /.exec(message)?.[1])).toEqual([
-    'faultHandling',
-    'grpcOptions.grpc.primary_user_agent',
-  ]);
+  const unsupported = new UnsupportedOptions(new Warnings((message) => warnings.push(message)));
+  convert(options, unsupported, env);
+  convert(options, unsupported, env);
+  return warnings;
+}
+
+test.each([
+  ['tls', { tls: false, defaultCallOptions: {} }],
+  ['username', { username: '' }],
+  ['username', { username: 'u', auth: { username: 'u', password: 'p' } }],
+  ['certFile', { certFile: 'ca.pem', credentials: { rootCertificate: ca } }],
+  ['host', { host: 'a' }],
+  ['key', { key: 'config' }],
+  ['metadata', { metadata: { zone: 'a' } }],
+  ['grpcOptions.grpc.max_metadata_size', { grpcOptions: { 'grpc.max_metadata_size': 16_384 } }],
+  ['grpcOptions.grpc.primary_user_agent', { grpcOptions: { 'grpc.primary_user_agent': 'me' } }],
+])('the harmless option %s in %j is reported once', (name, options) => {
+  expect(warningsOf(options)).toEqual([expect.stringContaining(`the option ${name}. `)]);
+});
+
+test.each(['grpc_proxy', 'https_proxy', 'http_proxy'])('%s is reported once, where grpc-js would use it', (name) => {
+  const env = { [name]: 'http://user:secret@proxy:3128', no_proxy: 'b,.internal' };
+  for (const options of [{ hosts: ['a:1', 'b:1'] }, { grpcOptions: { 'grpc.enable_http_proxy': 1 } }]) {
+    expect(warningsOf(options, env)).toEqual([expect.stringContaining(`variable ${name},`)]);
+  }
+  expect(warningsOf({}, env).join()).not.toContain('secret');
+  expect(warningsOf({ hosts: ['b:1', 'http://etcd.internal:1', 'unix:/run/etcd'] }, env)).toEqual([]);
+  expect(warningsOf({ grpcOptions: { 'grpc.enable_http_proxy': 0 } }, env)).toEqual([]);
 });

@@ -1,6 +1,7 @@
 import { ConfigError } from '@tikv-client/etcd-client';
 import type { EtcdClientOptions } from '@tikv-client/etcd-client';
 import type { IOptions } from './options.js';
+import { concernsLogin, concernsTls } from './unsupported-options.js';
 import type { UnsupportedOptions } from './unsupported-options.js';
 
 type Channel = NonNullable<EtcdClientOptions['channel']>;
@@ -16,7 +17,14 @@ export function toClientOptions(
   env: Environment,
 ): EtcdClientOptions {
   const { hosts = '127.0.0.1:2379', credentials, auth, grpcOptions, dialTimeout, ...rest } = options;
-  unsupported.check({ ...rest, defaultCallOptions: undefined }, '');
+  // Applications pass their whole configuration, with the fields from which they have built the real options.
+  const isRedundant = (name: string): boolean =>
+    Boolean(
+      (credentials && concernsTls.test(name)) ||
+      (auth && concernsLogin.test(name)) ||
+      (options.hosts && name === 'host'),
+    );
+  unsupported.check({ ...rest, defaultCallOptions: undefined, faultHandling: undefined }, '', isRedundant);
   const list = typeof hosts === 'string' ? [hosts] : hosts;
   if (!Array.isArray(list) || list.length === 0 || list.some((host) => typeof host !== 'string')) {
     throw new ConfigError('hosts', "must be 'host:port', or an array with at least one such string");
@@ -32,10 +40,17 @@ export function toClientOptions(
       'must be given, because GRPC_DEFAULT_SSL_ROOTS_FILE_PATH is set and is not supported',
     );
   }
+  const endpoints = list.flatMap(endpointsOf);
+  const proxy = proxyVariable(endpoints, { ...grpcOptions }, env);
+  if (proxy !== undefined) unsupported.ignore(`the environment variable ${proxy}, and connects without a proxy`);
   return {
-    endpoints: list.flatMap(endpointsOf),
+    endpoints,
     tls: tls && { ...tls, serverName, ciphers: env['GRPC_SSL_CIPHER_SUITES'] || undefined },
-    channel: { ...channel, ...(dialTimeout ? { connectTimeoutMs: clamp(dialTimeout, 1, 600_000) } : {}) },
+    channel: {
+      ...channel,
+      allowExitOnIdle: true,
+      ...(dialTimeout ? { connectTimeoutMs: clamp(dialTimeout, 1, 600_000) } : {}),
+    },
     ...userOf(auth, unsupported),
   };
 }
@@ -47,6 +62,19 @@ function endpointsOf(host: string): string[] {
     .split(',')
     .map((one) => one.trim().replace(/^(?:https?:\/\/|(?:dns|ipv[46]):(?!\d+$)(?:\/\/\/)?)/, ''));
   return addresses.map((address) => (/:\d+\/?$/.test(address) ? address : `${address}:443`));
+}
+
+/** Returns the name of the environment variable that would make grpc-js use a proxy. Its value may hold a password. */
+function proxyVariable(
+  endpoints: readonly string[],
+  grpcOptions: Readonly<Record<string, unknown>>,
+  env: Environment,
+): string | undefined {
+  const exempt = (env['no_grpc_proxy'] || env['no_proxy'] || undefined)?.split(',') ?? [];
+  const isDirect = (endpoint: string): boolean =>
+    endpoint.startsWith('unix:') || exempt.some((suffix) => endpoint.replace(/:\d+\/?$/, '').endsWith(suffix));
+  if (grpcOptions['grpc.enable_http_proxy'] === 0 || endpoints.every(isDirect)) return undefined;
+  return ['grpc_proxy', 'https_proxy', 'http_proxy'].find((name) => env[name]);
 }
 
 function tlsOf(
@@ -84,8 +112,7 @@ function channelOf(grpcOptions: object, unsupported: UnsupportedOptions): Channe
     else if (name === 'grpc.keepalive_timeout_ms') channel.keepaliveTimeoutMs = clamp(value, 10, 600_000);
     else if (name === 'grpc.client_idle_timeout_ms') channel.idleTimeoutMs = clamp(value, 10, maxInt32);
     else if (name === 'grpc.max_receive_message_length') channel.maxReceiveBytes = clamp(value, 1, maxInt32);
-    // The client never uses a proxy.
-    else if (name !== 'grpc.enable_http_proxy' || value !== 0) unsupported.check({ [name]: value }, 'grpcOptions.');
+    else if (name !== 'grpc.enable_http_proxy') unsupported.check({ [name]: value }, 'grpcOptions.');
   }
   return channel;
 }

@@ -2,14 +2,22 @@ import { EtcdError as ClientEtcdError, createEtcdClient } from '@tikv-client/etc
 import type { EtcdClient, EtcdClientDeps } from '@tikv-client/etcd-client';
 import { systemClock, systemEnvironment } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
-import { ClientClosedError, GRPCDeadlineExceededError, GRPCNotImplementedError } from '../errors.js';
+import {
+  ClientClosedError,
+  GRPCCancelledError,
+  GRPCDeadlineExceededError,
+  GRPCNotImplementedError,
+} from '../errors.js';
 import type { CallContext, ServiceName } from '../rpc/call-context.js';
 import { unaryMethods } from '../rpc/unary-methods.js';
 import type { UnaryMethod } from '../rpc/unary-methods.js';
 import { fromClientError } from './cast-error.js';
 import { toClientOptions } from './client-options.js';
+import { policyOf, runUnder } from './fault-policy.js';
+import type { FaultPolicy } from './fault-policy.js';
 import type { CallOptions, CallOptionsFactory, IOptions } from './options.js';
 import { UnsupportedOptions } from './unsupported-options.js';
+import { Warnings } from './warnings.js';
 
 /** The receiver of unary calls. Pass one to `Etcd3.mock`. `Resource` exists only to match `etcd3`'s declaration. */
 export interface ICallable<Resource = unknown> {
@@ -25,16 +33,23 @@ export interface ICallable<Resource = unknown> {
 const defaultTimeoutMs = 10_000;
 
 /** Shared by all clients without a logger, because libraries create many clients with the same options. */
-const processWarnings = new UnsupportedOptions((text) => process.emitWarning(text, { code: 'ETCD3_IGNORED_OPTION' }));
+const processWarnings = new Warnings((text, code) => process.emitWarning(text, { code }));
 
 /** The `etcd-client` behind an `Etcd3` and its namespaces. It applies call options and mocks, and converts errors. */
 export class Connection implements ICallable {
   readonly clock: Clock;
+  readonly warnings: Warnings;
+  /** The calls of locks and elections. Their transactions bypass the user's policy, which could send them twice. */
+  readonly coordination: ICallable = {
+    exec: (service, name, params, options) =>
+      name === 'txn' ? this.#send(service, name, params, options) : this.exec(service, name, params, options),
+  };
   mock: Partial<ICallable> | undefined;
   /** The number of watchers so far, which is the ID of the next one. */
   watchCount = 0;
   readonly #client: EtcdClient;
   readonly #unsupported: UnsupportedOptions;
+  readonly #policy: FaultPolicy | undefined;
   readonly #defaults: CallOptionsFactory | undefined;
   /** Set until the first login is over, or has been left to work that `exec` does not see. */
   #auth: IOptions['auth'];
@@ -44,7 +59,9 @@ export class Connection implements ICallable {
   constructor(options: IOptions, deps: EtcdClientDeps) {
     const { clock = systemClock, logger } = deps;
     this.clock = clock;
-    this.#unsupported = logger === undefined ? processWarnings : new UnsupportedOptions((text) => logger.warn(text));
+    this.warnings = logger === undefined ? processWarnings : new Warnings((text) => logger.warn(text));
+    this.#unsupported = new UnsupportedOptions(this.warnings);
+    this.#policy = policyOf(options, this.#unsupported);
     const clientOptions = toClientOptions(options, this.#unsupported, systemEnvironment());
     this.#defaults = options.defaultCallOptions ?? undefined;
     if (options.auth?.callOptions) this.#auth = options.auth;
@@ -56,7 +73,19 @@ export class Connection implements ICallable {
     return this.#isClosed;
   }
 
-  async exec<Response>(service: ServiceName, name: string, params: unknown, options?: CallOptions): Promise<Response> {
+  exec<Response>(service: ServiceName, name: string, params: unknown, options?: CallOptions): Promise<Response> {
+    if (this.#policy === undefined || this.mock !== undefined || this.#isClosed)
+      return this.#send(service, name, params, options);
+    return runUnder(this.#policy, (signal) => this.#send(service, name, params, options, signal));
+  }
+
+  async #send<Response>(
+    service: ServiceName,
+    name: string,
+    params: unknown,
+    options: CallOptions | undefined,
+    signal?: AbortSignal,
+  ): Promise<Response> {
     if (this.mock !== undefined) return (this.mock as ICallable).exec(service, name, params);
     const unary = unaryMethods[name] as UnaryMethod;
     const context = { service, method: name, isStream: false, params } as CallContext;
@@ -64,11 +93,13 @@ export class Connection implements ICallable {
     const { idempotent, leaderless, timeoutMs: usualMs = defaultTimeoutMs } = unary.policy(request);
     const timeoutMs = this.timeoutMs(context, options) ?? usualMs;
     try {
-      const response = await this.#client.call(unary.method, request, { idempotent, leaderless, timeoutMs });
+      const response = await this.#client.call(unary.method, request, { idempotent, leaderless, timeoutMs, signal });
       this.#auth = undefined;
       return unary.fromResponse(response) as Response;
     } catch (error) {
       if (error instanceof ClientEtcdError) this.#auth = undefined;
+      if (signal?.aborted === true)
+        throw new GRPCCancelledError('1 CANCELLED: the policy has cancelled the call', { cause: error });
       throw fromClientError(error, service);
     }
   }
@@ -96,7 +127,7 @@ export class Connection implements ICallable {
   /** Like `client`, for a stream that lasts until it is cancelled. It checks the call options, and ignores a deadline. */
   clientForStream(context: CallContext, options?: CallOptions): EtcdClient {
     const deadline = this.#deadline({ ...resolve(this.#defaults, context), ...options });
-    if (deadline !== undefined) this.#unsupported.ignore(`deadline of the stream ${context.method}`);
+    if (deadline !== undefined) this.#unsupported.ignore(`the option deadline of the stream ${context.method}`);
     this.#loginDeadline();
     return this.client(context.service);
   }

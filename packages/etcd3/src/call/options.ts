@@ -37,6 +37,9 @@ export interface IOptions {
   dialTimeout?: number | undefined;
   /** gRPC channel options. The package's README lists those that have an effect. */
   grpcOptions?: object | undefined;
-  /** Ignored, with a warning. The client fails over and retries by itself. */
+  /**
+   * `global` is a cockatiel policy that runs each unary call. If it retries, a write can be applied twice. `host` and
+   * `watchBackoff` are ignored, with a warning.
+   */
   faultHandling?: Partial<{ host: (hostname: string) => unknown; global: unknown; watchBackoff: unknown }> | undefined;
 }

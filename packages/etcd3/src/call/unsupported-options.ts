@@ -1,38 +1,37 @@
 import { ConfigError } from '@tikv-client/etcd-client';
+import type { Warnings } from './warnings.js';
 
+export const concernsTls = /tls|ssl|secur|cert|cred|^ca$/i;
+export const concernsLogin = /auth|user(?!_?agent)|password|token/i;
 /**
- * Names that may decide how a connection or call is encrypted, routed or authenticated. `internalRepr` is the field of
- * a grpc-js `Metadata` that was passed in place of call options.
+ * Other names that may decide how a connection or call is routed or authenticated. `internalRepr` is the field of a
+ * grpc-js `Metadata` that was passed in place of call options.
  */
-const concernsSecurity =
-  /tls|ssl|secur|cert|cred|auth|user(?!_agent)|password|token|proxy|http_connect|metadata|interceptor|channel.*override|^(?:ca|key|host|internalRepr)$/i;
-
-/** The most warnings that are emitted and remembered. */
-const maxWarnings = 100;
+const concernsCalls =
+  /proxy|http_connect|interceptor|channel.*override|^host$|^callOptions\.(?:host|metadata|internalRepr)$/i;
 
 /** Handles the options that this package cannot honour. */
 export class UnsupportedOptions {
-  readonly #warn: (message: string) => void;
-  readonly #warned = new Set<string>();
+  readonly #warnings: Warnings;
 
-  constructor(warn: (message: string) => void) {
-    this.#warn = warn;
+  constructor(warnings: Warnings) {
+    this.#warnings = warnings;
   }
 
-  /** Throws a `ConfigError` for each option that concerns security, and warns once about any other. */
-  check(options: object, path: string): void {
+  /** Throws a `ConfigError` for each option that is turned on and concerns security, and warns once about any other. */
+  check(options: object, path: string, isHarmless: (name: string) => boolean = () => false): void {
     for (const [name, value] of Object.entries(options)) {
       if (value === undefined || value === null || (Array.isArray(value) && value.length === 0)) continue;
-      if (concernsSecurity.test(name) || concernsSecurity.test(path)) {
-        throw new ConfigError(`${path}${name}`, 'is not supported, and is not ignored because it concerns security');
+      const option = `${path}${name}`;
+      if (value && !isHarmless(name) && [concernsTls, concernsLogin, concernsCalls].some((one) => one.test(option))) {
+        throw new ConfigError(option, 'is not supported, and is not ignored because it concerns security');
       }
-      this.ignore(`${path}${name}`);
+      this.ignore(`the option ${option}`);
     }
   }
 
-  ignore(option: string): void {
-    if (this.#warned.has(option) || this.#warned.size >= maxWarnings) return;
-    this.#warned.add(option);
-    this.#warn(`@tikv-client/etcd3 ignores the option ${option}. Its README lists the differences from etcd3.`);
+  ignore(what: string): void {
+    const message = `@tikv-client/etcd3 ignores ${what}. Its README lists the differences from etcd3.`;
+    this.#warnings.once(message, 'ETCD3_IGNORED_OPTION');
   }
 }

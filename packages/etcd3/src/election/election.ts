@@ -14,7 +14,7 @@ export class Election {
   constructor(parent: KeySpace, name: string, ttl = 60) {
     this.name = name;
     const prefix = Buffer.concat([parent.prefix, Buffer.from(`${Election.prefix}/${name}/`)]);
-    this.#candidates = new KeySpace(prefix, parent.pool);
+    this.#candidates = new KeySpace(prefix, parent.pool, parent.pool.coordination);
     this.#ttl = ttl;
   }
 

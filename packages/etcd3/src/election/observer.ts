@@ -64,7 +64,11 @@ export class ElectionObserver extends Emitter<ObserverEvents> {
     try {
       for await (const leader of this.#leaders) this.#update(leader);
     } catch (error) {
-      if (!this.#candidates.pool.isClosed) this.notify('error', fromClientError(error, 'Watch'));
+      const { pool, prefix } = this.#candidates;
+      if (pool.isClosed) return;
+      const failure = fromClientError(error, 'Watch');
+      if (this.listenerCount('error') > 0) this.notify('error', failure);
+      else pool.warnings.deadWatch(prefix, failure);
     }
   }
 

@@ -11,6 +11,9 @@ export interface IOperation {
 /** The calls that builders make. */
 export type KeyCalls = Pick<KVClient, 'range' | 'put' | 'deleteRange'>;
 
+/** The type that a promise gives its reason, so that a handler can read an error's own fields. */
+type Rejection = Parameters<NonNullable<Parameters<Promise<never>['catch']>[0]>>[0];
+
 /** The base class of the builders that send their request each time they are awaited. */
 export abstract class RequestBuilder<Result> implements PromiseLike<Result>, IOperation {
   /** The receiver of the request. */
@@ -34,13 +37,13 @@ export abstract class RequestBuilder<Result> implements PromiseLike<Result>, IOp
   /** Sends the request, and handles its result like `Promise.then`. */
   then<Value = Result, Fallback = never>(
     onFulfilled?: ((result: Result) => Value | PromiseLike<Value>) | null,
-    onRejected?: ((error: Error) => Fallback | PromiseLike<Fallback>) | null,
+    onRejected?: ((error: Rejection) => Fallback | PromiseLike<Fallback>) | null,
   ): Promise<Value | Fallback> {
     return this.createPromise().then(onFulfilled, onRejected);
   }
 
   /** Sends the request, and handles its failure like `Promise.catch`. */
-  catch<Fallback>(onRejected: (error: Error) => Fallback | PromiseLike<Fallback>): Promise<Result | Fallback> {
+  catch<Fallback>(onRejected: (error: Rejection) => Fallback | PromiseLike<Fallback>): Promise<Result | Fallback> {
     return this.createPromise().catch(onRejected);
   }
 

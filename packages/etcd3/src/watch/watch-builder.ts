@@ -65,11 +65,15 @@ export class WatchBuilder {
     return new Watcher(this.#connection, this.#namespace, withPrefix(this.#namespace, this.#request));
   }
 
-  /** Starts the watch, and returns it once it is connected. It waits through an outage. */
+  /**
+   * Starts the watch, and returns it once it is connected. It waits through an outage. If the client is closed meanwhile,
+   * it returns a watcher that has ended.
+   */
   create(): Promise<Watcher> {
+    if (this.#connection.isClosed) return Promise.reject(new ClientClosedError('Watch'));
     const watcher = this.watcher();
     return new Promise((resolve, reject) => {
-      const onEnd = (): void => reject(new ClientClosedError('Watch'));
+      const onEnd = (): void => resolve(watcher);
       watcher.once('end', onEnd).once('error', reject);
       // Remove the listener, so that a later failure of the watch cannot go unnoticed.
       watcher.once('connected', () => resolve(watcher.off('end', onEnd).off('error', reject)));

@@ -23,7 +23,7 @@ interface WatcherEvents {
   delete: [kv: IKeyValue, previous?: IKeyValue];
   /** The watcher was cancelled, or the client was closed. */
   end: [];
-  /** The watch cannot continue without missing events, or etcd rejected it. No event follows. */
+  /** The watch cannot continue without missing events, or etcd rejected it. No event follows. Without a listener, it is a warning. */
   error: [error: EtcdError];
 }
 
@@ -148,8 +148,12 @@ export class Watcher extends Emitter<WatcherEvents> {
   #finish(error: unknown): void {
     if (this.#isOver) return;
     this.#isOver = true;
-    if (this.#cancelled.signal.aborted || this.#connection.isClosed) this.notify('end');
-    else if (!(error instanceof ClientEtcdError)) this.notify('error', fromClientError(error, 'Watch'));
-    else this.notify('error', Object.assign(castGrpcErrorMessage(`Watcher canceled: ${error.text}`), { cause: error }));
+    if (this.#cancelled.signal.aborted || this.#connection.isClosed) return this.notify('end');
+    const failure =
+      error instanceof ClientEtcdError
+        ? Object.assign(castGrpcErrorMessage(`Watcher canceled: ${error.text}`), { cause: error })
+        : fromClientError(error, 'Watch');
+    if (this.listenerCount('error') > 0) this.notify('error', failure);
+    else this.#connection.warnings.deadWatch(this.request.key, failure);
   }
 }

@@ -1,17 +1,17 @@
 import { EtcdError as ClientEtcdError } from '@tikv-client/etcd-client';
 import type { SoftwareTransaction as Attempt } from '@tikv-client/etcd-client';
-import { fromClientError } from './call/cast-error.js';
-import type { Connection } from './call/connection.js';
-import type { CallOptions } from './call/options.js';
-import { GRPCInvalidArgumentError, STMConflictError } from './errors.js';
-import { toKeyOrRange } from './kv/keys.js';
-import { SingleRangeBuilder } from './kv/read-builders.js';
-import type { KeyCalls } from './kv/request-builder.js';
-import { DeleteBuilder, PutBuilder } from './kv/write-builders.js';
-import { numericEnum } from './rpc/enums.js';
-import { bytes, enumValue, int64 } from './rpc/fields.js';
-import { absent, fromKeyValue } from './rpc/kv-conversion.js';
-import type * as kv from './rpc/kv-messages.js';
+import { fromClientError } from '../call/cast-error.js';
+import type { Connection } from '../call/connection.js';
+import type { CallOptions } from '../call/options.js';
+import { STMConflictError } from '../errors.js';
+import { SingleRangeBuilder } from '../kv/read-builders.js';
+import type { KeyCalls } from '../kv/request-builder.js';
+import { DeleteBuilder, PutBuilder } from '../kv/write-builders.js';
+import { numericEnum } from '../rpc/enums.js';
+import { enumValue } from '../rpc/fields.js';
+import { KVClient } from '../services/clients.js';
+import { AttemptCalls } from './attempt-calls.js';
+import { transactOnMock } from './mock-attempt.js';
 
 /** The isolation level of a software transaction, as in etcd's `concurrency.STM`. */
 export const Isolation = numericEnum('SerializableSnapshot', 'Serializable', 'RepeatableReads', 'ReadCommitted');
@@ -56,13 +56,17 @@ export class SoftwareTransaction {
     const level = enumValue(Isolation, this.#options.isolation, 'isolation');
     const context = { service: 'KV', method: 'txn', isStream: false, params: {} } as const;
     const timeoutMs = connection.timeoutMs(context, callOptions) ?? defaultTimeoutMs;
-    const run = async (attempt: Attempt): Promise<Result> => {
+    const runOn = async (calls: KeyCalls): Promise<Result> => {
       // Each attempt gets its own object, so that concurrent transactions of one runner do not mix their writes.
       const transaction = new SoftwareTransaction(connection, this.#namespace, this.#options);
-      const calls = new AttemptCalls(attempt);
       this.#calls = transaction.#calls = calls;
       for (const key of prefetch) transaction.get(key).catch(() => {});
-      const result = await work(transaction);
+      return work(transaction);
+    };
+    if (connection.mock !== undefined) return transactOnMock(new KVClient(connection.coordination), runOn, retries);
+    const run = async (attempt: Attempt): Promise<Result> => {
+      const calls = new AttemptCalls(attempt);
+      const result = await runOn(calls);
       if (level === Isolation.SerializableSnapshot && calls.hasRead && calls.hasDeletedRange) {
         throw new Error('You cannot delete ranges after reading a key at the isolation level SerializableSnapshot');
       }
@@ -96,46 +100,4 @@ export class SoftwareTransaction {
     if (this.#calls === undefined) throw new Error('get, put and delete of a software transaction need transact()');
     return this.#calls;
   }
-}
-
-/** Serves the requests of builders from one attempt. The responses have no header. */
-class AttemptCalls implements KeyCalls {
-  /** Whether a stored key has been read. */
-  hasRead = false;
-  hasDeletedRange = false;
-  readonly #attempt: Attempt;
-
-  constructor(attempt: Attempt) {
-    this.#attempt = attempt;
-  }
-
-  async range(request: kv.IRangeRequest): Promise<kv.IRangeResponse> {
-    allowOnly(request, ['key', 'limit', 'keys_only', 'serializable']);
-    const pair = await this.#attempt.get(bytes(request.key, 'key')).catch((error: unknown) => {
-      throw fromClientError(error, 'KV');
-    });
-    if (pair === undefined) return { kvs: [], header: absent, more: false, count: '0' };
-    this.hasRead ||= pair.modRevision > 0n;
-    return { kvs: [fromKeyValue(pair)], header: absent, more: false, count: '1' };
-  }
-
-  async put(request: kv.IPutRequest): Promise<kv.IPutResponse> {
-    allowOnly(request, ['key', 'value', 'lease']);
-    this.#attempt.put(bytes(request.key, 'key'), bytes(request.value, 'value'), {
-      lease: int64(request.lease, 'lease'),
-    });
-    return { header: absent, prev_kv: absent };
-  }
-
-  async deleteRange(request: kv.IDeleteRangeRequest): Promise<kv.IDeleteRangeResponse> {
-    allowOnly(request, ['key', 'range_end']);
-    this.#attempt.delete(toKeyOrRange(request));
-    this.hasDeletedRange ||= Boolean(request.range_end?.length);
-    return { prev_kvs: [], header: absent, deleted: '1' };
-  }
-}
-
-function allowOnly(request: object, fields: readonly string[]): void {
-  const [field] = Object.entries(request).find(([name, value]) => value !== undefined && !fields.includes(name)) ?? [];
-  if (field !== undefined) throw new GRPCInvalidArgumentError(`"${field}" is not supported in a software transaction`);
 }
