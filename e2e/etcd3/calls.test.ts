@@ -4,7 +4,7 @@ import type { CallContext } from '@tikv-client/etcd3';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { useSimulatedCluster } from './simulated.js';
 
-const { etcd, connect, run, pass } = useSimulatedCluster();
+const { etcd, connect, run, pass, warnings } = useSimulatedCluster();
 
 describe('a call', () => {
   test('survives the loss of any member', async () => {
@@ -107,6 +107,20 @@ describe('a call', () => {
     expect(calls).toEqual([['KV', 'put']]);
   });
 
+  test.each<[string, (client: etcd3.Etcd3) => PromiseLike<unknown>]>([
+    ['get', (client) => client.get('k')],
+    ['put', (client) => client.put('k').value('v')],
+    ['stm', (client) => client.stm().transact(async (tx) => tx.put('k'))],
+    ['stm that reads', (client) => client.stm().transact(async (tx) => tx.get('k'))],
+    ['lock', (client) => client.lock('k').acquire()],
+  ])("of %s has the application's function in its stack", async (_name, call) => {
+    etcd().cutOff({});
+    async function handleRequest(): Promise<void> {
+      await call(connect('client', { defaultCallOptions: { deadline: etcd().clock.now() + 500 } }));
+    }
+    expect(await run(handleRequest().catch((error: Error) => error.stack))).toContain('handleRequest');
+  });
+
   test('on a closed client fails with ClientClosedError', async () => {
     const client = connect();
     client.close();
@@ -188,6 +202,34 @@ describe('a software transaction', () => {
       return value;
     };
     expect(await run(client.stm().transact(read))).toBe('new');
+  });
+
+  test('commits nothing if a write follows a read that it did not await', async () => {
+    const client = connect();
+    const transfer = async (tx: etcd3.SoftwareTransaction): Promise<void> => {
+      await tx.put('debit');
+      void tx.get('credit').then(() => tx.put('credit'));
+    };
+    await expect(run(client.stm().transact(transfer))).rejects.toThrow('missing await');
+    expect(await run(client.getAll().keys())).toEqual([]);
+  });
+
+  test('commits a write that was sent but not awaited, and warns about one that was never sent', async () => {
+    const client = connect();
+    await run(client.stm({ prefetch: ['unused'] }).transact((tx) => void tx.put('sent').lease('0').exec()));
+    expect(warnings('never awaited')).toEqual([]);
+    await run(client.stm().transact((tx) => void tx.put('unsent').value(1)));
+    expect(warnings('never awaited')).toHaveLength(1);
+    expect(await run(client.getAll().keys())).toEqual(['sent']);
+  });
+
+  test('stops after three runs that conflict with a nested one', async () => {
+    const client = connect();
+    const add = async (tx: etcd3.SoftwareTransaction) => tx.put('fees').value(Number(await tx.get('fees')) + 1);
+    const outer = client.stm({ retries: 50 }).transact(async (tx) => (await add(tx), client.stm().transact(add)));
+    await expect(run(outer)).rejects.toBeInstanceOf(etcd3.STMConflictError);
+    await expect(outer).rejects.toThrow('nested');
+    expect(await run(client.get('fees'))).toBe('3');
   });
 
   test('rejects a request that it cannot honour', async () => {

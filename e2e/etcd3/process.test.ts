@@ -9,7 +9,7 @@ let cluster: EtcdCluster;
 let library: string | undefined;
 beforeAll(async () => {
   cluster = await createEtcdCluster({ members: 1 });
-  const stdin = { contents: "export { Etcd3 } from '@tikv-client/etcd3';", resolveDir: import.meta.dirname };
+  const stdin = { contents: "export * from '@tikv-client/etcd3';", resolveDir: import.meta.dirname };
   const output = { format: 'iife', globalName: 'etcd3', platform: 'node', target: 'node20' } as const;
   library = (await build({ stdin, bundle: true, write: false, conditions: ['source'], ...output })).outputFiles[0]
     ?.text;
@@ -46,4 +46,17 @@ test('a watch that fails without an error listener gives a process warning, and 
     await client.get('k')`);
   expect(stdout).toBe('done\n');
   expect(stderr).toMatch(/ETCD3_WATCH_FAILED.*"config".*compacted/);
+});
+
+test('errors match their classes and parents in another copy of the package, and no other class', async () => {
+  const { stderr } = await runScript(`
+    const assert = require('node:assert');
+    const copy = (() => { ${library}; return etcd3; })();
+    const names = Object.keys(etcd3).filter((name) => etcd3[name].prototype instanceof Error);
+    assert(names.length > 30 && copy.EtcdError !== etcd3.EtcdError);
+    for (const error of names.map((name) => new etcd3[name]())) {
+      for (const name of names) assert.equal(error instanceof copy[name], etcd3[name].prototype.isPrototypeOf(error));
+      assert.equal(copy.isRecoverableError(error), etcd3.isRecoverableError(error));
+    }`);
+  expect(stderr).toBe('');
 });

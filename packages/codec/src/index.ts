@@ -81,3 +81,4 @@ export { decodeTuple, encodeTuple } from './tuple/tuple-format.js';
 export type { TupleElement } from './tuple/tuple-format.js';
 export { bigint, bytesAsTheyAre, json, text } from './prefix/value-codec.js';
 export type { ValueCodec } from './prefix/value-codec.js';
+export { matchAcrossCopies } from './match-across-copies.js';

@@ -19,6 +19,7 @@ import { KeyPrefix } from './kv/key-prefix.js';
 import { Leases } from './lease/leases.js';
 import { depNames, resolveEtcdClientOptions } from './call/options.js';
 import type { EtcdClientOptions } from './call/options.js';
+import { NestedCommits } from './stm/nested-commits.js';
 import { WatchHub } from './watch/watch-hub.js';
 
 /** Dependencies of `createEtcdClient`. All are optional. */
@@ -88,7 +89,7 @@ export class EtcdClient extends EtcdNamespace implements AsyncDisposable {
     const { watchBufferBytes: bufferBytes, attemptTimeoutMs: answerMs, autoSyncIntervalMs } = settings;
     const hub = new WatchHub({ caller, endpoints, clock, logger, bufferBytes, answerMs });
     const leases = new Leases(caller, endpoints, clock);
-    super({ caller, hub, leases, clock, random, logger }, KeyPrefix.none);
+    super({ caller, hub, leases, clock, random, logger, nestedCommits: new NestedCommits(random) }, KeyPrefix.none);
     this.#endpoints = endpoints;
     this.#caller = caller;
     this.#keys = new EtcdKeys(caller, KeyPrefix.none);
@@ -135,8 +136,9 @@ export class EtcdClient extends EtcdNamespace implements AsyncDisposable {
    */
   close(): void {
     this.#hub.close(new ClosedError('etcd client'));
-    this.leases.close();
+    // Calls come before leases, so that a pending `lock` reports the closing and not the loss of its lease.
     this.#caller.close();
+    this.leases.close();
     this.#endpoints.close();
   }
 

@@ -1,5 +1,5 @@
-import type { TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
-import { InvalidArgumentError } from '@tikv-client/errors';
+import type { OwnedBytes, TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
+import { InvalidArgumentError, withCallerStack, withOuterCallerStack } from '@tikv-client/errors';
 import type { CallOptions } from '@tikv-client/runtime';
 import type { Bytes } from './arguments/bytes.js';
 import { toBytes } from './arguments/bytes.js';
@@ -18,6 +18,7 @@ import type { ClaimsDeps } from './lock/claims.js';
 import type { ClaimOptions, Leadership, Lock, LockOptions, ObserveLeaderOptions } from './lock/lock.js';
 import { openMirror } from './mirror/follower.js';
 import type { Mirror, MirrorOptions } from './mirror/mirror.js';
+import type { NestedCommits } from './stm/nested-commits.js';
 import { runTransaction } from './stm/run-transaction.js';
 import type { RunTransactionOptions, SoftwareTransaction } from './stm/software-transaction.js';
 import type { WatchHub } from './watch/watch-hub.js';
@@ -26,7 +27,10 @@ import { Watches } from './watch/watches.js';
 import type { WatchOptions } from './watch/watches.js';
 
 /** The parts of a client that all of its namespaces share. */
-type SharedParts = Omit<ClaimsDeps, 'keys' | 'watches'> & { readonly hub: WatchHub };
+type SharedParts = Omit<ClaimsDeps, 'keys' | 'watches'> & {
+  readonly hub: WatchHub;
+  readonly nestedCommits: NestedCommits;
+};
 
 /**
  * The keys, transactions, watches, locks and elections under a prefix, as returned by `EtcdClient.namespace`. Keys in arguments and
@@ -69,7 +73,7 @@ export class EtcdNamespace {
    * console.log((await users.get('ada'))?.name); // Ada
    * ```
    */
-  prefix<K extends TupleKey, V = Uint8Array>(prefix: Bytes | TuplePrefix, layout: TupleLayout<K, V>): EtcdPrefix<V, K>;
+  prefix<K extends TupleKey, V = OwnedBytes>(prefix: Bytes | TuplePrefix, layout: TupleLayout<K, V>): EtcdPrefix<V, K>;
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): EtcdPrefix<V>;
   prefix(prefix: Bytes | TuplePrefix, codec: ViewCodec<unknown>): unknown {
     const stored = Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix');
@@ -157,8 +161,9 @@ export class EtcdNamespace {
    * committed atomically if no key that it read has changed. Otherwise `fn` runs again, so it must have no other effects.
    * Its `signal` aborts when the call times out or is aborted.
    *
-   * Rejects with whatever `fn` throws, with an `EtcdError` of kind `conflict` after `maxRetries`, or with
-   * `UndeterminedError` if the commit got no response.
+   * Rejects with whatever `fn` throws, with an `EtcdError` of kind `conflict` after `maxRetries`, with
+   * `NestedTransactionError` if `fn` keeps conflicting with a transaction that it runs itself, or with `UndeterminedError`
+   * if the commit got no response.
    * @example
    * ```ts
    * await etcd.runTransaction(async (txn) => {
@@ -171,7 +176,7 @@ export class EtcdNamespace {
     fn: (txn: SoftwareTransaction, signal: AbortSignal) => T | Promise<T>,
     options?: RunTransactionOptions,
   ): Promise<T> {
-    return runTransaction(this.#deps, fn, options);
+    return withOuterCallerStack(runTransaction(this.#deps, fn, options));
   }
 
   /**
@@ -188,7 +193,7 @@ export class EtcdNamespace {
    * ```
    */
   watch(range: KeyOrRange, options?: WatchOptions): Promise<Watch> {
-    return this.#watches.open(range, options);
+    return withCallerStack(this.#watches.open(range, options), options);
   }
 
   /**
@@ -204,7 +209,8 @@ export class EtcdNamespace {
   async mirror<V>(prefix: Bytes, codec: Pick<ValueCodec<V>, 'decode'>, options?: MirrorOptions): Promise<Mirror<V>> {
     if (typeof codec?.decode !== 'function')
       throw InvalidArgumentError.of('codec', 'a codec, such as text() or json()', codec);
-    return openMirror(this.#deps, toBytes(prefix, 'prefix'), ({ value }) => codec.decode(value), options);
+    const opening = openMirror(this.#deps, toBytes(prefix, 'prefix'), ({ value }) => codec.decode(value), options);
+    return withCallerStack(opening, options);
   }
 
   /**
@@ -223,7 +229,7 @@ export class EtcdNamespace {
    * ```
    */
   lock(name: Bytes, options?: LockOptions): Promise<Lock> {
-    return this.#claims.lock(name, options);
+    return withCallerStack(this.#claims.lock(name, options), options);
   }
 
   /**
@@ -236,7 +242,7 @@ export class EtcdNamespace {
    * ```
    */
   tryLock(name: Bytes, options?: LockOptions): Promise<Lock | undefined> {
-    return this.#claims.tryLock(name, options);
+    return withCallerStack(this.#claims.tryLock(name, options), options);
   }
 
   /**
@@ -250,7 +256,7 @@ export class EtcdNamespace {
    * ```
    */
   campaign(name: Bytes, value: Bytes, options?: ClaimOptions): Promise<Leadership> {
-    return this.#claims.campaign(name, value, options);
+    return withCallerStack(this.#claims.campaign(name, value, options), options);
   }
 
   /**

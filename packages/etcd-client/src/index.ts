@@ -33,12 +33,21 @@ export type { WatchBatch, WatchEvent } from './watch/watch-position.js';
 export type { Watch } from './watch/watch.js';
 export type { WatchOptions } from './watch/watches.js';
 export { DecodeError, bigint, json, text, tuple } from '@tikv-client/codec';
-export type { EntryRange, PrefixEntry, TupleKey, TupleLayout, TuplePrefix, ValueCodec } from '@tikv-client/codec';
+export type {
+  EntryRange,
+  OwnedBytes,
+  PrefixEntry,
+  TupleKey,
+  TupleLayout,
+  TuplePrefix,
+  ValueCodec,
+} from '@tikv-client/codec';
 export {
   ClosedError,
   ConfigError,
   DeadlineExceededError,
   InvalidArgumentError,
+  NestedTransactionError,
   TikvError,
   UndeterminedError,
 } from '@tikv-client/errors';

@@ -1,5 +1,5 @@
 /** The property that marks an error after which a later call may succeed. */
-export const RecoverableError: unique symbol = Symbol('RecoverableError');
+export const RecoverableError: unique symbol = Symbol.for('@tikv-client/etcd3/RecoverableError');
 
 /** Returns whether a later call may succeed. A write that failed with such an error may have been applied. */
 export function isRecoverableError(error: Error): boolean {
@@ -97,7 +97,10 @@ export class EtcdWatchStreamEnded extends Error {
 
 /** The error for a software transaction that conflicted in every attempt. */
 export class STMConflictError extends Error {
-  constructor() {
-    super('the software transaction conflicted with other writes in every attempt');
+  constructor(
+    message = 'the software transaction conflicted with other writes in every attempt',
+    options?: { cause?: unknown },
+  ) {
+    super(message, options);
   }
 }

@@ -1,5 +1,5 @@
 import type { CallOptions } from './call/options.js';
-import { EtcdLockFailedError } from './errors.js';
+import { EtcdLockFailedError, GRPCGenericError } from './errors.js';
 import type { Lease } from './lease.js';
 import type { KeySpace } from './key-space.js';
 
@@ -43,6 +43,8 @@ export class Lock {
       if (!succeeded || lease.revoked())
         throw new EtcdLockFailedError(`Failed to acquire a lock on ${this.#key.toString()}`);
     } catch (error) {
+      // The grant's promise has several consumers, so the stack of its error does not reach the caller.
+      if (error instanceof GRPCGenericError) Error.captureStackTrace(error);
       // A transaction without a response may have taken the key. If the revocation fails too, the lease expires.
       const revoked = lease.revoke(this.#options).catch(() => {});
       if (error instanceof EtcdLockFailedError) await revoked;

@@ -1,4 +1,5 @@
 import { copyBytes } from '@tikv-client/codec';
+import type { OwnedBytes } from '@tikv-client/codec';
 import { authMethods, authpb } from '@tikv-client/etcd-proto';
 import { InvalidArgumentError } from '@tikv-client/errors';
 import type { CallOptions } from '@tikv-client/runtime';
@@ -12,12 +13,12 @@ export interface Permission {
   /** The kind of access that is granted. */
   readonly type: 'read' | 'write' | 'readWrite';
   /** The key, or the start of the range. */
-  readonly key: Uint8Array;
+  readonly key: OwnedBytes;
   /**
    * The exclusive end of the range, as in etcd's API. Empty means one key, and a zero byte means all keys from `key`
    * on.
    */
-  readonly rangeEnd: Uint8Array;
+  readonly rangeEnd: OwnedBytes;
 }
 
 const types = {

@@ -1,4 +1,5 @@
 import { copyBytes } from '@tikv-client/codec';
+import type { OwnedBytes } from '@tikv-client/codec';
 import { etcdserverpb, maintenanceMethods } from '@tikv-client/etcd-proto';
 import { DeadlineExceededError, InvalidArgumentError } from '@tikv-client/errors';
 import { jsonReady } from '@tikv-client/runtime';
@@ -140,7 +141,7 @@ export class Maintenance {
   }
 
   /** Streams a backup of one member's data, in that server's format. Leaving the loop cancels the transfer. */
-  async *snapshot(options?: MemberOptions): AsyncGenerator<Uint8Array, void, undefined> {
+  async *snapshot(options?: MemberOptions): AsyncGenerator<OwnedBytes, void, undefined> {
     const { endpoint = this.#endpoints.inOrder()[0] as string } = memberOf(options);
     const caller = this.#caller;
     const { limits, release } = caller.begin(options, Infinity);

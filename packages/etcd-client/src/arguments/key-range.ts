@@ -8,7 +8,7 @@ import { toBytes } from './bytes.js';
  *
  * - `{ prefix }` selects the keys with that prefix. An empty prefix selects all keys.
  * - `{ start, end }` selects the keys from `start`, inclusive, to `end`, exclusive. Without `end` the range is
- * unbounded.
+ * unbounded. In a deletion, `end: undefined` is deprecated: omit `end` instead.
  */
 export type KeyOrRange =
   | Bytes

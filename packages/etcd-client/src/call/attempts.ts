@@ -1,5 +1,6 @@
+import { ClosedError, UndeterminedError } from '@tikv-client/errors';
 import type { Method } from '@tikv-client/etcd-proto';
-import { shareSignal } from '@tikv-client/runtime';
+import { addAbortListener, removeAbortListener } from '@tikv-client/runtime';
 import type { CallLimits, Clock, Timer } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/http2';
 import type { Channel, Metadata, Status, UnaryDone } from '@tikv-client/http2';
@@ -91,7 +92,7 @@ export class Attempts<Req, Res> {
     this.hasOthers = call.manner.endpoint === undefined && deps.endpoints.addresses.length > 1;
     const { signal } = call.limits;
     if (signal?.aborted === true) this.abort(signal.reason);
-    else if (signal !== undefined) shareSignal(signal).addEventListener('abort', this.#onSignal);
+    else addAbortListener(signal, this.#onSignal);
   }
 
   /** Returns the call's limits, with a signal that `abort` and `end` trigger too. */
@@ -108,7 +109,8 @@ export class Attempts<Req, Res> {
     const outcome = await (this.hasOthers
       ? this.#watchedAttempt(endpoint, timeouts)
       : this.#attempt(endpoint, timeouts.connectMs, undefined));
-    this.#throwIfAborted();
+    // An abort must not hide the outcome of a write.
+    if (this.#call.manner.repeatable) this.#throwIfAborted();
     return outcome;
   }
 
@@ -116,7 +118,7 @@ export class Attempts<Req, Res> {
     if (this.#overdue !== undefined) await Promise.all(this.#overdue.values());
   }
 
-  /** Cancels the attempts in flight, and makes the call reject with `reason`. */
+  /** Cancels the attempts in flight, and makes the call reject with `reason`, or as undetermined if it has sent a write. */
   abort(reason: unknown): void {
     if (this.#aborted !== undefined) return;
     this.#aborted = { reason };
@@ -126,14 +128,19 @@ export class Attempts<Req, Res> {
 
   /** Releases the caller's signal, and stops whatever a hedged call has left running. */
   end(): void {
-    this.#call.limits.signal?.removeEventListener('abort', this.#onSignal);
+    removeAbortListener(this.#call.limits.signal, this.#onSignal);
     if (this.#overdue !== undefined) this.abort(new Error('the call has finished'));
   }
 
   readonly #onSignal = (): void => this.abort(this.#call.limits.signal?.reason);
 
-  #throwIfAborted(): void {
-    if (this.#aborted !== undefined) throw this.#aborted.reason;
+  #throwIfAborted(wasSent = false): void {
+    if (this.#aborted === undefined) return;
+    const { reason } = this.#aborted;
+    const { operation, repeatable } = this.#call.manner;
+    // `ClosedError` itself means that a call in flight may have been applied, and programs expect it at shutdown.
+    const isUndetermined = wasSent && !repeatable && !(reason instanceof ClosedError);
+    throw isUndetermined ? new UndeterminedError(operation, { cause: reason }) : reason;
   }
 
   /** Runs an attempt with a timer that notices a silent member. */
@@ -222,8 +229,8 @@ export class Attempts<Req, Res> {
           : channel.unary(method.path, request, options, done);
       this.#inFlight.add(cancel);
     });
-    this.#throwIfAborted();
     if (bytes === undefined) {
+      this.#throwIfAborted(failure?.unsent !== true);
       const waitedMs = Math.round(clock.monotonic() - startedAt);
       const status: Status =
         isTooSlow && failure?.unsent === true

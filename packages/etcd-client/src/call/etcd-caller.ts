@@ -1,9 +1,16 @@
 import { Backoffer } from '@tikv-client/backoff';
 import type { BackoffKind } from '@tikv-client/backoff';
-import { ClosedError, DeadlineExceededError, InvalidArgumentError, UndeterminedError } from '@tikv-client/errors';
+import {
+  ClosedError,
+  DeadlineExceededError,
+  DeletionBounds,
+  InvalidArgumentError,
+  UndeterminedError,
+  withCallerStack,
+} from '@tikv-client/errors';
 import { authMethods } from '@tikv-client/etcd-proto';
 import type { DeepPartial, Method } from '@tikv-client/etcd-proto';
-import { followSignals, resolveCall, shareSignal, waitWithin } from '@tikv-client/runtime';
+import { addAbortListener, followSignals, removeAbortListener, resolveCall, waitWithin } from '@tikv-client/runtime';
 import type { CallLimits, CallOptions, Clock, Random, Timer } from '@tikv-client/runtime';
 import type { Metadata, Status } from '@tikv-client/http2';
 import type { Endpoints } from '@tikv-client/http2/building-blocks';
@@ -47,11 +54,13 @@ export class EtcdCaller {
   /** The calls that `close` aborts. Adding or removing a listener on `#closing` would take linear time. */
   readonly #running = new Set<{ abort(reason: unknown): void }>();
   readonly tokens: Tokens;
+  readonly bounds: DeletionBounds;
 
   constructor(deps: CallerDeps) {
     this.#deps = deps;
     this.#attemptDeps = { ...deps, caller: this };
-    const { user, password, token } = deps.settings;
+    const { user, password, token, strictDeleteBounds } = deps.settings;
+    this.bounds = new DeletionBounds(strictDeleteBounds, 'ETCD_UNDEFINED_BOUND');
     this.tokens = new Tokens(user === undefined ? undefined : () => this.#authenticate(user, password ?? ''), token);
   }
 
@@ -86,17 +95,26 @@ export class EtcdCaller {
     const call = new AbortController();
     const onAbort = (): void => call.abort(given?.reason);
     if (given?.aborted === true) onAbort();
-    else if (given !== undefined) shareSignal(given).addEventListener('abort', onAbort);
+    else addAbortListener(given, onAbort);
     this.#running.add(call);
     const release = (): void => {
       this.#running.delete(call);
-      given?.removeEventListener('abort', onAbort);
+      removeAbortListener(given, onAbort);
     };
     return { limits: { deadline, signal: call.signal }, release };
   }
 
   /** Makes one call with its own deadline. `close` aborts it. */
-  async call<Req, Res>(
+  call<Req, Res>(
+    method: Method<Req, Res>,
+    fields: DeepPartial<Req>,
+    options: CallOptions | undefined,
+    manner: CallManner,
+  ): Promise<Res> {
+    return withCallerStack(this.#call(method, fields, options, manner), options);
+  }
+
+  async #call<Req, Res>(
     method: Method<Req, Res>,
     fields: DeepPartial<Req>,
     options: CallOptions | undefined,

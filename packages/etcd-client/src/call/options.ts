@@ -41,6 +41,12 @@ export interface EtcdClientOptions {
    */
   readonly watchBufferBytes?: number | undefined;
   /**
+   * Whether a deletion rejects a range whose `end` is present but `undefined`. Otherwise it deletes all keys from `start`
+   * on, with one deprecation warning.
+   * @default false
+   */
+  readonly strictDeleteBounds?: boolean | undefined;
+  /**
    * The keepalive settings and limits of every connection. etcd rejects pings that are less than 5 s apart.
    * @default a ping every 6 s, with a 2 s timeout
    */
@@ -57,6 +63,7 @@ export interface EtcdClientSettings {
   readonly timeoutMs: number;
   readonly attemptTimeoutMs: number;
   readonly watchBufferBytes: number;
+  readonly strictDeleteBounds: boolean;
   readonly channel: ChannelOptions;
 }
 
@@ -66,7 +73,16 @@ const numbers = {
   watchBufferBytes: 8 * 2 ** 20,
   autoSyncIntervalMs: Infinity,
 } as const;
-const known = new Set([...Object.keys(numbers), 'endpoints', 'user', 'password', 'token', 'tls', 'channel']);
+const known = new Set([
+  ...Object.keys(numbers),
+  'endpoints',
+  'user',
+  'password',
+  'token',
+  'tls',
+  'channel',
+  'strictDeleteBounds',
+]);
 
 /** The field names of `EtcdClientDeps`. */
 export const depNames = { transport: true, clock: true, random: true, logger: true } as const;
@@ -86,7 +102,10 @@ export function resolveEtcdClientOptions(options: EtcdClientOptions): EtcdClient
     throw new ConfigError('options', `must be an object with endpoints, got ${describeValue(options)}`);
   }
   checkConfigNames(options, known, { deps: depNames });
-  const { tls, channel, user, password, token } = options;
+  const { tls, channel, user, password, token, strictDeleteBounds = false } = options;
+  if (typeof strictDeleteBounds !== 'boolean') {
+    throw new ConfigError('strictDeleteBounds', `must be a boolean, got ${describeValue(strictDeleteBounds)}`);
+  }
   const named = endpointsOf(options.endpoints);
   if (named.length === 0) {
     throw new ConfigError('endpoints', "must name at least one member of etcd: 'host:2379'");
@@ -108,6 +127,7 @@ export function resolveEtcdClientOptions(options: EtcdClientOptions): EtcdClient
     watchBufferBytes: positive(options, 'watchBufferBytes'),
     endpoints: [...new Set(named.map((endpoint, i) => parseEndpoint(endpoint, `endpoints[${i}]`)))],
     channel: { ...keepalive, ...channel, ...(resolvedTls && { tls: resolvedTls }) },
+    strictDeleteBounds,
     user,
     password,
     token,

@@ -75,6 +75,7 @@ export class EtcdKeys {
     checkCallOptions(options, deleteOptionNames);
     const manner = { operation: 'delete', repeatable: false };
     const request = this.prefix.addToRange(deleteRequest(range, options));
+    this.#caller.bounds.check('delete', range);
     const response = await this.#caller.call(kvMethods.DeleteRange, request, options, manner);
     this.prefix.strip(response.prevKvs);
     return deleteResult(response);
@@ -87,7 +88,8 @@ export class EtcdKeys {
     repeatable = false,
   ): Promise<WithHeader<TxnResult<Success, Failure>>> {
     checkCallOptions(options, []);
-    const { request, writes } = txnRequest(txn);
+    const { request, writes, hasUndefinedEnd } = txnRequest(txn);
+    if (hasUndefinedEnd) this.#caller.bounds.check('operation.delete', { end: undefined });
     const manner = { operation: 'transaction', repeatable: repeatable || !writes };
     const response = await this.#caller.call(kvMethods.Txn, this.prefix.addToTxn(request), options, manner);
     this.prefix.stripTxn(response);

@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { copyBytes } from '@tikv-client/codec';
+import type { OwnedBytes } from '@tikv-client/codec';
 import type { mvccpb } from '@tikv-client/etcd-proto';
 import { exactText } from './exact-text.js';
 import { inspectAs } from './inspect-as.js';
@@ -15,9 +16,9 @@ export class KeyValue {
     });
   }
   /** The key. */
-  readonly key: Uint8Array;
+  readonly key: OwnedBytes;
   /** The value. */
-  readonly value: Uint8Array;
+  readonly value: OwnedBytes;
   /** The revision at which the key was created. Deleting and rewriting the key resets it. */
   readonly createRevision: bigint;
   /** The revision of the key's last write. */

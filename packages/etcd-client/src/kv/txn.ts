@@ -23,6 +23,8 @@ export interface Operation<Result = unknown> {
   readonly wire: etcdserverpb.RequestOp;
   /** Whether the operation modifies keys. */
   readonly writes: boolean;
+  /** Whether the operation deletes a range whose `end` is present but `undefined`. */
+  readonly hasUndefinedEnd?: boolean | undefined;
   /** Converts the operation's protobuf response to its result. `revision` and `header` are the transaction's. */
   read(answer: etcdserverpb.ResponseOp, revision: bigint, header?: ResponseHeader): Result;
 }
@@ -71,6 +73,7 @@ export const operation = {
     return {
       wire: { request: { $case: 'requestDeleteRange', requestDeleteRange: deleteRequest(range, options) } },
       writes: true,
+      ...(typeof range === 'object' && 'end' in range && range.end === undefined && { hasUndefinedEnd: true }),
       read: reader('responseDeleteRange', ({ responseDeleteRange }, header) =>
         deleteResult(responseDeleteRange, header),
       ),
@@ -80,26 +83,29 @@ export const operation = {
   txn<const Success extends Operations = [], const Failure extends Operations = []>(
     txn: Txn<Success, Failure>,
   ): Operation<WithHeader<TxnResult<Success, Failure>>> {
-    const { request, writes } = txnRequest(txn);
+    const { request, writes, hasUndefinedEnd } = txnRequest(txn);
     return {
       wire: { request: { $case: 'requestTxn', requestTxn: request } },
       writes,
+      ...(hasUndefinedEnd && { hasUndefinedEnd }),
       read: reader('responseTxn', ({ responseTxn }, header) => txnResult(txn, responseTxn, header)),
     };
   },
 } as const;
 
-export function txnRequest(txn: Txn): { request: etcdserverpb.TxnRequest; writes: boolean } {
+export function txnRequest(txn: Txn): { request: etcdserverpb.TxnRequest; writes: boolean; hasUndefinedEnd: boolean } {
   checkOptions(txn, ['compare', 'success', 'failure'], 'txn');
   const conditions = listOf<Condition>(txn.compare, 'compare');
   const [success, failure] = [listOf<Operation>(txn.success, 'success'), listOf<Operation>(txn.failure, 'failure')];
+  const operations = [...success, ...failure];
   return {
     request: {
       compare: conditions.map(({ wire }) => wire),
       success: success.map(({ wire }) => wire),
       failure: failure.map(({ wire }) => wire),
     },
-    writes: [...success, ...failure].some(({ writes }) => writes),
+    writes: operations.some(({ writes }) => writes),
+    hasUndefinedEnd: operations.some(({ hasUndefinedEnd }) => hasUndefinedEnd === true),
   };
 }
 

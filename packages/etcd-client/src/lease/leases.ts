@@ -1,3 +1,4 @@
+import type { OwnedBytes } from '@tikv-client/codec';
 import { leaseMethods } from '@tikv-client/etcd-proto';
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import { InvalidArgumentError } from '@tikv-client/errors';
@@ -37,7 +38,7 @@ export interface LeaseInfo {
   /** The TTL that the server granted, in seconds. */
   readonly grantedSeconds: number;
   /** The keys attached to the lease. Empty unless `keys` was set. */
-  readonly keys: Uint8Array[];
+  readonly keys: OwnedBytes[];
 }
 
 const maxTtlSeconds = 9_000_000_000;

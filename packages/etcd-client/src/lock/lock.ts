@@ -1,3 +1,4 @@
+import type { OwnedBytes } from '@tikv-client/codec';
 import type { CallOptions } from '@tikv-client/runtime';
 import type { Condition } from '../kv/compare.js';
 
@@ -32,7 +33,7 @@ export interface ObserveLeaderOptions extends CallOptions {
  */
 export interface Held extends AsyncDisposable {
   /** The etcd key that represents this holder, relative to the lock's namespace. */
-  readonly key: Uint8Array;
+  readonly key: OwnedBytes;
   /** The ID of the holder's lease. Keys that are attached to it are deleted when the holder releases it or dies. */
   readonly lease: bigint;
   /**

@@ -1,6 +1,7 @@
 import type { TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
 import { ClosedError } from '@tikv-client/errors';
-import type { CallOptions } from '@tikv-client/runtime';
+import type { DeletionBounds } from '@tikv-client/errors';
+import type { CallOptions, CallbackCalls } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { toBytes } from '../arguments/bytes.js';
 import { checkOptions } from '../arguments/check-options.js';
@@ -19,9 +20,17 @@ import { TransactionPrefix } from './transaction-prefix.js';
 import { WriteBuffer, idOf, isPartial, overlay } from './write-buffer.js';
 import type { BufferedPut } from './write-buffer.js';
 
+interface AttemptDeps {
+  readonly keys: EtcdKeys;
+  readonly bounds: DeletionBounds;
+  readonly calls: CallbackCalls;
+}
+
 /** The reads and buffered writes of one run of a software transaction's callback. */
 export class Attempt implements SoftwareTransaction {
   readonly #keys: EtcdKeys;
+  readonly #bounds: DeletionBounds;
+  readonly #calls: CallbackCalls;
   readonly #isolation: Isolation;
   readonly #limits: () => CallOptions;
   readonly #writes = new WriteBuffer();
@@ -35,8 +44,10 @@ export class Attempt implements SoftwareTransaction {
   #compacted: EtcdError | undefined;
   #isClosed = false;
 
-  constructor(keys: EtcdKeys, isolation: Isolation, limits: () => CallOptions) {
+  constructor({ keys, bounds, calls }: AttemptDeps, isolation: Isolation, limits: () => CallOptions) {
     this.#keys = keys;
+    this.#bounds = bounds;
+    this.#calls = calls;
     this.#isolation = isolation;
     this.#limits = limits;
   }
@@ -53,7 +64,7 @@ export class Attempt implements SoftwareTransaction {
     if (written === 'deleted') return undefined;
     if (written !== undefined && !isPartial(written)) return uncommitted(written);
     const id = idOf(key);
-    if (!this.#reads.has(id)) this.#reads.set(id, this.#read(key, id));
+    if (!this.#reads.has(id)) this.#reads.set(id, this.#calls.track(this.#read(key, id)));
     const kv = await this.#reads.get(id);
     if (kv === undefined) return undefined;
     // A copy, because the caller owns the bytes.
@@ -64,11 +75,15 @@ export class Attempt implements SoftwareTransaction {
     this.#assertOpen();
     checkOptions(options, ['lease', 'keepLease', 'ignoreValue']);
     this.#writes.put(putRequest(key, value, options));
+    this.#calls.noteWrite();
   }
 
   delete(range: KeyOrRange): void {
     this.#assertOpen();
-    this.#writes.delete(toRange(range, 'range'));
+    const keys = toRange(range, 'range');
+    this.#bounds.check('delete', range);
+    this.#writes.delete(keys);
+    this.#calls.noteWrite();
   }
 
   prefix<K extends TupleKey, V>(

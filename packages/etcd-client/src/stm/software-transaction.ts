@@ -1,4 +1,4 @@
-import type { TupleKey, TupleLayout, TuplePrefix, ValueCodec } from '@tikv-client/codec';
+import type { OwnedBytes, TupleKey, TupleLayout, TuplePrefix, ValueCodec } from '@tikv-client/codec';
 import type { CallOptions } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import type { KeyOrRange } from '../arguments/key-range.js';
@@ -31,7 +31,8 @@ export interface RunTransactionOptions extends CallOptions {
 
 /**
  * One attempt of a software transaction, as passed to the callback of `runTransaction`. Writes are buffered until the
- * callback resolves. After that, every method fails with `ClosedError`.
+ * callback resolves. A write that follows a read which the callback did not await fails the transaction. Once the commit
+ * has begun, every method fails with `ClosedError`.
  */
 export interface SoftwareTransaction {
   /**
@@ -44,7 +45,7 @@ export interface SoftwareTransaction {
   /** Buffers the deletion of a key or range. */
   delete(range: KeyOrRange): void;
   /** Returns a typed view of this transaction's keys under a prefix. The arguments are those of `EtcdClient.prefix`. */
-  prefix<K extends TupleKey, V = Uint8Array>(
+  prefix<K extends TupleKey, V = OwnedBytes>(
     prefix: Bytes | TuplePrefix,
     layout: TupleLayout<K, V>,
   ): SoftwareTransactionPrefix<V, K>;

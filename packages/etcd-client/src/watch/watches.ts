@@ -1,6 +1,6 @@
 import { etcdserverpb } from '@tikv-client/etcd-proto';
 import { DeadlineExceededError, InvalidArgumentError } from '@tikv-client/errors';
-import { shareSignal, waitWithin } from '@tikv-client/runtime';
+import { addAbortListener, removeAbortListener, waitWithin } from '@tikv-client/runtime';
 import type { CallOptions, Clock } from '@tikv-client/runtime';
 import { checkCallOptions, checkInt64 } from '../arguments/check-options.js';
 import type { KeyOrRange } from '../arguments/key-range.js';
@@ -97,12 +97,12 @@ export class Watches {
         onCreated = resolve;
         watch.onOver = (reason) => {
           // Do not leak the listener on a signal that outlives the watch.
-          signal?.removeEventListener('abort', onAbort);
+          removeAbortListener(signal, onAbort);
           reject(reason);
         };
       });
       // Listen from the start, so that an abort between the watch's creation and the end of the wait is not missed.
-      if (signal !== undefined) shareSignal(signal).addEventListener('abort', onAbort, { once: true });
+      addAbortListener(signal, onAbort);
       const late = (): Error => {
         const why = this.#hub.trouble;
         return new DeadlineExceededError({ what: `watch${why === undefined ? '' : `: ${why}`}` });

@@ -1,3 +1,4 @@
+import { matchAcrossCopies } from '@tikv-client/codec';
 import {
   ClosedError,
   ConfigError,
@@ -9,6 +10,10 @@ import {
 import * as errors from '../errors.js';
 
 type ErrorClass = new (message: string, options?: ErrorOptions) => Error;
+
+for (const [name, type] of Object.entries(errors)) {
+  if (typeof type === 'function' && type.prototype instanceof Error) matchAcrossCopies(type, `etcd3/${name}`);
+}
 
 /** etcd's error messages that have a class. */
 const byMessage: ReadonlyArray<readonly [text: string, type: ErrorClass]> = [

@@ -12,6 +12,8 @@ export class AttemptCalls implements KeyCalls {
   /** Whether a stored key has been read. */
   hasRead = false;
   hasDeletedRange = false;
+  /** The number of puts and deletions that builders have sent. */
+  writes = 0;
   readonly #attempt: Attempt;
 
   constructor(attempt: Attempt) {
@@ -29,6 +31,7 @@ export class AttemptCalls implements KeyCalls {
   }
 
   async put(request: kv.IPutRequest): Promise<kv.IPutResponse> {
+    this.writes += 1;
     allowOnly(request, ['key', 'value', 'lease', 'ignore_value', 'ignore_lease']);
     this.#attempt.put(bytes(request.key, 'key'), bytes(request.value, 'value'), {
       lease: int64(request.lease, 'lease'),
@@ -39,6 +42,7 @@ export class AttemptCalls implements KeyCalls {
   }
 
   async deleteRange(request: kv.IDeleteRangeRequest): Promise<kv.IDeleteRangeResponse> {
+    this.writes += 1;
     allowOnly(request, ['key', 'range_end']);
     this.#attempt.delete(toKeyOrRange(request));
     this.hasDeletedRange ||= Boolean(request.range_end?.length);

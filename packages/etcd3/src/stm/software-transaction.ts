@@ -1,4 +1,4 @@
-import { EtcdError as ClientEtcdError } from '@tikv-client/etcd-client';
+import { EtcdError as ClientEtcdError, NestedTransactionError } from '@tikv-client/etcd-client';
 import type { SoftwareTransaction as Attempt } from '@tikv-client/etcd-client';
 import { fromClientError } from '../call/cast-error.js';
 import type { Connection } from '../call/connection.js';
@@ -32,6 +32,8 @@ export interface ISTMOptions {
 
 const isolations = ['serializableSnapshot', 'serializable', 'repeatableReads', 'readCommitted'] as const;
 const defaultTimeoutMs = 60_000;
+const unsentWrite =
+  'An etcd software transaction was committed without a put or delete that it never awaited. Await each write.';
 
 /** A runner of software transactions, as returned by `stm`. Its builders work only inside `transact`. */
 export class SoftwareTransaction {
@@ -39,6 +41,8 @@ export class SoftwareTransaction {
   readonly #namespace: Buffer;
   readonly #options: Partial<ISTMOptions>;
   #calls: KeyCalls | undefined;
+  /** The number of builders that `put` and `delete` have returned. */
+  #builders = 0;
 
   constructor(connection: Connection, namespace: Buffer, options: Partial<ISTMOptions> = {}) {
     this.#connection = connection;
@@ -56,17 +60,21 @@ export class SoftwareTransaction {
     const level = enumValue(Isolation, this.#options.isolation, 'isolation');
     const context = { service: 'KV', method: 'txn', isStream: false, params: {} } as const;
     const timeoutMs = connection.timeoutMs(context, callOptions) ?? defaultTimeoutMs;
-    const runOn = async (calls: KeyCalls): Promise<Result> => {
+    const begin = (calls: KeyCalls): SoftwareTransaction => {
       // Each attempt gets its own object, so that concurrent transactions of one runner do not mix their writes.
       const transaction = new SoftwareTransaction(connection, this.#namespace, this.#options);
       this.#calls = transaction.#calls = calls;
       for (const key of prefetch) transaction.get(key).catch(() => {});
-      return work(transaction);
+      return transaction;
     };
-    if (connection.mock !== undefined) return transactOnMock(new KVClient(connection.coordination), runOn, retries);
+    if (connection.mock !== undefined)
+      return transactOnMock(new KVClient(connection.coordination), async (calls) => work(begin(calls)), retries);
+    let hasUnsentWrites = (): boolean => false;
     const run = async (attempt: Attempt): Promise<Result> => {
       const calls = new AttemptCalls(attempt);
-      const result = await runOn(calls);
+      const transaction = begin(calls);
+      hasUnsentWrites = () => transaction.#builders > calls.writes;
+      const result = await work(transaction);
       if (level === Isolation.SerializableSnapshot && calls.hasRead && calls.hasDeletedRange) {
         throw new Error('You cannot delete ranges after reading a key at the isolation level SerializableSnapshot');
       }
@@ -74,9 +82,12 @@ export class SoftwareTransaction {
     };
     try {
       const options = { isolation: isolations[level], maxRetries: retries, validateReads: true, timeoutMs };
-      return await connection.client('KV').runTransaction(run, options);
+      const result = await connection.client('KV').runTransaction(run, options);
+      if (hasUnsentWrites()) connection.warnings.once(unsentWrite, 'ETCD3_UNSENT_WRITE');
+      return result;
     } catch (error) {
       if (error instanceof ClientEtcdError && error.kind === 'conflict') throw new STMConflictError();
+      if (error instanceof NestedTransactionError) throw new STMConflictError(error.message, { cause: error });
       throw fromClientError(error, 'KV');
     }
   }
@@ -88,11 +99,13 @@ export class SoftwareTransaction {
 
   /** Starts a write, which is buffered until the commit. */
   put(key: string | Buffer): PutBuilder {
+    this.#builders += 1;
     return new PutBuilder(this.#current(), this.#namespace, key);
   }
 
   /** Starts a deletion, which is buffered until the commit. */
   delete(): DeleteBuilder {
+    this.#builders += 1;
     return new DeleteBuilder(this.#current(), this.#namespace);
   }
 
