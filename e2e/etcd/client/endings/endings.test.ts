@@ -1,3 +1,4 @@
+import { PrefixView } from '@tikv-client/codec';
 import { text } from '@tikv-client/etcd-client';
 import { expect, onTestFinished, test } from 'vitest';
 import { EmbeddedEtcd } from '../embedded-etcd.js';
@@ -13,7 +14,7 @@ test.each(['client.put', 'view.update'])('%s is undetermined only once it has be
 /** The methods that change nothing which the server stores. */
 const others: Readonly<Record<string, string>> = {
   client: 'close get leader mirror namespace observeLeader prefix range scan watch',
-  view: 'batchGet count decodeValueAt encodeValue get getEntry keyOf reverseScan reverseScanIterator scan scanIterator',
+  view: 'getEntry',
   lease: 'lose onRenewal release',
   leases: 'adopt close list renew timeToLive',
   members: 'list',
@@ -22,7 +23,8 @@ const others: Readonly<Record<string, string>> = {
 };
 
 function methodsOf(object: object): string[] {
-  if (object === Object.prototype) return [];
+  // The base class of views has no way to write.
+  if (object === Object.prototype || object === PrefixView.prototype) return [];
   const own = Object.entries(Object.getOwnPropertyDescriptors(object))
     .filter(([name, { value }]) => typeof value === 'function' && name !== 'constructor')
     .map(([name]) => name);
