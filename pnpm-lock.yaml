@@ -16,10 +16,10 @@ catalogs:
       specifier: 2.31.1
       version: 2.31.1
     '@grpc/grpc-js':
-      specifier: 1.14.7
+      specifier: ~1.14.7
       version: 1.14.7
     '@inquirer/password':
-      specifier: 5.2.5
+      specifier: ^5.2.5
       version: 5.2.5
     '@microsoft/api-extractor':
       specifier: 7.60.1
@@ -37,7 +37,7 @@ catalogs:
       specifier: 2.12.2
       version: 2.12.2
     '@peculiar/x509':
-      specifier: 1.14.3
+      specifier: ^1.14.3
       version: 1.14.3
     '@stryker-mutator/api':
       specifier: 9.6.1
@@ -58,22 +58,22 @@ catalogs:
       specifier: 3.1.1
       version: 3.1.1
     bcrypt:
-      specifier: 6.0.0
+      specifier: ^6.0.0
       version: 6.0.0
     cli-table3:
-      specifier: 0.6.5
+      specifier: ^0.6.5
       version: 0.6.5
     commander:
-      specifier: 14.0.3
+      specifier: ^14.0.3
       version: 14.0.3
     csv-parse:
-      specifier: 7.0.3
+      specifier: ^7.0.3
       version: 7.0.3
     esbuild:
       specifier: 0.27.7
       version: 0.27.7
     eta:
-      specifier: 4.6.0
+      specifier: ^4.6.0
       version: 4.6.0
     etcd3:
       specifier: 1.1.2
@@ -82,16 +82,19 @@ catalogs:
       specifier: 4.10.2
       version: 4.10.2
     hdr-histogram-js:
-      specifier: 3.0.1
+      specifier: ^3.0.1
       version: 3.0.1
+    ignore:
+      specifier: 5.3.2
+      version: 5.3.2
     jest:
       specifier: 30.5.2
       version: 30.5.2
     jose:
-      specifier: 6.2.17
+      specifier: ^6.2.17
       version: 6.2.17
     jsonc-parser:
-      specifier: 3.3.1
+      specifier: ^3.3.1
       version: 3.3.1
     keyv:
       specifier: 5.6.0
@@ -100,7 +103,7 @@ catalogs:
       specifier: 6.44.2
       version: 6.44.2
     mysql2:
-      specifier: 3.24.5
+      specifier: ^3.24.5
       version: 3.24.5
     oxfmt:
       specifier: 0.78.0
@@ -112,41 +115,44 @@ catalogs:
       specifier: 7.0.2007
       version: 7.0.2007
     pino:
-      specifier: 10.4.0
+      specifier: ^10.4.0
       version: 10.4.0
     pino-roll:
-      specifier: 4.0.0
+      specifier: ^4.0.0
       version: 4.0.0
     playwright-core:
       specifier: 1.66.1
       version: 1.66.1
     prom-client:
-      specifier: 15.1.3
+      specifier: ^15.1.3
       version: 15.1.3
     protobufjs:
-      specifier: 8.8.1
+      specifier: ^8.8.1
       version: 8.8.1
     publint:
       specifier: 0.3.25
       version: 0.3.25
     pure-rand:
-      specifier: 8.4.2
+      specifier: ^8.4.2
       version: 8.4.2
     rocksdb-native:
-      specifier: 3.18.1
+      specifier: ~3.18.1
       version: 3.18.1
     saxes:
       specifier: 6.0.0
       version: 6.0.0
     selfsigned:
-      specifier: 5.5.0
+      specifier: ^5.5.0
       version: 5.5.0
     smol-toml:
-      specifier: 1.9.1
+      specifier: ^1.9.1
       version: 1.9.1
     sorted-btree:
-      specifier: 2.1.0
+      specifier: ^2.1.0
       version: 2.1.0
+    tar:
+      specifier: 7.5.24
+      version: 7.5.24
     ts-proto:
       specifier: 2.18.0
       version: 2.18.0
@@ -166,25 +172,25 @@ catalogs:
       specifier: npm:typescript@7.0.2
       version: 7.0.2
     uplot:
-      specifier: 1.6.32
+      specifier: ^1.6.32
       version: 1.6.32
     vitest:
       specifier: 4.1.12
       version: 4.1.12
     vscode-jsonrpc:
-      specifier: 10.0.0
+      specifier: ^10.0.0
       version: 10.0.0
     ws:
-      specifier: 8.23.4
+      specifier: ^8.23.4
       version: 8.23.4
     xmlbuilder:
-      specifier: 15.1.1
+      specifier: ^15.1.1
       version: 15.1.1
     yaml:
-      specifier: 2.9.1
+      specifier: ^2.9.1
       version: 2.9.1
     zod:
-      specifier: 4.6.7
+      specifier: ^4.6.7
       version: 4.6.7
 
 importers:
@@ -192,88 +198,88 @@ importers:
   .:
     dependencies:
       '@grpc/grpc-js':
-        specifier: 1.14.7
+        specifier: ~1.14.7
         version: 1.14.7
       '@inquirer/password':
-        specifier: 5.2.5
+        specifier: ^5.2.5
         version: 5.2.5(@types/node@20.19.25)
       '@opentelemetry/api':
         specifier: ^1.7.0
         version: 1.9.0
       '@peculiar/x509':
-        specifier: 1.14.3
+        specifier: ^1.14.3
         version: 1.14.3
       bcrypt:
-        specifier: 6.0.0
+        specifier: ^6.0.0
         version: 6.0.0
       cli-table3:
-        specifier: 0.6.5
+        specifier: ^0.6.5
         version: 0.6.5
       commander:
-        specifier: 14.0.3
+        specifier: ^14.0.3
         version: 14.0.3
       csv-parse:
-        specifier: 7.0.3
+        specifier: ^7.0.3
         version: 7.0.3
       eta:
-        specifier: 4.6.0
+        specifier: ^4.6.0
         version: 4.6.0
       hdr-histogram-js:
-        specifier: 3.0.1
+        specifier: ^3.0.1
         version: 3.0.1
       jose:
-        specifier: 6.2.17
+        specifier: ^6.2.17
         version: 6.2.17
       jsonc-parser:
-        specifier: 3.3.1
+        specifier: ^3.3.1
         version: 3.3.1
       mysql2:
-        specifier: 3.24.5
+        specifier: ^3.24.5
         version: 3.24.5(@types/node@20.19.25)
       pino:
-        specifier: 10.4.0
+        specifier: ^10.4.0
         version: 10.4.0
       pino-roll:
-        specifier: 4.0.0
+        specifier: ^4.0.0
         version: 4.0.0
       prom-client:
-        specifier: 15.1.3
+        specifier: ^15.1.3
         version: 15.1.3
       protobufjs:
-        specifier: 8.8.1
+        specifier: ^8.8.1
         version: 8.8.1
       pure-rand:
-        specifier: 8.4.2
+        specifier: ^8.4.2
         version: 8.4.2
       rocksdb-native:
-        specifier: 3.18.1
+        specifier: ~3.18.1
         version: 3.18.1
       selfsigned:
-        specifier: 5.5.0
+        specifier: ^5.5.0
         version: 5.5.0
       smol-toml:
-        specifier: 1.9.1
+        specifier: ^1.9.1
         version: 1.9.1
       sorted-btree:
-        specifier: 2.1.0
+        specifier: ^2.1.0
         version: 2.1.0
       uplot:
-        specifier: 1.6.32
+        specifier: ^1.6.32
         version: 1.6.32
       vscode-jsonrpc:
-        specifier: 10.0.0
+        specifier: ^10.0.0
         version: 10.0.0
       ws:
-        specifier: 8.23.4
+        specifier: ^8.23.4
         version: 8.23.4
       xmlbuilder:
-        specifier: 15.1.1
+        specifier: ^15.1.1
         version: 15.1.1
       yaml:
-        specifier: 2.9.1
+        specifier: ^2.9.1
         version: 2.9.1
       zod:
-        specifier: 4.6.7
+        specifier: ^4.6.7
         version: 4.6.7
     devDependencies:
       '@types/node':
@@ -616,9 +622,6 @@ importers:
       '@tikv-client/transport':
         specifier: workspace:^
         version: link:../transport
-      bcrypt:
-        specifier: 'catalog:'
-        version: 6.0.0
       prom-client:
         specifier: 'catalog:'
         version: 15.1.3
@@ -1538,6 +1541,9 @@ importers:
 
   tools/tidy:
     devDependencies:
+      ignore:
+        specifier: 'catalog:'
+        version: 5.3.2
       typescript:
         specifier: 'catalog:'
         version: 6.0.3
@@ -1578,6 +1584,9 @@ importers:
       publint:
         specifier: 'catalog:'
         version: 0.3.25
+      tar:
+        specifier: 'catalog:'
+        version: 7.5.24
       tsx:
         specifier: 'catalog:'
         version: 4.23.15
@@ -2354,6 +2363,10 @@ packages:
   '@isaacs/cliui@8.0.2':
     resolution: {integrity: sha512-O8jcjabXaleOG9DQ0+ARXWZBTfnP4WNAqzuiJK7ll44AmxGKv/J2M4TPjxjY3znBCfvBXFzucm1twdyFybFqEA==}
     engines: {node: '>=12'}
+
+  '@isaacs/fs-minipass@4.0.1':
+    resolution: {integrity: sha512-wgm9Ehl2jpeqP3zw/7mo3kRHFp5MEDhqAdwy1fTGkHAwnkGOVsgpvQhL8B5n1qlb01jV3n/bI0ZfZp5lWA1k4w==}
+    engines: {node: '>=18.0.0'}
 
   '@istanbuljs/load-nyc-config@1.1.0':
     resolution: {integrity: sha512-VjeHSlIzpv/NyD3N0YuHfXOPDIixcA1q2ZV98wsMqcYlPmv2n3Yb2lYP9XMElnaFVXg5A7YLTeLu6V84uQDjmQ==}
@@ -4154,6 +4167,10 @@ packages:
     resolution: {integrity: sha512-Qgzu8kfBvo+cA4962jnP1KkS6Dop5NS6g7R5LFYJr4b8Ub94PPQXUksCw9PvXoeXPRRddRNC5C1JQUR2SMGtnA==}
     engines: {node: '>= 14.16.0'}
 
+  chownr@3.0.0:
+    resolution: {integrity: sha512-+IxzY9BZOQd/XuYPRmrvEVjF/nqj5kgT4kEq7VofrDoM1MxoRjEWkrCC3EtLi59TVawxTAn+orJwFQcrqEN1+g==}
+    engines: {node: '>=18'}
+
   ci-info@4.5.0:
     resolution: {integrity: sha512-d1uM8k5UZEyPza1n/MG3ko8nKupKN0KJpFsipgPcgaCCvV+IqIfJ+NzTjetlLM+UcXZx3+cLrNr76+eAO7G1Mw==}
     engines: {node: '>=8'}
@@ -4953,6 +4970,10 @@ packages:
     resolution: {integrity: sha512-tEBHqDnIoM/1rXME1zgka9g6Q2lcoCkxHLuc7ODJ5BxbP5d4c2Z5cGgtXAku59200Cx7diuHTOYfSBD8n6mm8A==}
     engines: {node: '>=16 || 14 >=14.17'}
 
+  minizlib@3.1.0:
+    resolution: {integrity: sha512-KZxYo1BUkWD2TVFLr0MQoM8vUUigWD3LlD83a/75BqC+4qE0Hb1Vo5v1FgcfaNXvfXzr+5EhQ6ing/CaBijTlw==}
+    engines: {node: '>= 18'}
+
   mlly@1.8.2:
     resolution: {integrity: sha512-d+ObxMQFmbt10sretNDytwt85VrbkhhUA/JBGm1MPaWJ65Cl4wOgLaB1NYvJSZ0Ef03MMEU/0xpPMXUIQ29UfA==}
 
@@ -5525,6 +5546,10 @@ packages:
     resolution: {integrity: sha512-eNRKgb3z66Yp3D2CixVujOUvXLFUTij/zVnV8KRyvFdQwpz7I5DS8UfRkTeLzb64u+dkzDSdelE24izu+zSSUg==}
     engines: {node: ^14.18.0 || >=16.0.0}
 
+  tar@7.5.24:
+    resolution: {integrity: sha512-to/OxuCk5DeVONcjjODT7aeoRq5NIPPlfPc0tNML+wLlnf6u5BcJz97Uukv3pT3jzorkFhUevylkAiBr+ZmV2w==}
+    engines: {node: '>=18'}
+
   tdigest@0.1.3:
     resolution: {integrity: sha512-zbRt+lT+/H4fRItHshczHErVCQnitJk8MfMT24MqFJf3YL7SJJPqGIGeuOdvxXxM/AHFzKBl7WoyaYwqO9s3Kw==}
 
@@ -5844,6 +5869,10 @@ packages:
 
   yallist@3.1.1:
     resolution: {integrity: sha512-a4UGQaWPH59mOXUYnAG2ewncQS4i4F43Tv3JoAM+s2VDAmS9NsK8GpDMLrCHPksFT7h3K6TOoUNn2pb7RoXx4g==}
+
+  yallist@5.0.0:
+    resolution: {integrity: sha512-YgvUTfwqyc7UXVMrB+SImsVYSmTS8X/tSrtdNZMImM+n7+QTriRXyXim0mBrTXNeqzVF0KWGgHPeiyViFFrNDw==}
+    engines: {node: '>=18'}
 
   yaml@2.9.1:
     resolution: {integrity: sha512-3NxN8+78OdzbT7C/WjGsyfPAtJaN3FNDsWxv7Y7mcDsT/oOmgW8BpyQQFFBnvZE3j9Y2Sdz1ULFLezL7Eb2yFw==}
@@ -6672,6 +6701,10 @@ snapshots:
       strip-ansi-cjs: strip-ansi@6.0.1
       wrap-ansi: 8.1.0
       wrap-ansi-cjs: wrap-ansi@7.0.0
+
+  '@isaacs/fs-minipass@4.0.1':
+    dependencies:
+      minipass: 7.1.3
 
   '@istanbuljs/load-nyc-config@1.1.0':
     dependencies:
@@ -8141,6 +8174,8 @@ snapshots:
     dependencies:
       readdirp: 4.1.2
 
+  chownr@3.0.0: {}
+
   ci-info@4.5.0: {}
 
   cjs-module-lexer@1.4.3: {}
@@ -9097,6 +9132,10 @@ snapshots:
 
   minipass@7.1.3: {}
 
+  minizlib@3.1.0:
+    dependencies:
+      minipass: 7.1.3
+
   mlly@1.8.2:
     dependencies:
       acorn: 8.19.0
@@ -9728,6 +9767,14 @@ snapshots:
     dependencies:
       '@pkgr/core': 0.3.6
 
+  tar@7.5.24:
+    dependencies:
+      '@isaacs/fs-minipass': 4.0.1
+      chownr: 3.0.0
+      minipass: 7.1.3
+      minizlib: 3.1.0
+      yallist: 5.0.0
+
   tdigest@0.1.3:
     dependencies:
       bintrees: 1.0.2
@@ -10021,6 +10068,8 @@ snapshots:
   y18n@5.0.8: {}
 
   yallist@3.1.1: {}
+
+  yallist@5.0.0: {}
 
   yaml@2.9.1: {}
 

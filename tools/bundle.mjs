@@ -12,7 +12,6 @@ import {
 } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { licenses } from './licenses.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 /**
@@ -33,8 +32,7 @@ function everyPackage() {
 }
 
 async function bundle(folder) {
-  const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-  const { exports, bin = {}, peerDependencies, selfContained } = manifest;
+  const { exports, bin = {} } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
   const entries = Object.values(exports).filter((entry) => typeof entry === 'object');
   const modules = entries.map((entry) => [entry.import.default, entry.source]);
   // The file that `bin` names is the launcher, which loads `program.js` beside it.
@@ -43,14 +41,10 @@ async function bundle(folder) {
     file.replace('/dist/', '/src/').replace(/\.js$/, '.ts'),
   ]);
   clean(join(folder, 'dist'));
-  // A program runs as an ES module, so it needs no CommonJS build. It shares the library's chunks unless it is
-  // self-contained, which suits a server that tests start by the dozen: bundling its dependencies cuts the startup
-  // cost to a third, because most of it is resolving and reading hundreds of files.
-  const [shared, whole] = selfContained ? [[], programs] : [programs, []];
+  // A program runs as an ES module, so it needs no CommonJS build. It shares the library's chunks.
   await Promise.all([
-    bundleAs('esm', folder, [...modules, ...shared]),
+    bundleAs('esm', folder, [...modules, ...programs]),
     './internal' in exports ? bundleSharedCjs(folder, modules) : bundleAs('cjs', folder, modules),
-    ...whole.map((program) => bundleWhole(folder, program, Object.keys(peerDependencies ?? {}))),
   ]);
   for (const file of Object.values(bin)) {
     copyFileSync(join(root, 'tools/command-launcher.mjs'), join(folder, file));
@@ -119,31 +113,6 @@ async function bundleSharedCjs(folder, modules) {
       join(folder, output.replace(/\.js$/, '.cjs')),
       `module.exports = require('./entries.cjs').entry${index};\n`,
     );
-}
-
-/**
- * Bundles a program with all its imports into a separate folder. Modules that it loads on demand remain separate files.
- */
-async function bundleWhole(folder, [output, source], optional) {
-  const outDir = join(folder, dirname(output));
-  // Packages with native code stay external, because they load it relative to their JavaScript.
-  const external = ['bcrypt', ...optional];
-  let inputs = {};
-  await build({
-    ...settings(folder, []),
-    outDir,
-    entry: { [output.replace(/^.*\/(.*)\.js$/, '$1')]: join(folder, source) },
-    format: 'esm',
-    external,
-    noExternal: [new RegExp(`^(?!(${external.join('|')})$)`)],
-    banner: { js: "import { createRequire } from 'node:module';\nconst require = createRequire(import.meta.url);" },
-    esbuildOptions(options) {
-      options.conditions = ['source'];
-      options.metafile = true;
-    },
-    esbuildPlugins: [{ name: 'inputs', setup: (one) => one.onEnd((result) => void (inputs = result.metafile.inputs)) }],
-  });
-  writeFileSync(join(outDir, 'LICENSES.txt'), licenses(Object.keys(inputs)));
 }
 
 function settings(folder, files) {

@@ -119,12 +119,7 @@ function checkChanges(copy) {
       ['packages/backoff', 'packages/rawkv', 'e2e'],
       ['packages/raft'],
     ],
-    [
-      'packages/raft/src/new.ts',
-      ['packages/etcd-raft', 'packages/raft'],
-      ['packages/test-harness'],
-      ['packages/rawkv'],
-    ],
+    ['packages/raft/src/new.ts', ['packages/raft'], ['packages/test-harness'], ['packages/rawkv']],
     ['packages/backoff/src/new.test.ts', [], ['packages/backoff'], ['packages/rawkv', 'e2e']],
     ['packages/http2/test/new.ts', [], ['packages/http2', 'packages/etcd-server'], ['packages/backoff']],
     ['docs/etcd-client/errors.md', [], ['packages/etcd-client', 'e2e'], ['packages/etcd3']],

@@ -1,6 +1,6 @@
 // Checks the committed files that installations depend on.
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readManifest, root } from '../commands.mjs';
 import { run } from './user-project.mjs';
@@ -19,6 +19,20 @@ export function checkRootManifest() {
   } catch ({ message }) {
     throw new Error(`the root package.json must list the packages' dependencies at their catalog versions\n${message}`);
   }
+}
+
+/** Users can take a security patch only if its version is in our range, and if no build contains a copy of the library. */
+export function checkPatchability() {
+  const { dependencies, peerDependencies } = readManifest(root);
+  const pinned = Object.entries({ ...dependencies, ...peerDependencies }).filter(([, range]) => !/^[~^]/.test(range));
+  assert.ok(pinned.length === 0, `these dependencies need a range: ${pinned.map(([name]) => name).join(', ')}`);
+  // esbuild names each bundled file in a comment.
+  const copies = publishedPackages()
+    .flatMap(({ folder }) =>
+      readdirSync(join(folder, 'dist'), { recursive: true }).map((file) => join(folder, 'dist', file)),
+    )
+    .filter((file) => /\.c?js$/.test(file) && /^\/\/ node_modules\//m.test(readFileSync(file, 'utf8')));
+  assert.ok(copies.length === 0, `these files contain third-party code:\n${copies.join('\n')}`);
 }
 
 /** Our names in the registry may belong to anyone, so no document may suggest a command that downloads them. */

@@ -7,7 +7,7 @@ import { node, root } from '../commands.mjs';
 import { checkGitInstall, checkNpx, snapshotRepository } from './check-git.mjs';
 import { checkNpmOverride, checkPnpmOverride, checkYarnOverride } from './check-override.mjs';
 import { checkRegistry, checkRegistryGuard } from './check-registry.mjs';
-import { checkDocumentedCommands, checkRootManifest } from './check-sources.mjs';
+import { checkDocumentedCommands, checkPatchability, checkRootManifest } from './check-sources.mjs';
 import { checkCount, checkNpm, checkPnpm, checkYarn } from './check-tarballs.mjs';
 import { packCommands } from './pack.mjs';
 import { run } from './user-project.mjs';
@@ -38,6 +38,7 @@ const defaultChecks = {
   'etcd3-pnpm': async (folder) => checkPnpmOverride(folder, await etcd3Tarball()),
   'registry-guard': checkRegistryGuard,
   manifest: checkRootManifest,
+  patches: checkPatchability,
   docs: checkDocumentedCommands,
 };
 // These download every dependency again, so they run only by name. The workflows run them.
