@@ -18,6 +18,7 @@ import { join } from 'node:path';
 import { checks, selectChecks } from './checks.mjs';
 import { installedProgram, node, pnpm, root, typeScript } from './commands.mjs';
 import { packCommands, unknownPackages } from './install/pack.mjs';
+import { replacePacked } from './install/packed-folder.mjs';
 import { affectedFolders, turbo, turboVariables } from './turbo.mjs';
 
 const [job = 'help', ...rawArgs] = process.argv.slice(2);
@@ -54,10 +55,13 @@ const jobs = {
     }
     await bundle();
     await types();
-    const folder = join(root, 'packed');
-    rmSync(folder, { recursive: true, force: true });
-    const commands = packCommands(folder, args);
+    // The previous tarballs stay until the new ones are complete.
+    const [fresh, folder] = [join(scratch, 'packed'), join(root, 'packed')];
+    const commands = packCommands(fresh, args);
     for (const [name, command] of Object.entries(commands)) await step(name, command);
+    const others = await orUsageError(() => replacePacked(folder, fresh));
+    for (const name of others.filter((one) => one.endsWith('.tgz')))
+      process.stdout.write(`Kept ${join(folder, name)}. install.mjs installs every tarball in its folder.\n`);
     const installer = join(folder, 'install.mjs');
     if (existsSync(installer))
       process.stdout.write(`In your project, run this with npm, pnpm or yarn:\n  node "${installer}" npm\n`);
@@ -238,7 +242,7 @@ async function orUsageError(read) {
     return await read();
   } catch (error) {
     process.stderr.write(`${error.message}\n`);
-    return finish(2, 'arguments');
+    return finish(2, 'usage');
   }
 }
 

@@ -1,16 +1,17 @@
 // Reads and writes npm tarballs. `scratch` is a folder beside the tarball `file`, with the contents in `scratch/package`.
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { create, extract } from 'tar';
 
 export function extractTarball(scratch: string, file: string): void {
-  tar(scratch, '-xzf', `../${file}`);
+  extract({ sync: true, strict: true, cwd: scratch, file: join(scratch, '..', file) });
 }
 
 /** Also removes `scratch`. */
 export function writeTarball(scratch: string, file: string): void {
-  // ustar is the format that npm writes.
-  tar(scratch, '--format=ustar', '-czf', `../${file}`, 'package');
+  create({ sync: true, strict: true, portable: true, gzip: true, cwd: scratch, file: join(scratch, '..', file) }, [
+    'package',
+  ]);
   rmSync(scratch, { recursive: true });
 }
 
@@ -19,10 +20,4 @@ export function writeFiles(folder: string, texts: ReadonlyMap<string, string>): 
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
   }
-}
-
-/** Pass relative paths: GNU tar takes the drive letter of a Windows path for a host name. */
-function tar(cwd: string, ...args: string[]): void {
-  // COPYFILE_DISABLE keeps macOS from adding its metadata files.
-  execFileSync('tar', args, { cwd, env: { ...process.env, COPYFILE_DISABLE: '1' } });
 }

@@ -1,11 +1,12 @@
 // Checks installations of the tarballs, with the command that `npm run pack` prints.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { node, npm, npx, readManifest, root } from '../commands.mjs';
+import { replacePacked } from './packed-folder.mjs';
 import {
   checkCommand,
   createProject,
@@ -126,4 +127,25 @@ function loadBothWays(entries) {
       assert.deepEqual(names(require(entry)), names(esm), entry + ' has different exports as ESM and as CommonJS');
       assert.notEqual(names(esm).length, 0, entry + ' exports nothing');
     }`;
+}
+
+/** Packing again replaces our files in the folder, and no others. */
+export function checkRepacking(scratch) {
+  const foreign = {
+    'lost+found/a': '',
+    'notes.txt': '',
+    'tikv-client-0.1.0-backup.tgz': '',
+    'tikv-client-mine-1.0.0.tgz': '',
+  };
+  const installer = { 'install.mjs': readFileSync(join(root, 'tools/install/install-tarballs.mjs'), 'utf8') };
+  const old = { 'tikv-client-0.1.0.tgz': '', 'tikv-client-rawkv-0.1.0.tgz': '' };
+  const folder = createProject(join(scratch, 'packed'), { ...foreign, ...installer, ...old });
+  const fresh = createProject(join(scratch, 'fresh'), { ...installer, 'tikv-client-0.2.0.tgz': '' });
+  const expected = new Set(['lost+found', ...Object.keys(foreign), ...readdirSync(fresh)]);
+  replacePacked(folder, fresh);
+  assert.deepEqual(new Set(readdirSync(folder, { recursive: true })), expected);
+
+  createProject(folder, { 'install.mjs': '// A script of the user.' });
+  assert.throws(() => replacePacked(folder, fresh), /was not written by npm run pack/);
+  assert.deepEqual(new Set(readdirSync(folder, { recursive: true })), expected);
 }

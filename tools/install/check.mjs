@@ -8,7 +8,7 @@ import { checkGitInstall, checkNpx, snapshotRepository } from './check-git.mjs';
 import { checkNpmOverride, checkPnpmOverride, checkYarnOverride } from './check-override.mjs';
 import { checkRegistry, checkRegistryGuard } from './check-registry.mjs';
 import { checkDocumentedCommands, checkPatchability, checkRootManifest } from './check-sources.mjs';
-import { checkCount, checkNpm, checkPnpm, checkYarn } from './check-tarballs.mjs';
+import { checkCount, checkNpm, checkPnpm, checkRepacking, checkYarn } from './check-tarballs.mjs';
 import { packCommands } from './pack.mjs';
 import { run } from './user-project.mjs';
 import { publishedPackages } from './workspace.mjs';
@@ -39,6 +39,7 @@ const defaultChecks = {
   'registry-guard': checkRegistryGuard,
   manifest: checkRootManifest,
   patches: checkPatchability,
+  repacking: checkRepacking,
   docs: checkDocumentedCommands,
 };
 // These download every dependency again, so they run only by name. The workflows run them.

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { generate } from './generate.js';
@@ -13,8 +13,8 @@ for (const { proto, out, described = false } of targets) {
   const fresh = generate(join(root, proto), described);
   const present = existsSync(folder) ? readdirSync(folder) : [];
   if (!check) mkdirSync(folder, { recursive: true });
-  for (const name of present.filter((each) => !fresh.has(each))) {
-    different.push(`${out}/${name} (not generated)`);
+  for (const name of present.filter((each) => !fresh.has(each) && isGenerated(join(folder, each)))) {
+    different.push(`${out}/${name} (obsolete)`);
     if (!check) rmSync(join(folder, name));
   }
   for (const [name, text] of fresh) {
@@ -30,3 +30,7 @@ console.log(
   different.length === 0 ? 'generated code is up to date' : `${different.length} files ${check ? 'differ' : 'written'}`,
 );
 if (check && different.length > 0) process.exitCode = 1;
+
+function isGenerated(file: string): boolean {
+  return statSync(file).isFile() && /^\/\/ Generated .*by "npm run codegen"/.test(readFileSync(file, 'utf8'));
+}

@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { sourceFiles } from './source-files.js';
 
 /** One finding. `line` counts from 1. */
 export interface Problem {
@@ -38,16 +38,9 @@ export interface Repository {
 
 /** Reads the files that are, or would be, under version control. */
 export function readRepository(root: string): Repository {
-  const listed = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
-    cwd: root,
-    encoding: 'utf8',
-    maxBuffer: 2 ** 26,
-  });
   const files = new Map<string, string>();
-  for (const path of listed.split('\0')) {
-    const full = join(root, path);
-    if (path === '' || !existsSync(full)) continue;
-    const bytes = readFileSync(full);
+  for (const path of sourceFiles(root)) {
+    const bytes = readFileSync(join(root, path));
     if (!bytes.includes(0)) files.set(path, bytes.toString('utf8'));
   }
   return repositoryOf(files);
