@@ -92,9 +92,12 @@ describe('a meter', () => {
     const snapshot = await client.snapshot();
     await snapshot.get('a');
     await snapshot.batchGet(['b', 'c']);
+    const skewed = await client.begin({ isolation: 'serializable' });
+    skewed.put('q', String(await skewed.prefix('p').count()));
     const large = await client.beginPipelined({ flushKeys: 1, flushBytes: 1 });
     await large.put('p', 'value');
     await large.commit();
+    await expect(skewed.commit()).rejects.toMatchObject({ code: 'KEY_READ_CONFLICT' });
     await client.txn.backgroundIdle();
     const seen = await collected();
     expect(Object.fromEntries(seen)).toMatchObject({
@@ -105,10 +108,11 @@ describe('a meter', () => {
       'one_pc_txn_counter ok': 2,
       'async_commit_txn_counter ok': 1,
       'commit_txn_counter ok': 2,
-      'commit_txn_counter err': 1,
+      'commit_txn_counter err': 2,
+      'txn_read_conflict_counter changed': 1,
       txn_write_conflict_counter: 1,
       txn_write_kv_num: 5,
-      'txn_cmd_duration_seconds commit': 6,
+      'txn_cmd_duration_seconds commit': 7,
       'txn_cmd_duration_seconds lock_keys': 1,
       'txn_cmd_duration_seconds rollback': 1,
       'txn_cmd_duration_seconds get': 1,

@@ -13,6 +13,7 @@ export interface KeyErrorOptions extends TikvErrorOptions {
 export abstract class KeyError extends TikvError {
   static readonly codes: readonly TikvErrorCode[] = [
     'KEY_WRITE_CONFLICT',
+    'KEY_READ_CONFLICT',
     'KEY_LATCH_CONFLICT',
     'KEY_EXISTS',
     'KEY_DEADLOCK',
@@ -80,6 +81,46 @@ export class WriteConflictError extends KeyError implements WriteConflictFields 
     this.primary = new Uint8Array(primary);
     this.reason = reason;
     hideFields(this, options?.redact, ['key', 'primary']);
+  }
+}
+
+/** Details of a `ReadConflictError`. */
+export interface ReadConflictFields {
+  readonly startTs: bigint;
+  /** The key that another transaction has added, changed, deleted or locked. */
+  readonly key: Uint8Array;
+  /** The range of the scan that depends on the key, or `undefined` for a point read. An empty bound is open. */
+  readonly range?: { readonly start: Uint8Array; readonly end: Uint8Array } | undefined;
+  /** `changed` if the other transaction has committed, and `locked` if it still may. */
+  readonly reason: 'changed' | 'locked';
+}
+
+/** A read of a serializable transaction no longer holds at its commit. Nothing was committed. Retry the transaction. */
+export class ReadConflictError extends KeyError implements ReadConflictFields {
+  static override readonly codes = ['KEY_READ_CONFLICT'] as const;
+  static {
+    this.prototype.name = 'ReadConflictError';
+  }
+  declare readonly code: 'KEY_READ_CONFLICT';
+  readonly startTs: bigint;
+  readonly key: Uint8Array;
+  readonly range: ReadConflictFields['range'];
+  readonly reason: ReadConflictFields['reason'];
+
+  constructor(fields: ReadConflictFields, options?: KeyErrorOptions) {
+    const { startTs, key, range, reason } = fields;
+    const show = (bytes: Uint8Array): string => redactKey(bytes, options?.redact);
+    const where = range === undefined ? '' : ` in the scanned range [${show(range.start)}, ${show(range.end)})`;
+    super(
+      'KEY_READ_CONFLICT',
+      `read conflict: startTs ${startTs}, another transaction has ${reason} key ${show(key)}${where}`,
+      options,
+    );
+    this.startTs = startTs;
+    this.key = new Uint8Array(key);
+    this.range = range && { start: new Uint8Array(range.start), end: new Uint8Array(range.end) };
+    this.reason = reason;
+    hideFields(this, options?.redact, ['key', 'range']);
   }
 }
 

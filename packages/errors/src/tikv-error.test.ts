@@ -100,6 +100,12 @@ const tree: readonly [errors.TikvError, string, TikvErrorCode, string][] = [
     'KEY_WRITE_CONFLICT',
     'key 01AB',
   ],
+  [
+    new errors.ReadConflictError({ startTs: 4n, key: Uint8Array.of(10), reason: 'changed' }),
+    'ReadConflictError',
+    'KEY_READ_CONFLICT',
+    'has changed key 0A',
+  ],
   [new errors.LatchConflictError(4n), 'LatchConflictError', 'KEY_LATCH_CONFLICT', 'startTs 4'],
   [new errors.KeyExistsError({ key }), 'KeyExistsError', 'KEY_EXISTS', '01AB'],
   [

@@ -28,6 +28,7 @@ export type TikvErrorCode =
   | 'COMMIT_TS_LAG'
   | 'NESTED_TRANSACTION'
   | 'KEY_WRITE_CONFLICT'
+  | 'KEY_READ_CONFLICT'
   | 'KEY_LATCH_CONFLICT'
   | 'KEY_EXISTS'
   | 'KEY_DEADLOCK'

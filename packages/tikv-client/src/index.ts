@@ -43,6 +43,7 @@ export {
   LatchConflictError,
   NestedTransactionError,
   PdError,
+  ReadConflictError,
   RegionError,
   RegionUnavailableError,
   RetriesExhaustedError,
@@ -161,6 +162,7 @@ export type {
   SnapshotOptions,
   SnapshotScanOptions,
   Transaction,
+  TransactionIsolation,
   TransactionMode,
   TransactionOptions,
   TransactionOutcome,
@@ -170,6 +172,7 @@ export type {
   TxnPair,
   TxnPrefix,
   TxnRange,
+  TxnReadOptions,
   TxnReader,
   ValueEntry,
 } from '@tikv-client/txnkv';

@@ -27,6 +27,7 @@ export type {
   SnapshotOptions,
   SnapshotScanOptions,
   TxnPair,
+  TxnReadOptions,
   ValueEntry,
 } from './snapshot/snapshot-options.js';
 export type { SafePointSource } from './snapshot/safe-point.js';
@@ -47,7 +48,7 @@ export type { BroadcastStatus, LargeTransactionStatus } from './pipelined/pipeli
 export type { CommitOptions } from './commit/commit-options.js';
 export type { RunOptions } from './transaction/run-transaction.js';
 export type { TransactionOptions } from './transaction/transaction-options.js';
-export type { LifecycleHooks, TransactionMode } from './state/transaction-core.js';
+export type { LifecycleHooks, TransactionIsolation, TransactionMode } from './state/transaction-core.js';
 export type { TransactionState } from './state/transaction-state.js';
 export type { ObserveWork, ObservedWork } from './request/observed-work.js';
 export type { TxnRequester } from './request/txn-requester.js';

@@ -1,5 +1,5 @@
 import type { Meter } from '@opentelemetry/api';
-import { WriteConflictError } from '@tikv-client/errors';
+import { ReadConflictError, WriteConflictError } from '@tikv-client/errors';
 import { metricPrefix } from '@tikv-client/region-request';
 import type { Clock } from '@tikv-client/runtime';
 import type { CommitResult, ObserveWork } from '@tikv-client/txnkv';
@@ -32,6 +32,7 @@ export function txnMetrics(meter: Meter, clock: Pick<Clock, 'monotonic'>): Obser
     '1pc': counter('one_pc_txn_counter', 'One-phase commits'),
   };
   const conflicts = counter('txn_write_conflict_counter', 'Write conflicts');
+  const readConflicts = counter('txn_read_conflict_counter', 'Serializable commits that failed their validation');
   const flushSeconds = histogram('pipelined_flush_duration', callSeconds, 'Duration of pipelined flushes');
   const flushKeys = histogram('pipelined_flush_len', writtenKeys, 'Keys per pipelined flush');
   const flushBytes = histogram('pipelined_flush_size', writtenBytes, 'Bytes of keys and values per pipelined flush');
@@ -62,6 +63,7 @@ export function txnMetrics(meter: Meter, clock: Pick<Clock, 'monotonic'>): Obser
     } catch (error) {
       if (about.name === 'commit') commits['2pc'].add(1, { type: 'err' });
       if (error instanceof WriteConflictError) conflicts.add(1);
+      if (error instanceof ReadConflictError) readConflicts.add(1, { type: error.reason });
       throw error;
     } finally {
       calls.record(seconds(), { type: callTypes[about.name] });

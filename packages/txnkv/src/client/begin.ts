@@ -15,12 +15,13 @@ import { RetryCause } from '../request/retry-cause.js';
 import { checkReadTimestamp } from '../snapshot/open-snapshot.js';
 import { StartTsCheck } from '../snapshot/start-ts-check.js';
 import { MemBuffer } from '../state/membuffer/mem-buffer.js';
+import { ReadSet } from '../state/read-set.js';
 import { TransactionCore } from '../state/transaction-core.js';
 import type { NestedCommits } from '../transaction/nested-commits.js';
 import type { BegunTransaction } from '../transaction/run-transaction.js';
 import { ObservedTransaction } from '../transaction/observed-transaction.js';
 import type { ResolvedTransactionOptions, TransactionOptions } from '../transaction/transaction-options.js';
-import { transactionOptionNames } from '../transaction/transaction-options.js';
+import { assertSerializable, transactionOptionNames } from '../transaction/transaction-options.js';
 import { Transaction } from '../transaction/transaction.js';
 import type { ClientComponents } from './components.js';
 import type { OpenTransactions } from './open-transactions.js';
@@ -59,13 +60,15 @@ const pipelinedMaxAgeMs = 24 * 3_600_000;
 /** Begins a transaction at the timestamp `given`, or at a new one. */
 export async function beginTransaction(
   host: TransactionHost,
-  { requests, mode, assertionLevel, hooks, policy: wanted }: ResolvedTransactionOptions,
+  { requests, mode, isolation, assertionLevel, hooks, policy: wanted }: ResolvedTransactionOptions,
   given: bigint | undefined,
   limits: CallLimits,
   retryCause?: RetryCause,
   calls?: CallbackCalls,
 ): Promise<BegunTransaction> {
   host.assertOpen();
+  const isSerializable = (isolation ?? host.components.settings.isolation) === 'serializable';
+  if (isSerializable) assertSerializable(mode, requests);
   let components = withRequestSettings(withRetryCause(host.components, retryCause), requests);
   const startTs = given ?? (await components.timestamps.fresh(limits));
   let ageMs = 0;
@@ -81,6 +84,7 @@ export async function beginTransaction(
   // Check again after the awaits, because `close` rolls back only the transactions that have already begun.
   host.assertOpen();
   const buffer = new MemBuffer(components.settings);
+  const reads = isSerializable ? new ReadSet(components.settings.maxReadSetBytes) : undefined;
   const policy = {
     asyncCommit: wanted.asyncCommit ?? host.components.settings.asyncCommit,
     onePhaseCommit: wanted.onePhaseCommit ?? host.components.settings.onePhaseCommit,
@@ -88,7 +92,7 @@ export async function beginTransaction(
     checkInPrewrite: wanted.checkInPrewrite ?? false,
   };
   const { clock, observe } = components;
-  const core = new TransactionCore({ startTs, mode, buffer, assertionLevel, hooks, policy, clock, ageMs });
+  const core = new TransactionCore({ startTs, mode, buffer, reads, assertionLevel, hooks, policy, clock, ageMs });
   const heartbeat = new Heartbeat(components, core);
   const locks = core.pessimistic ? new PessimisticLocks(components, core, heartbeat) : undefined;
   const committer = new Committer(components, core, locks, heartbeat);

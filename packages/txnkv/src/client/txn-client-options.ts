@@ -2,6 +2,7 @@ import { ConfigError, checkConfigNames } from '@tikv-client/errors';
 import type { RedactMode } from '@tikv-client/errors';
 import type { TxnSettings } from '../request/txn-settings.js';
 import { defaultTxnSettings } from '../request/txn-settings.js';
+import type { TransactionIsolation } from '../state/transaction-core.js';
 
 /** Options of a transactional client. Sizes are in bytes, and times in milliseconds. */
 export interface TxnClientOptions {
@@ -19,6 +20,20 @@ export interface TxnClientOptions {
   readonly maxEntryBytes?: number | undefined;
   /** Maximum size of all keys and values that a transaction writes. @default 100 MiB */
   readonly maxTxnBytes?: number | undefined;
+  /** The isolation level of transactions that do not choose one: `'snapshot'` or `'serializable'`. @default 'snapshot' */
+  readonly isolation?: TransactionIsolation | undefined;
+  /**
+   * Maximum memory for the reads of one serializable transaction. Beyond it, a commit with writes fails with
+   * `TooLargeError`.
+   * @default 64 MiB
+   */
+  readonly maxReadSetBytes?: number | undefined;
+  /**
+   * How long a serializable commit waits for locks on the keys that it has read, before it fails with
+   * `ReadConflictError`. It should exceed a few round trips.
+   * @default 500
+   */
+  readonly validationWaitMs?: number | undefined;
   /**
    * Allows writing empty values, and returns a stored empty value as an empty array. Otherwise writing an empty value
    * throws `InvalidArgumentError`, and `get` and `batchGet` report its key as absent, as client-go does.
@@ -102,6 +117,7 @@ export interface TxnClientOptions {
 
 /** `TxnClientOptions` with the defaults filled in. */
 export interface ResolvedTxnClientOptions extends TxnSettings {
+  readonly isolation: TransactionIsolation;
   readonly maxBackgroundTasks: number;
   readonly closeGraceMs: number;
   readonly closeAbandonMs: number;
@@ -117,6 +133,7 @@ const defaults: ResolvedTxnClientOptions = Object.freeze({
   // With a four-byte keyspace prefix, a key of this size encodes to 910 groups of nine bytes, or 8,190 bytes.
   maxKeyBytes: 7275,
   maxEntryBytes: 6 * 1024 * 1024,
+  isolation: 'snapshot',
   maxBackgroundTasks: 10_000,
   closeGraceMs: 2000,
   closeAbandonMs: 1000,
@@ -150,6 +167,9 @@ export function resolveTxnClientOptions(options: TxnClientOptions = {}): Resolve
   }
   if (!['off', 'on', 'marker'].includes(String(resolved.redactKeys))) {
     throw new ConfigError('txn.redactKeys', "must be 'off', 'on' or 'marker'");
+  }
+  if (!['snapshot', 'serializable'].includes(String(resolved.isolation))) {
+    throw new ConfigError('txn.isolation', "must be 'snapshot' or 'serializable'");
   }
   return resolved as unknown as ResolvedTxnClientOptions;
 }

@@ -158,6 +158,9 @@ export class TxnClient {
    */
   async beginPipelined(options?: BeginPipelinedOptions): Promise<PipelinedTransaction> {
     checkOptions(options, beginPipelinedNames);
+    const isolation = options?.isolation ?? this.#options.isolation;
+    if (isolation !== 'snapshot')
+      throw InvalidArgumentError.of('isolation', "'snapshot' in a pipelined transaction", isolation);
     const flushing = resolvePipelinedOptions(options);
     this.#nested.check(options);
     return beginPipelined(this.#host, options ?? {}, flushing, this.#limits(options));

@@ -39,10 +39,12 @@ export async function commitPrimary(
     /** Index of the primary. */
     readonly primary: number;
     readonly constraints: CommitConstraints;
+    /** Validates the transaction's reads. Every new commit timestamp needs a new validation. */
+    readonly validate?: ((commitTs: bigint) => Promise<void>) | undefined;
   },
   limits: CallLimits,
 ): Promise<PrimaryCommit> {
-  const { keys, primary, constraints } = given;
+  const { keys, primary, constraints, validate } = given;
   const backoffer = lazyBackoffer(components, backoffBudgets.commitPrimary, limits);
   let { wait } = constraints;
   for (;;) {
@@ -50,6 +52,7 @@ export async function commitPrimary(
     if (constraints.checkSchema !== undefined)
       await assertSchema(constraints.checkSchema, commitTs, components.clock, limits);
     if (constraints.acceptCommitTs?.(commitTs) === false) throw new CommitTsTooLargeError(commitTs);
+    if (validate !== undefined) await validate(commitTs);
     const outcome = await attemptPrimary(components, core, { keys, primary, commitTs }, limits, backoffer);
     if (!('requiredTs' in outcome)) return outcome;
     // Readers pushed `min_commit_ts` past their timestamp, which may be ahead of PD's.

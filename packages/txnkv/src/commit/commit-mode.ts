@@ -53,6 +53,9 @@ export function allowedProtocols(
 
 export const twoPhase: CommitMode = Object.freeze({ kind: '2pc' });
 
+/** Only 2PC can validate reads, because in the other protocols the stores choose the commit timestamp. */
+export const validatedTwoPhase: CommitMode = Object.freeze({ kind: '2pc', isValidated: true });
+
 /**
  * Chooses the initial protocol. 1PC and async commit use a fresh timestamp as their minimum commit timestamp, unless
  * `causalConsistency` is set. Without that minimum, a transaction could be ordered before another transaction that

@@ -9,7 +9,7 @@ import type { CommitMode } from '../request/prewrite.js';
 import type { PessimisticLocks } from '../pessimistic/pessimistic-locks.js';
 import type { TransactionCore } from '../state/transaction-core.js';
 import type { CommitConstraints } from './commit-constraints.js';
-import { chooseCommitMode, allowedProtocols, twoPhase, windowRenewal } from './commit-mode.js';
+import { chooseCommitMode, allowedProtocols, twoPhase, validatedTwoPhase, windowRenewal } from './commit-mode.js';
 import { commitPrimary, commitRest } from './commit-keys.js';
 import type { ReadComponents } from '../snapshot/components.js';
 import type { Heartbeat } from '../lock/heartbeat.js';
@@ -24,6 +24,8 @@ import { Prewrite } from './prewrite.js';
 import { splitFirst } from './split-first.js';
 import type { SplitRegions } from './split-first.js';
 import { rollbackKeys } from '../lock/rollback-keys.js';
+import { validateReads } from '../serializable/validate-reads.js';
+import { uncoveredReads } from './uncovered-reads.js';
 import { withDeadline } from './with-deadline.js';
 
 /** Timeout of background commits and clean-ups, in milliseconds (client-go's budgets). */
@@ -209,13 +211,15 @@ export class Committer {
   async #commitPlan(plan: MutationPlan, constraints: CommitConstraints, limits: CallLimits): Promise<Committed> {
     const core = this.#core;
     const { mutations, locked, primary, bytes } = plan;
+    const reads = uncoveredReads(core.reads, plan);
     const splitting = splitFirst(this.#components, plan, limits);
     if (splitting !== undefined) await splitting;
     const primaryKey = mutations[primary]?.key;
     const locks = this.#locks;
     const failed = locks === undefined ? undefined : this.#failedAssertion(locks, plan);
+    const fallback = reads === undefined ? twoPhase : validatedTwoPhase;
     const mode =
-      failed === undefined
+      failed === undefined && reads === undefined
         ? await chooseCommitMode(
             this.#components,
             core,
@@ -223,7 +227,7 @@ export class Committer {
             constraints,
             limits,
           )
-        : twoPhase;
+        : fallback;
     const commitHeartbeat = new CommitHeartbeat(this.#heartbeat, plan, locks !== undefined && locks.count > 0);
     const lockTime = (key: Uint8Array): bigint | undefined => locks?.fairTs(key);
     const job = {
@@ -251,7 +255,10 @@ export class Committer {
     const keys = this.#keys;
     if (written.kind !== '2pc') return { commitTs: written.commitTs, mode: written.kind, rest: keys };
     commitHeartbeat.onWritten();
-    const commit = { keys, primary: keys.indexOf(primaryKey), constraints };
+    const validate =
+      reads &&
+      ((at: bigint) => validateReads(this.#components, reads, { startTs: core.startTs, commitTs: at }, limits));
+    const commit = { keys, primary: keys.indexOf(primaryKey), constraints, validate };
     const { commitTs, from, to } = await commitPrimary(this.#components, core, commit, limits);
     const rest = to - from === keys.length ? [] : [...keys.slice(0, from), ...keys.slice(to)];
     return { commitTs, mode: '2pc', rest };

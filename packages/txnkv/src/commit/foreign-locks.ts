@@ -16,7 +16,7 @@ import type { TransactionCore } from '../state/transaction-core.js';
  */
 export async function passForeignLocks(
   { resolver, settings }: ReadComponents,
-  { pessimistic, startTs }: TransactionCore,
+  { pessimistic, startTs, reads }: TransactionCore,
   locks: readonly kvrpcpb.LockInfo[],
   target: BatchTarget,
   isOpen = false,
@@ -29,7 +29,9 @@ export async function passForeignLocks(
       { redact: settings.redactKeys },
     );
   }
-  const options = { ...target, pessimisticRegionResolve: true };
+  // A rival that has given up may leave no record on its primary key, which would look like a prewrite in flight until
+  // the TTL ends. Readers wait for a serializable transaction's locks, so it tries its own keys again instead.
+  const options = { ...target, pessimisticRegionResolve: true, waitsForPrimary: reads === undefined };
   const { ttlMs } = await resolver.resolveForWrite(locks, startTs, options);
   const [lock] = locks;
   if (ttlMs <= 0 || lock === undefined) return;

@@ -99,8 +99,7 @@ export class LockResolver {
   ): Promise<WriteResolution> {
     const pessimisticRegion = options.pessimisticRegionResolve === true;
     // Drop the region that the caller's options may name: the primary keys of these locks can be in other regions.
-    const { deadline, signal, backoffer } = options;
-    const context = { deadline, signal, backoffer };
+    const context = contextOf(options);
     const { ttlMs } = await this.#resolve(locks, this.#caller(callerStartTs, { pessimisticRegion }), context);
     return { ttlMs: ttlMs ?? 0 };
   }
@@ -384,6 +383,6 @@ export class LockResolver {
 }
 
 /** Drops all other fields of the caller's options, in particular the region of its own request. */
-function contextOf({ deadline, signal, backoffer }: ResolveContext): ResolveContext {
-  return { deadline, signal, backoffer };
+function contextOf({ deadline, signal, backoffer, waitsForPrimary }: ResolveContext): ResolveContext {
+  return { deadline, signal, backoffer, waitsForPrimary };
 }

@@ -7,6 +7,11 @@ export interface ResolveContext {
   readonly signal?: AbortSignal | undefined;
   /** Returns the caller's backoffer. It is first called when a retry is needed. */
   readonly backoffer: () => Backoffer;
+  /**
+   * Whether to wait for a primary lock that is not written yet. Otherwise its transaction counts as alive.
+   * @default true
+   */
+  readonly waitsForPrimary?: boolean | undefined;
 }
 
 /** Options of `LockResolver.resolveForRead`. */

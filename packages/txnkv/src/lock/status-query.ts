@@ -123,7 +123,7 @@ export class StatusQuery {
       if (currentTs === maxTs || timestamps.untilExpiredMs(startTs, lockTtl) <= 0) {
         if (rollbackIfNotExist) throw new TxnNotFoundError({ startTs, primary }, { redact: settings.redactKeys });
         rollbackIfNotExist = true;
-      } else if (pessimistic) {
+      } else if (pessimistic || context.waitsForPrimary === false) {
         const status: TxnStatus = { kind: 'alive', ttlMs: lockTtl, pushed: false, primaryLock: undefined };
         return { status, cached: false };
       } else {

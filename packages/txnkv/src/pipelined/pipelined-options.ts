@@ -20,7 +20,10 @@ export interface PipelinedOptions extends RequestSettings {
 }
 
 /** Options of `beginPipelined`. */
-export interface BeginPipelinedOptions extends CallOptions, PipelinedOptions {}
+export interface BeginPipelinedOptions extends CallOptions, PipelinedOptions {
+  /** A pipelined transaction cannot be serializable, so a client with that default must pass `'snapshot'`. @default the client's */
+  readonly isolation?: 'snapshot' | undefined;
+}
 
 /** The flush settings of `PipelinedOptions`, with the defaults filled in. */
 export interface FlushSettings {
@@ -41,6 +44,7 @@ const defaults: FlushSettings = Object.freeze({
 });
 
 export const beginPipelinedNames: ReadonlySet<string> = new Set([
+  'isolation',
   ...callOptionNames,
   ...requestSettingNames,
   ...Object.keys(defaults),

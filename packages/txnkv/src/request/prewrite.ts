@@ -13,7 +13,14 @@ export const unknownTxnSize = 2n ** 64n - 1n;
 
 /** The commit protocol, with the fields that its prewrite and commit requests carry. */
 export type CommitMode =
-  | { readonly kind: '2pc' }
+  | {
+      readonly kind: '2pc';
+      /**
+       * Whether reads are validated before the commit. The locks then have no `min_commit_ts`, so readers wait for them.
+       * If readers could push the commit timestamp, each would force a new validation.
+       */
+      readonly isValidated?: boolean;
+    }
   | {
       /**
        * With `async`, the locks of all keys decide the outcome, and the primary lock lists the others. With `1pc`, one
@@ -65,7 +72,7 @@ export function prewriteRequest(core: TransactionCore, batch: PrewriteBatch): kv
       : [],
     txnSize: batch.txnSize,
     forUpdateTs: pessimistic ? newest : 0n,
-    minCommitTs: minCommitTs,
+    minCommitTs: mode.kind === '2pc' && mode.isValidated === true ? 0n : minCommitTs,
     useAsyncCommit: mode.kind === 'async',
     secondaries: batch.secondaries,
     tryOnePc: mode.kind === '1pc',

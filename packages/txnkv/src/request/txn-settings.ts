@@ -10,6 +10,10 @@ export interface TxnSettings {
   readonly maxEntryBytes: number;
   /** Maximum size of a transaction's writes, in bytes. */
   readonly maxTxnBytes: number;
+  /** Maximum memory of a serializable transaction's read set, in bytes. */
+  readonly maxReadSetBytes: number;
+  /** Longest wait of a validation for other transactions' locks, in milliseconds. */
+  readonly validationWaitMs: number;
   /** Whether an empty value can be written, and is read as a value instead of an absent key. */
   readonly allowEmptyValues: boolean;
   /** Largest `limit` of scans. */
@@ -52,6 +56,8 @@ export const defaultTxnSettings: TxnSettings = Object.freeze({
   maxKeyBytes: 8 * 1024,
   maxEntryBytes: 8 * 1024 * 1024,
   maxTxnBytes: 100 * 1024 * 1024,
+  maxReadSetBytes: 64 * 1024 * 1024,
+  validationWaitMs: 500,
   allowEmptyValues: false,
   maxScanLimit: 10_240,
   scanPagePairs: 256,

@@ -3,18 +3,25 @@ import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { EndableIterator, followSignals, resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { copyOf, toKey, toKeys } from '../arguments/bytes.js';
-import { callOptionNames, scanOptionNames } from '../arguments/call-options.js';
+import { callOptionNames, readOptionNames, scanOptionNames } from '../arguments/call-options.js';
 import type { TxnRange } from '../arguments/range.js';
 import { toRange } from '../arguments/range.js';
 import { tombstone } from '../state/membuffer/mem-buffer.js';
 import type { MemBuffer } from '../state/membuffer/mem-buffer.js';
 import { CoveredRanges } from '../state/membuffer/covered-ranges.js';
+import type { ReadPage, ReadSet } from '../state/read-set.js';
 import { mergePage } from './merge-page.js';
 import type { KeyBounds } from '../arguments/key-bounds.js';
 import type { ReadComponents } from './components.js';
 import type { ScanPage, ScanPlan } from './scan-page.js';
 import { fetchPage, firstCursor, isOver } from './scan-page.js';
-import type { SnapshotIterateOptions, SnapshotScanOptions, TxnPair, ValueEntry } from './snapshot-options.js';
+import type {
+  SnapshotIterateOptions,
+  SnapshotScanOptions,
+  TxnPair,
+  TxnReadOptions,
+  ValueEntry,
+} from './snapshot-options.js';
 import type { SnapshotReader } from './snapshot-reader.js';
 
 /** Observes the pages that an iterator's consumer waits for. */
@@ -31,8 +38,10 @@ export class ReadView {
   readonly #reader: SnapshotReader;
   readonly #buffer: MemBuffer | undefined;
   readonly #covered: CoveredRanges | undefined;
+  readonly #reads: ReadSet | undefined;
 
-  constructor(components: ReadComponents, reader: SnapshotReader, buffer?: MemBuffer) {
+  constructor(components: ReadComponents, reader: SnapshotReader, buffer?: MemBuffer, reads?: ReadSet) {
+    this.#reads = reads;
     this.#components = components;
     this.#reader = reader;
     this.#buffer = buffer;
@@ -43,27 +52,35 @@ export class ReadView {
     return this.#reader;
   }
 
-  get(key: Bytes, options?: CallOptions): Promise<Uint8Array | undefined> {
+  get(key: Bytes, options?: TxnReadOptions): Promise<Uint8Array | undefined> {
     try {
       const bytes = toKey(key, 'key', this.#components.settings.maxKeyBytes);
-      const limits = this.#limits(options, callOptionNames);
+      const limits = this.#limits(options, readOptionNames);
+      const reads = this.#readSet(options);
       const written = this.#buffer?.get(bytes)?.value;
-      if (written === undefined) return this.#reader.perCall().get(bytes, limits);
-      return Promise.resolve(written === tombstone ? undefined : copyOf(written));
+      if (written !== undefined) return Promise.resolve(written === tombstone ? undefined : copyOf(written));
+      const reading = this.#reader.perCall().get(bytes, limits);
+      if (reads === undefined) return reading;
+      return reading.then((value) => {
+        reads.addPoint(bytes, value);
+        return value;
+      });
     } catch (error) {
       return Promise.reject(error as Error);
     }
   }
 
-  async batchGet(keys: readonly Bytes[], options?: CallOptions): Promise<(Uint8Array | undefined)[]> {
+  async batchGet(keys: readonly Bytes[], options?: TxnReadOptions): Promise<(Uint8Array | undefined)[]> {
     const wanted = toKeys(keys, 'keys', this.#components.settings.maxKeyBytes);
-    const limits = this.#limits(options, callOptionNames);
+    const limits = this.#limits(options, readOptionNames);
+    const reads = this.#readSet(options);
     const buffer = this.#buffer;
     const reader = this.#reader.perCall();
-    if (buffer === undefined || buffer.count === 0) return reader.batchGet(wanted, limits);
+    if (buffer === undefined || (buffer.count === 0 && reads === undefined)) return reader.batchGet(wanted, limits);
     const written = wanted.map((key) => buffer.get(key)?.value);
     const missing = wanted.filter((_, i) => written[i] === undefined);
     const read = missing.length === 0 ? [] : await reader.batchGet(missing, limits);
+    if (reads !== undefined) missing.forEach((key, at) => reads.addPoint(key, read[at]));
     let position = 0;
     return written.map((value) => {
       if (value !== undefined) return value === tombstone ? undefined : copyOf(value);
@@ -84,28 +101,40 @@ export class ReadView {
     const limit = this.#limit(options);
     const limits = this.#limits(options, scanOptionNames);
     const reader = this.#reader.perCall();
+    const reads = this.#readSet(options);
     const pairs: TxnPair[] = [];
     let cursor = firstCursor(plan);
     let wanted = limit;
     while (cursor !== undefined && pairs.length < limit) {
-      let page = this.#coveredPage(plan, cursor);
-      if (page === undefined) {
-        page = await fetchPage(this.#components, reader, plan, cursor, wanted, limits);
-        if (this.#covered !== undefined) {
-          const end = page.next ?? (reverse ? plan.range.start : plan.range.end);
-          const found = page.pairs.map(({ key }) => key);
-          this.#covered.learn(cursor, found, end, reverse);
-        }
+      const covered = this.#coveredPage(plan, cursor);
+      const page: ScanPage = covered ?? (await fetchPage(this.#components, reader, plan, cursor, wanted, limits));
+      const part = partOf(plan, cursor, page);
+      const read = covered === undefined ? reads?.addPage(plan, part, page.pairs) : undefined;
+      for (const pair of this.#merged(plan, part, page)) {
+        if (pairs.push(pair) < limit) continue;
+        read?.delivered(pair.key);
+        break;
       }
-      for (const pair of this.#merged(plan, cursor, page)) {
-        if (pairs.push(pair) >= limit) break;
-      }
+      if (pairs.length < limit) read?.exhausted();
+      if (covered === undefined) this.#cover(plan, part, page, read);
       cursor = page.next;
       // If the transaction's deletes hid part of a full page, they may hide more, so the pages grow.
       const more = page.pairs.length < wanted ? 0 : Math.min(2 * wanted, this.#components.settings.scanPagePairs);
       wanted = Math.max(more, limit - pairs.length);
     }
     return pairs;
+  }
+
+  /**
+   * Lets later scans skip the overwritten start of a page. A skipped range does not enter the read set, so a
+   * serializable transaction skips only what is there already.
+   */
+  #cover({ reverse }: ScanPlan, part: KeyBounds, { pairs }: ScanPage, read: ReadPage | undefined): void {
+    const consumed = read?.consumed;
+    if (this.#covered === undefined || (this.#reads !== undefined && consumed === undefined)) return;
+    const { start, end } = consumed?.bounds ?? part;
+    const found = pairs.slice(0, consumed?.entries.length).map(({ key }) => key);
+    this.#covered.learn(reverse ? end : start, found, reverse ? start : end, reverse);
   }
 
   /**
@@ -137,7 +166,7 @@ export class ReadView {
     }
     const abort = new AbortController();
     const end = (): void => abort.abort(new Error('the iteration has ended'));
-    return new EndableIterator(this.#pairs(plan, options, limit, abort, waits), end);
+    return new EndableIterator(this.#pairs(plan, options, limit, abort, waits, this.#readSet(options)), end);
   }
 
   async *#pairs(
@@ -146,6 +175,7 @@ export class ReadView {
     limit: number,
     abort: AbortController,
     waits: PageWaits | undefined,
+    reads: ReadSet | undefined,
   ): AsyncGenerator<TxnPair, void, undefined> {
     let left = limit;
     const fetch = (cursor: Uint8Array): Promise<ScanPage> => {
@@ -169,11 +199,15 @@ export class ReadView {
         const page: ScanPage = await (waits?.track(fetching) ?? fetching);
         // A page that seems to reach the limit may not, because the transaction's deletes can hide pairs.
         ahead = page.next === undefined || page.pairs.length >= left ? undefined : fetch(page.next);
-        for (const pair of this.#merged(plan, cursor, page)) {
+        const part = partOf(plan, cursor, page);
+        const read = reads?.addPage(plan, part, page.pairs);
+        for (const pair of this.#merged(plan, part, page)) {
+          read?.delivered(pair.key);
           yield pair;
           left -= 1;
           if (left === 0) return;
         }
+        read?.exhausted();
         cursor = page.next;
       }
     } catch (error) {
@@ -183,13 +217,15 @@ export class ReadView {
     }
   }
 
-  #merged(plan: ScanPlan, cursor: Uint8Array, page: ScanPage): Iterable<TxnPair> {
-    if (this.#buffer === undefined) return page.pairs;
-    const { range, reverse } = plan;
-    const part: KeyBounds = reverse
-      ? { start: page.next ?? range.start, end: cursor }
-      : { start: cursor, end: page.next ?? range.end };
-    return mergePage(this.#buffer, part, page.pairs, plan);
+  #merged(plan: ScanPlan, part: KeyBounds, page: ScanPage): Iterable<TxnPair> {
+    return this.#buffer === undefined ? page.pairs : mergePage(this.#buffer, part, page.pairs, plan);
+  }
+
+  /** The read set that a read with these options enters, if any. */
+  #readSet(options: TxnReadOptions | undefined): ReadSet | undefined {
+    const validate: unknown = options?.validate ?? true;
+    if (typeof validate !== 'boolean') throw InvalidArgumentError.of('validate', 'a boolean', validate);
+    return validate ? this.#reads : undefined;
   }
 
   #plan(range: TxnRange, options: SnapshotIterateOptions | undefined, reverse: boolean): ScanPlan {
@@ -217,4 +253,9 @@ export class ReadView {
     const { clock, settings } = this.#components;
     return resolveCall(clock, options, settings.timeoutMs, InvalidArgumentError.of);
   }
+}
+
+/** The part of the range that a page spans, gaps included. */
+function partOf({ range, reverse }: ScanPlan, cursor: Uint8Array, { next }: ScanPage): KeyBounds {
+  return reverse ? { start: next ?? range.start, end: cursor } : { start: cursor, end: next ?? range.end };
 }

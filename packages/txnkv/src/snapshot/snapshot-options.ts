@@ -61,8 +61,18 @@ export interface SnapshotOptions extends RequestSettings, ReplicaChoice {
   readonly cache?: boolean | undefined;
 }
 
+/** Options of the reads of a transaction. */
+export interface TxnReadOptions extends CallOptions {
+  /**
+   * `false` exempts this read from the validation of a serializable transaction, so a later change to its result is no
+   * conflict. It has no effect under snapshot isolation.
+   * @default true
+   */
+  readonly validate?: boolean | undefined;
+}
+
 /** Options of the scan iterators of snapshots and transactions. */
-export interface SnapshotIterateOptions extends CallOptions {
+export interface SnapshotIterateOptions extends TxnReadOptions {
   /** Omits the values. @default the snapshot's */
   readonly keyOnly?: boolean | undefined;
   /** Maximum number of pairs, at least 1. @default all */

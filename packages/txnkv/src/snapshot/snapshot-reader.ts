@@ -10,6 +10,7 @@ import { copyOf } from '../arguments/bytes.js';
 import { batchGetRequest } from '../request/batch-get.js';
 import { getRequest } from '../request/get.js';
 import { keyErrorOf, keyLockedError } from '../request/key-error.js';
+import type { ResolveForReadOptions } from '../lock/resolve-context.js';
 import { maxTs } from '../lock/status-query.js';
 import { lazyBackoffer } from '../request/new-backoffer.js';
 import type { ReadComponents, ReadHold } from './components.js';
@@ -150,16 +151,25 @@ export class SnapshotReader {
     lite: boolean,
   ): Promise<void> {
     const { deadline, signal } = limits;
-    const { resolver, settings } = this.#components;
-    const found = await resolver.resolveForRead(locks, this.timestamp, { deadline, signal, backoffer, lite });
-    this.#passed.learn(found.resolved, found.committed);
+    const ttlMs = await this.resolve(locks, { deadline, signal, backoffer, lite });
     // Retry without a backoff if this read, or a concurrent one, has updated the bypassed locks.
-    if (found.ttlMs === 0 && this.#passed.fields !== sentWith) return;
+    if (ttlMs === 0 && this.#passed.fields !== sentWith) return;
     const [first] = locks;
-    if (first === undefined) return;
-    const reason = keyLockedError(first, settings.redactKeys);
-    const maxMs = found.ttlMs > 0 ? found.ttlMs : Infinity;
-    await resolver.pause(backoffer().backoffWithMax(backoffKinds.txnLockFast, maxMs, reason));
+    if (first !== undefined) await this.waitFor(first, ttlMs > 0 ? ttlMs : Infinity, backoffer());
+  }
+
+  /** Learns which locks to bypass, and resolves to the shortest remaining TTL of the others, or 0. */
+  protected async resolve(locks: readonly kvrpcpb.LockInfo[], options: ResolveForReadOptions): Promise<number> {
+    const found = await this.#components.resolver.resolveForRead(locks, this.timestamp, options);
+    this.#passed.learn(found.resolved, found.committed);
+    return found.ttlMs;
+  }
+
+  /** Pauses before a blocked read is repeated. */
+  protected async waitFor(lock: kvrpcpb.LockInfo, maxMs: number, backoffer: Backoffer): Promise<void> {
+    const { resolver, settings } = this.#components;
+    const reason = keyLockedError(lock, settings.redactKeys);
+    await resolver.pause(backoffer.backoffWithMax(backoffKinds.txnLockFast, maxMs, reason));
   }
 
   /** Throws if the safe point has passed the timestamp. */
@@ -216,7 +226,7 @@ export class SnapshotReader {
       (response): GetResult => {
         if (response.error !== undefined) return new MetLock(this.#lockOf(response.error), sentWith);
         if (response.notFound) return undefined;
-        return response.value.length === 0 ? this.#emptyValue() : copyOf(response.value);
+        return response.value.length === 0 ? this.emptyValue() : copyOf(response.value);
       },
       resolve,
       reject,
@@ -333,7 +343,7 @@ export class SnapshotReader {
       if (index === undefined) continue;
       if (lock === undefined) {
         // The decoder has copied it for the caller.
-        const value = pair.value.length === 0 ? this.#emptyValue() : pair.value;
+        const value = pair.value.length === 0 ? this.emptyValue() : pair.value;
         wanted.values[index] = value;
         wanted.done[index] = true;
         this.#cache?.saveOneOfMany(pair.key, value, wanted.keys.length);
@@ -352,7 +362,7 @@ export class SnapshotReader {
   }
 
   /** The result of reading a stored empty value. */
-  #emptyValue(): Uint8Array | undefined {
+  protected emptyValue(): Uint8Array | undefined {
     return this.#components.settings.allowEmptyValues ? new Uint8Array(0) : undefined;
   }
 

@@ -3,11 +3,15 @@ import type { kvrpcpb } from '@tikv-client/kvproto';
 import type { Clock } from '@tikv-client/runtime';
 import type { CommitPolicy } from './commit-policy.js';
 import type { MemBuffer } from './membuffer/mem-buffer.js';
+import type { ReadSet } from './read-set.js';
 import type { State, TransactionState } from './transaction-state.js';
 import { active, moved } from './transaction-state.js';
 
 /** Whether a transaction detects conflicts at commit (`optimistic`) or locks keys as it runs (`pessimistic`). */
 export type TransactionMode = 'optimistic' | 'pessimistic';
+
+/** Whether a commit checks only its writes for conflicts (`snapshot`), or also its reads (`serializable`). */
+export type TransactionIsolation = 'snapshot' | 'serializable';
 
 /** Callbacks around a transaction's background work. Their exceptions are logged and otherwise ignored. */
 export interface LifecycleHooks {
@@ -20,6 +24,8 @@ export class TransactionCore {
   readonly startTs: bigint;
   readonly mode: TransactionMode;
   readonly buffer: MemBuffer;
+  /** Set in a serializable transaction. */
+  readonly reads: ReadSet | undefined;
   readonly assertionLevel: kvrpcpb.AssertionLevel;
   readonly hooks: LifecycleHooks;
   readonly policy: CommitPolicy;
@@ -37,6 +43,7 @@ export class TransactionCore {
     startTs: bigint;
     mode: TransactionMode;
     buffer: MemBuffer;
+    reads?: ReadSet | undefined;
     assertionLevel: kvrpcpb.AssertionLevel;
     hooks: LifecycleHooks;
     policy: CommitPolicy;
@@ -47,6 +54,7 @@ export class TransactionCore {
     this.startTs = fields.startTs;
     this.mode = fields.mode;
     this.buffer = fields.buffer;
+    this.reads = fields.reads;
     this.assertionLevel = fields.assertionLevel;
     this.hooks = fields.hooks;
     this.policy = fields.policy;

@@ -1,4 +1,4 @@
-import { LatchConflictError, WriteConflictError } from '@tikv-client/errors';
+import { LatchConflictError, ReadConflictError, WriteConflictError } from '@tikv-client/errors';
 import { awaitingMarks, runMarked } from '@tikv-client/runtime';
 import type { TransactionCore } from '../state/transaction-core.js';
 
@@ -50,7 +50,8 @@ export function conflictingCommits(
   error: unknown,
 ): bigint[] {
   const conflicts = ({ buffer }: TransactionCore): boolean => {
-    if (error instanceof WriteConflictError) return buffer.get(error.key) !== undefined;
+    if (error instanceof WriteConflictError || error instanceof ReadConflictError)
+      return buffer.get(error.key) !== undefined;
     // This error names no key.
     return (
       error instanceof LatchConflictError && buffer.entries().some(({ key }) => outer.buffer.get(key) !== undefined)

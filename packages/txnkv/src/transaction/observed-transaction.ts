@@ -4,6 +4,7 @@ import type { CommitOptions } from '../commit/commit-options.js';
 import type { CommitResult } from '../commit/committer.js';
 import type { LockKeysOptions, LockWaitOptions, LockedKey } from '../pessimistic/lock-options.js';
 import type { ObserveWork } from '../request/observed-work.js';
+import type { TxnReadOptions } from '../snapshot/snapshot-options.js';
 import type { TransactionParts } from './transaction.js';
 import { Transaction } from './transaction.js';
 
@@ -16,11 +17,11 @@ export class ObservedTransaction extends Transaction {
     this.#observe = observe;
   }
 
-  override get(key: Bytes, options?: CallOptions): Promise<Uint8Array | undefined> {
+  override get(key: Bytes, options?: TxnReadOptions): Promise<Uint8Array | undefined> {
     return this.#observe({ name: 'get', startTs: this.startTs }, () => super.get(key, options));
   }
 
-  override batchGet(keys: readonly Bytes[], options?: CallOptions): Promise<(Uint8Array | undefined)[]> {
+  override batchGet(keys: readonly Bytes[], options?: TxnReadOptions): Promise<(Uint8Array | undefined)[]> {
     return this.#observe({ name: 'batchGet', startTs: this.startTs }, () => super.batchGet(keys, options));
   }
 

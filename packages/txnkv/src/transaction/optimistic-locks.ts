@@ -26,6 +26,7 @@ export async function lockOptimistically(
   core.assertActive();
   return targets.map(({ key }, index) => {
     const value = values[index];
+    if (reads) core.reads?.addPoint(key, value);
     const exists = reads ? value !== undefined : undefined;
     if (!lockSettings.lockOnlyIfExists || exists === true) core.buffer.setFlags(key, 'setLocked');
     return { exists, value };

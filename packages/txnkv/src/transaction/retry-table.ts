@@ -8,6 +8,7 @@ export type RetryVerdict = 'retry' | 'fail';
 const verdicts: Readonly<Partial<Record<TikvErrorCode, RetryVerdict | ((error: TikvError) => RetryVerdict)>>> = {
   // Another transaction won a conflict, and a retry with a newer snapshot sees its writes.
   KEY_WRITE_CONFLICT: 'retry',
+  KEY_READ_CONFLICT: 'retry',
   KEY_LATCH_CONFLICT: 'retry',
   KEY_DEADLOCK: 'retry',
   KEY_RETRYABLE: 'retry',

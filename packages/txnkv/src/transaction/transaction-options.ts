@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '@tikv-client/errors';
 import { kvrpcpb } from '@tikv-client/kvproto';
 import type { CommitPolicy } from '../state/commit-policy.js';
-import type { LifecycleHooks, TransactionMode } from '../state/transaction-core.js';
+import type { LifecycleHooks, TransactionIsolation, TransactionMode } from '../state/transaction-core.js';
 import type { RequestSettings } from '../request/request-settings.js';
 import { checkRequestSettings, requestSettingNames } from '../request/request-settings.js';
 
@@ -9,6 +9,13 @@ import { checkRequestSettings, requestSettingNames } from '../request/request-se
 export interface TransactionOptions extends RequestSettings {
   /** `'optimistic'` detects conflicts at commit. `'pessimistic'` can lock keys as it runs. @default 'optimistic' */
   readonly mode?: TransactionMode | undefined;
+  /**
+   * `'serializable'` makes the transaction behave as if it ran alone at one instant: the commit fails with
+   * `ReadConflictError` if a key or range that it read has changed. It needs the optimistic mode. `'snapshot'` allows
+   * write skew.
+   * @default the client's, or `'snapshot'`
+   */
+  readonly isolation?: TransactionIsolation | undefined;
   /**
    * Whether `assertExists` and `assertNotExists` are checked. `'fast'` checks them where that is free, and `'strict'`
    * always does.
@@ -44,6 +51,8 @@ export interface TransactionOptions extends RequestSettings {
 /** `TransactionOptions`, checked and filled in. */
 export interface ResolvedTransactionOptions {
   readonly mode: TransactionMode;
+  /** `undefined` takes the client's setting. */
+  readonly isolation: TransactionIsolation | undefined;
   readonly assertionLevel: kvrpcpb.AssertionLevel;
   readonly hooks: LifecycleHooks;
   /** An `undefined` field takes the client's setting. */
@@ -53,6 +62,7 @@ export interface ResolvedTransactionOptions {
 
 const { AssertionLevel, DiskFullOpt } = kvrpcpb;
 const modes = { optimistic: 'optimistic', pessimistic: 'pessimistic' } as const;
+const isolations = { snapshot: 'snapshot', serializable: 'serializable' } as const;
 const assertionLevels = { off: AssertionLevel.Off, fast: AssertionLevel.Fast, strict: AssertionLevel.Strict };
 const diskFullOpts = {
   notAllowedOnFull: DiskFullOpt.NotAllowedOnFull,
@@ -64,6 +74,7 @@ export const transactionOptionNames: readonly string[] = [
   ...requestSettingNames,
   ...([
     'mode',
+    'isolation',
     'assertionLevel',
     'diskFullOpt',
     'lifecycleHooks',
@@ -94,6 +105,7 @@ function resolve(options: TransactionOptions): ResolvedTransactionOptions {
   }
   return {
     mode: oneOf('mode', options.mode ?? 'optimistic', modes),
+    isolation: options.isolation === undefined ? undefined : oneOf('isolation', options.isolation, isolations),
     assertionLevel: oneOf('assertionLevel', options.assertionLevel ?? 'off', assertionLevels),
     hooks,
     policy,
@@ -105,6 +117,18 @@ function resolve(options: TransactionOptions): ResolvedTransactionOptions {
       context: diskFullOpt === DiskFullOpt.NotAllowedOnFull ? context : { ...context, diskFullOpt },
     },
   };
+}
+
+/** Throws for options under which a transaction cannot be serializable. */
+export function assertSerializable(mode: TransactionMode, { context }: RequestSettings): void {
+  // Its locking reads see later data than its other reads.
+  if (mode === 'pessimistic')
+    throw InvalidArgumentError.of('isolation', "'snapshot' in a pessimistic transaction", 'serializable');
+  // These make reads ignore locks.
+  for (const name of ['isolationLevel', 'resolvedLocks', 'committedLocks'] as const) {
+    if (context?.[name] !== undefined)
+      throw new InvalidArgumentError(`context.${name}`, 'omitted in a serializable transaction');
+  }
 }
 
 function oneOf<T>(name: string, value: unknown, choices: Readonly<Record<string, T>>): T {

@@ -21,14 +21,19 @@ import { until } from '../lock/until.js';
 import type { ReadComponents } from '../snapshot/components.js';
 import { ReadView } from '../snapshot/read-view.js';
 import { SnapshotReader } from '../snapshot/snapshot-reader.js';
-import type { SnapshotIterateOptions, SnapshotScanOptions, TxnPair } from '../snapshot/snapshot-options.js';
+import type {
+  SnapshotIterateOptions,
+  SnapshotScanOptions,
+  TxnPair,
+  TxnReadOptions,
+} from '../snapshot/snapshot-options.js';
 import type { CommitOptions } from '../commit/commit-options.js';
 import { commitOptionNames, resolveCommitConstraints } from '../commit/commit-options.js';
 import type { CommitConstraints } from '../commit/commit-constraints.js';
 import { nameTransaction } from '../commit/outcome.js';
 import { LockStatement } from './lock-statement.js';
 import { lockOptimistically } from './optimistic-locks.js';
-import type { TransactionCore, TransactionMode } from '../state/transaction-core.js';
+import type { TransactionCore, TransactionIsolation, TransactionMode } from '../state/transaction-core.js';
 import type { TransactionState } from '../state/transaction-state.js';
 import { TxnPrefix } from './txn-prefix.js';
 import { whileActive } from './while-active.js';
@@ -45,7 +50,7 @@ export interface TransactionParts {
 }
 
 /**
- * A transaction with snapshot isolation. Reads see the database at `startTs` plus the transaction's own writes. Writes
+ * A transaction. Reads see the database at `startTs` plus the transaction's own writes. Writes
  * are buffered in the client until `commit`. End it with `commit` or `rollback`, or declare it with `await using`.
  *
  * Calls on a finished transaction throw `InvalidArgumentError`. Keys, values and transactions over their limits throw
@@ -89,6 +94,11 @@ export class Transaction {
     return this.#own.core.mode;
   }
 
+  /** The isolation level, from the transaction's options or the client's. */
+  get isolation(): TransactionIsolation {
+    return this.#own.core.reads === undefined ? 'snapshot' : 'serializable';
+  }
+
   get state(): TransactionState {
     return this.#own.core.state.kind;
   }
@@ -123,7 +133,7 @@ export class Transaction {
    * if (value !== undefined) console.log(new TextDecoder().decode(value));
    * ```
    */
-  get(key: Bytes, options?: CallOptions): Promise<Uint8Array | undefined> {
+  get(key: Bytes, options?: TxnReadOptions): Promise<Uint8Array | undefined> {
     try {
       this.#own.core.assertActive();
       return this.#track(this.#view.get(key, options));
@@ -133,7 +143,7 @@ export class Transaction {
   }
 
   /** Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones. */
-  async batchGet(keys: readonly Bytes[], options?: CallOptions): Promise<(Uint8Array | undefined)[]> {
+  async batchGet(keys: readonly Bytes[], options?: TxnReadOptions): Promise<(Uint8Array | undefined)[]> {
     this.#own.core.assertActive();
     return this.#track(this.#view.batchGet(keys, options));
   }
@@ -498,7 +508,12 @@ export class Transaction {
 
   get #view(): ReadView {
     const { components, core } = this.#own;
-    return (this.#reads ??= new ReadView(components, new SnapshotReader(components, core.startTs), core.buffer));
+    return (this.#reads ??= new ReadView(
+      components,
+      new SnapshotReader(components, core.startTs),
+      core.buffer,
+      core.reads,
+    ));
   }
 
   #limits(options: CallOptions | undefined, names = callOptionNames): CallLimits {

@@ -10,13 +10,13 @@ import type {
   ViewCodec,
 } from '@tikv-client/codec';
 import { InvalidArgumentError } from '@tikv-client/errors';
-import type { CallOptions } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { rejectOptions } from '../arguments/call-options.js';
 import type { LockWaitOptions } from '../pessimistic/lock-options.js';
+import type { TxnReadOptions } from '../snapshot/snapshot-options.js';
 
 /** The part of a transaction that a view works with. */
-interface TxnPairs extends PairSource<CallOptions> {
+interface TxnPairs extends PairSource<TxnReadOptions> {
   put(key: Bytes, value: Bytes): void;
   insert(key: Bytes, value: Bytes): void;
   delete(key: Bytes): void;
@@ -24,7 +24,7 @@ interface TxnPairs extends PairSource<CallOptions> {
 }
 
 /** A typed view of a transaction's data under a prefix. See `Transaction.prefix`. */
-export class TxnPrefix<V, K extends string | TupleKey = string> extends PrefixView<V, CallOptions, K> {
+export class TxnPrefix<V, K extends string | TupleKey = string> extends PrefixView<V, TxnReadOptions, K> {
   readonly #txn: TxnPairs;
 
   /** Use `Transaction.prefix`. */
@@ -64,7 +64,7 @@ export class TxnPrefix<V, K extends string | TupleKey = string> extends PrefixVi
   }
 
   /** Deletes every key that the transaction sees under the prefix. Each delete counts towards `maxTxnBytes`. */
-  async deleteAll(options?: CallOptions): Promise<void> {
+  async deleteAll(options?: TxnReadOptions): Promise<void> {
     const keys: Uint8Array[] = [];
     for await (const { key } of this.#txn.scanIterator(this.range, { ...options, keyOnly: true })) keys.push(key);
     for (const key of keys) this.#txn.delete(key);
