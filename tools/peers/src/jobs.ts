@@ -2,7 +2,7 @@ import { runBrowser } from './browser/run-browser.js';
 import { runKeyv } from './tikv/adapters/run-keyv.js';
 import { runLevel } from './tikv/adapters/run-level.js';
 import { runBulk } from './tikv/raw/bulk.js';
-import { runEtcdClientPy, runJetcd } from './etcd/run-clients.js';
+import { runEtcd3gw, runEtcdClientPy, runJetcd } from './etcd/run-clients.js';
 import { runCheckPerf } from './etcd/run-check-perf.js';
 import { runDeploy } from './etcd/deploy/run-deploy.js';
 import { runImage } from './etcd/deploy/run-image.js';
@@ -134,6 +134,7 @@ export const jobs: readonly Job[] = [
   },
   { name: 'jetcd', about: 'the Java client jetcd, compared with etcd', lane: 'etcd', run: runJetcd },
   { name: 'etcd-client-py', about: 'a Python client, compared with etcd', lane: 'etcd', run: runEtcdClientPy },
+  { name: 'etcd3gw', about: "OpenStack's client of the JSON gateway, compared with etcd", lane: 'etcd', run: runEtcd3gw },
   { name: 'kubernetes', about: "Kubernetes' API server on three members", long: true, run: runKubernetes },
   {
     name: 'kubernetes-tikv',

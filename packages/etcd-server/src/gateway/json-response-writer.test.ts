@@ -7,7 +7,7 @@ import { systemClock } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
 import { createGrpcListener } from '@tikv-client/transport';
 import type { Handlers, HttpResponse } from '@tikv-client/transport';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { settled } from '../../test/settled.js';
 import { decodeMessage } from './decode-message.js';
 import { jsonGateway } from './json-gateway.js';
@@ -100,11 +100,14 @@ test('a large request is parsed over many event-loop iterations', async () => {
   expect(turns).toBeGreaterThan(count / 1_000);
 });
 
-test('a large line of a stream is written over many event-loop iterations', async () => {
-  const { responseText, maxPerTurn } = await read(await post('/v3/watch'));
-  const lines = responseText.split('\n').map((line) => (line === '' ? '' : (JSON.parse(line) as WatchLine)));
-  expect(lines.map((line) => (line === '' ? line : (line.result.events ?? []).length))).toEqual([1, 1_000, 0, 2, '']);
-  expect(maxPerTurn).toBeLessThan(responseText.length / 5);
+test('each response of a stream is one chunk, and a large one is generated over many event-loop iterations', async () => {
+  const turns = vi.spyOn(clock, 'nextTurn');
+  onTestFinished(() => turns.mockRestore());
+  const chunks: string[] = [];
+  for await (const chunk of (await post('/v3/watch')).body as AsyncIterable<Buffer>) chunks.push(chunk.toString());
+  expect(chunks.map((chunk) => (JSON.parse(chunk) as WatchLine).result.events?.length ?? 0)).toEqual([1, 1_000, 0, 2]);
+  expect(chunks.every((chunk) => chunk.endsWith('}\n'))).toBe(true);
+  expect(turns.mock.calls.length).toBeGreaterThan(5);
 });
 
 interface WatchLine {

@@ -5,10 +5,10 @@ import { jsonPieces, pieceLength, shortBytes } from './json-pieces.js';
 /** Writing one JSON character costs as much time as reading this many bytes of a stored record. */
 const bytesPerCharacter = 4;
 
-/**
- * Writes service responses as JSON. A large response is generated in pieces as it is sent, yielding to the event loop
- * between them. Its full text is never in memory.
- */
+const lineStart = '{"result":';
+const lineEnd = '}\n';
+
+/** Writes service responses as JSON. It generates a large response in pieces, and yields to the event loop between them. */
 export class JsonResponseWriter {
   readonly #turns: ReadTurns;
 
@@ -16,14 +16,35 @@ export class JsonResponseWriter {
     this.#turns = turns;
   }
 
+  /** Writes a unary response. A large one is generated as it is sent, so its full text is never in memory. */
   message(bytes: Uint8Array, name: string): string | AsyncIterable<Uint8Array> {
     return bytes.length <= shortBytes ? decodeMessage(bytes, name) : this.#inChunks(jsonPieces(bytes, name));
   }
 
-  /** Writes one line per message. All messages have the type `name`. */
+  /**
+   * Yields one whole line per message. Each becomes one HTTP chunk, as in etcd, and clients such as etcd3gw parse each
+   * chunk as one JSON value. All messages have the type `name`.
+   */
   async *lines(messages: readonly Uint8Array[], name: string): AsyncGenerator<Uint8Array, undefined> {
-    if (messages.length === 1 && messages[0]!.length <= shortBytes) yield Buffer.from(lineOf(messages[0]!, name));
-    else yield* this.#inChunks(linePieces(messages, name));
+    for (const message of messages) {
+      if (message.length > shortBytes) yield this.#longLine(message, name);
+      else if (messages.length === 1) yield shortLine(message, name);
+      else yield this.#turns.run(() => shortLine(message, name), costOf);
+    }
+  }
+
+  async #longLine(message: Uint8Array, name: string): Promise<Uint8Array> {
+    const pieces: Uint8Array[] = [Buffer.from(lineStart)];
+    for await (const piece of this.#inChunks(jsonPieces(message, name))) pieces.push(piece);
+    pieces.push(Buffer.from(lineEnd));
+    // One revision may have hundreds of megabytes, so joining the pieces also has to yield.
+    const line = Buffer.allocUnsafe(pieces.reduce((sum, { length }) => sum + length, 0));
+    let at = 0;
+    for (const piece of pieces) {
+      await this.#turns.run(() => line.set(piece, at), () => piece.length);
+      at += piece.length;
+    }
+    return line;
   }
 
   async *#inChunks(pieces: Iterator<string, undefined>): AsyncGenerator<Uint8Array, undefined> {
@@ -38,22 +59,10 @@ export class JsonResponseWriter {
   }
 }
 
-function lineOf(message: Uint8Array, name: string): string {
-  return `{"result":${decodeMessage(message, name)}}\n`;
+function shortLine(message: Uint8Array, name: string): Uint8Array {
+  return Buffer.from(`${lineStart}${decodeMessage(message, name)}${lineEnd}`);
 }
 
-function* linePieces(messages: readonly Uint8Array[], name: string): Generator<string, undefined> {
-  let text = '';
-  for (const message of messages) {
-    if (message.length <= shortBytes) text += lineOf(message, name);
-    else {
-      yield `${text}{"result":`;
-      yield* jsonPieces(message, name);
-      text = '}\n';
-    }
-    if (text.length < pieceLength) continue;
-    yield text;
-    text = '';
-  }
-  yield text;
+function costOf({ length }: Uint8Array): number {
+  return length * bytesPerCharacter;
 }

@@ -81,10 +81,10 @@ function textsOf(client: WebSocket): AsyncIterable<string> {
  */
 async function send(client: WebSocket, body: HttpResponse['body'] = ''): Promise<void> {
   // Held back until the next data shows whether it is the last fragment of its line.
-  let held: Buffer = Buffer.alloc(0);
+  let held: Uint8Array = Buffer.alloc(0);
   let lastWrite = Promise.resolve();
   for await (const piece of typeof body === 'string' || body instanceof Uint8Array ? [body] : body) {
-    for (const { text, isEnd } of partsOf(Buffer.from(piece))) {
+    for (const { text, isEnd } of partsOf(typeof piece === 'string' ? Buffer.from(piece) : piece)) {
       if (text.length > 0) {
         if (held.length > 0) lastWrite = sent(client, held, false);
         held = text;
@@ -100,7 +100,7 @@ async function send(client: WebSocket, body: HttpResponse['body'] = ''): Promise
   if (held.length > 0) await sent(client, held, true);
 }
 
-function* partsOf(piece: Buffer): Generator<{ readonly text: Buffer; readonly isEnd: boolean }> {
+function* partsOf(piece: Uint8Array): Generator<{ readonly text: Uint8Array; readonly isEnd: boolean }> {
   for (let start = 0; start < piece.length;) {
     const end = piece.indexOf(newLine, start);
     const to = end < 0 ? piece.length : end;
@@ -110,7 +110,7 @@ function* partsOf(piece: Buffer): Generator<{ readonly text: Buffer; readonly is
 }
 
 /** Also resolves if the client has disconnected. The handler detects that through the signal. */
-function sent(client: WebSocket, text: Buffer, isLast: boolean): Promise<void> {
+function sent(client: WebSocket, text: Uint8Array, isLast: boolean): Promise<void> {
   return new Promise((resolve) => client.send(text, { binary: false, fin: isLast }, () => resolve()));
 }
 

@@ -1,4 +1,4 @@
-import { kvMethods, lockMethods } from '@tikv-client/etcd-proto';
+import { kvMethods, lockMethods, watchMethods } from '@tikv-client/etcd-proto';
 import { silentLogger, SimulatedClock } from '@tikv-client/runtime';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { ServerCall, UnaryHandler } from '@tikv-client/transport';
@@ -73,4 +73,16 @@ test('a logger that throws changes neither the response nor the error of a slow 
   expect(await unary![Range.path]!(message, call)).toBe(message);
   await expect(unary![Put.path]!(message, call)).rejects.toBe(error);
   expect(warn).toHaveBeenCalledTimes(2);
+});
+
+test('a rejected watch stream does not count as open', async () => {
+  const registry = new Registry();
+  const metrics = new CallMetrics({ registry, clock: new SimulatedClock(), logger: silentLogger });
+  const { path } = watchMethods.Watch;
+  const reject = (): never => {
+    throw new Refusal('no-leader');
+  };
+  const { stream } = metrics.counted({ stream: { [path]: reject } });
+  expect(() => stream![path]!({ send: () => true, end: () => undefined }, call)).toThrow('no leader');
+  expect(await registry.metrics()).toMatch(/^etcd_debugging_mvcc_watch_stream_total 0$/m);
 });

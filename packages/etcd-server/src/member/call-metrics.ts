@@ -193,7 +193,6 @@ export class CallMetrics {
     return (stream, call) => {
       started.add();
       this.#versions.add('stream', call.metadata);
-      this.#watchStreams += watches;
       let code: number = StatusCode.CANCELLED;
       const handlers = handler(
         {
@@ -209,6 +208,8 @@ export class CallMetrics {
         },
         call,
       );
+      // A handler that rejects its stream throws, and gets no `onClose`.
+      this.#watchStreams += watches;
       return {
         onMessage: (message) => {
           this.#received.add(message.length);

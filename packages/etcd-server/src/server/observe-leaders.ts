@@ -1,6 +1,5 @@
 import { mvccpb } from '@tikv-client/etcd-proto';
 import type { v3electionpb as election } from '@tikv-client/etcd-proto';
-import type { ServerCall } from '@tikv-client/transport';
 import type { Change } from '../store/mvcc/key-value-store.js';
 import { keyRange } from '../store/mvcc/key-range.js';
 import type { KeyRange } from '../store/mvcc/key-range.js';
@@ -24,7 +23,7 @@ export async function observeLeaders(
   claims: Claims,
   deps: ObserveDeps,
   stream: MessageStream<election.LeaderResponse>,
-  original: ServerCall,
+  original: CallContext,
 ): Promise<void> {
   const call = await claims.lasting(original);
   const { key, rangeEnd } = prefixRange(claimPrefix(name));
@@ -85,6 +84,7 @@ function follow(
       },
       member.store.state.keys.revision,
     );
-    signal.addEventListener('abort', abort);
+    if (signal.aborted) abort();
+    else signal.addEventListener('abort', abort);
   });
 }

@@ -14,3 +14,9 @@ export async function runEtcdClientPy(): Promise<PeerResult> {
   const program = join(programsFolder, 'etcd/etcd-client-py/peer.py');
   return compareClient('0.5.1', (endpoints) => clientProcess({ command, args: [program, ...endpoints] }));
 }
+
+export async function runEtcd3gw(): Promise<PeerResult> {
+  const command = buildPython('etcd/etcd3gw');
+  const program = join(programsFolder, 'etcd/etcd3gw/peer.py');
+  return compareClient('2.8.0', (endpoints) => clientProcess({ command, args: [program, ...endpoints] }));
+}
