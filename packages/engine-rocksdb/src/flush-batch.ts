@@ -1,4 +1,5 @@
 import type { RocksDbWriteBatch } from './binding.js';
+import { throwEngineError } from './engine-error.js';
 
 /**
  * Writes a batch. The binding's error is generic, so this throws its cause, which has the reason and code (such as a
@@ -8,6 +9,6 @@ export async function flushBatch(batch: RocksDbWriteBatch): Promise<void> {
   try {
     await batch.flush();
   } catch (error) {
-    throw error instanceof Error && error.cause instanceof Error ? error.cause : error;
+    throwEngineError(error instanceof Error && error.cause instanceof Error ? error.cause : error);
   }
 }

@@ -1,4 +1,5 @@
 import type { RocksDbSession } from './binding.js';
+import { throwEngineError } from './engine-error.js';
 
 interface PendingRead {
   readonly keys: readonly Uint8Array[];
@@ -64,5 +65,5 @@ export async function readKeys(
   const batch = session.read({ capacity: keys.length, autoDestroy: true });
   const values = Promise.all(keys.map((key) => batch.get(key)));
   batch.tryFlush();
-  return (await values).map((value) => value ?? undefined);
+  return (await values.catch(throwEngineError)).map((value) => value ?? undefined);
 }

@@ -1,5 +1,6 @@
 import { mkdir, realpath } from 'node:fs/promises';
 import { loadBinding } from './binding.js';
+import { throwEngineError } from './engine-error.js';
 import { checkRoom, freeBytesAt } from './free-space.js';
 import { FamilyKeys } from './family-keys.js';
 import { flushBatch } from './flush-batch.js';
@@ -46,12 +47,12 @@ export async function openRocksDbEngine(
   // Within a process, RocksDB's lock compares only the text of paths. An absolute path also survives `chdir`.
   const folder = await realpath(path);
   const db = new RocksDb(folder, { writeBufferSize: writeBufferBytes, maxBackgroundJobs: 2 });
-  await db.ready();
+  await db.ready().catch(throwEngineError);
   try {
     const read = db.read({ capacity: 1, autoDestroy: true });
     const written = read.get(FamilyKeys.listKey);
     read.tryFlush();
-    const families = FamilyKeys.extended(await written, names);
+    const families = FamilyKeys.extended(await written.catch(throwEngineError), names);
     const batch = db.write({ capacity: 1, autoDestroy: true });
     batch.tryPut(FamilyKeys.listKey, families.encode());
     await flushBatch(batch);

@@ -1,4 +1,5 @@
 import type { RocksDbRange, RocksDbRow, RocksDbSession } from './binding.js';
+import { throwEngineError } from './engine-error.js';
 
 /** The target size of one page of a range read, and its maximum number of rows. */
 const pageBytes = 512 * 1024;
@@ -58,7 +59,7 @@ async function confirmEmpty(session: RocksDbSession, range: RocksDbRange): Promi
 }
 
 function readPage(session: RocksDbSession, range: RocksDbRange, values: boolean): Promise<RocksDbRow[]> {
-  return new Promise((resolve, reject) => {
+  return new Promise<RocksDbRow[]>((resolve, reject) => {
     const rows: RocksDbRow[] = [];
     // Make the capacity one more than the limit. The binding treats a read that does not fill the capacity as the end
     // of the iteration, so it needs no second read to find the end.
@@ -66,5 +67,5 @@ function readPage(session: RocksDbSession, range: RocksDbRange, values: boolean)
     iterator.on('data', (row) => void rows.push(row));
     iterator.on('error', reject);
     iterator.on('close', () => resolve(rows));
-  });
+  }).catch(throwEngineError);
 }

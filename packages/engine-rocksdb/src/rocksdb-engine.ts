@@ -10,6 +10,7 @@ import type {
 } from '@tikv-client/engine';
 import { forceBottommostLevel } from './binding.js';
 import type { RocksDbDatabase } from './binding.js';
+import { throwEngineError } from './engine-error.js';
 import type { FamilyKeys } from './family-keys.js';
 import { flushBatch } from './flush-batch.js';
 import type { LogSync } from './log-sync.js';
@@ -113,7 +114,7 @@ export class RocksDbEngine implements OrderedEngine {
     this.#assertOpen();
     await this.#checkRoom();
     await this.#writing;
-    await this.#db.compact({ bottommostLevelCompaction: forceBottommostLevel });
+    await this.#db.compact({ bottommostLevelCompaction: forceBottommostLevel }).catch(throwEngineError);
   }
 
   close(): Promise<void> {

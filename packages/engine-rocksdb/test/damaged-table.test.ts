@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
-import { mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, readdir, rm, truncate, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { WriteBatch } from '@tikv-client/engine';
+import { DamagedDataError, WriteBatch } from '@tikv-client/engine';
 import type { IterateOptions, OrderedEngine } from '@tikv-client/engine';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { openRocksDbEngine } from '../src/index.js';
@@ -51,18 +51,36 @@ test.each<[string, IterateOptions]>([
   ['a forward scan that starts in', { start: key(damagedRow) }],
   ['a forward scan that passes', {}],
 ])('%s a damaged block rejects', async (_, options) => {
-  await expect(countRows(await damagedEngine(), options)).rejects.toThrow(/checksum mismatch/);
+  await expect(countRows(await damagedEngine(), options)).rejects.toThrow(DamagedDataError);
 });
 
 test('point reads, counts and size estimates reject for a damaged block', async () => {
   const engine = await damagedEngine();
-  await expect(Promise.resolve(engine.get(key(damagedRow)))).rejects.toThrow(/checksum mismatch/);
-  await expect(Promise.resolve(engine.countKeys())).rejects.toThrow(/checksum mismatch/);
-  await expect(Promise.resolve(engine.approximateSize())).rejects.toThrow(/checksum mismatch/);
+  await expect(Promise.resolve(engine.get(key(damagedRow)))).rejects.toThrow(DamagedDataError);
+  await expect(Promise.resolve(engine.countKeys())).rejects.toThrow(DamagedDataError);
+  await expect(Promise.resolve(engine.approximateSize())).rejects.toThrow(DamagedDataError);
 });
 
 test('ranges away from a damaged block are still read, empty ones included', async () => {
   const engine = await damagedEngine();
   expect(await countRows(engine, { end: key(100), reverse: true })).toBe(100);
   expect(await countRows(engine, { start: key(rowCount), reverse: true })).toBe(0);
+});
+
+test('reclaiming space rejects for a damaged block, and so do later writes', async () => {
+  const engine = await damagedEngine();
+  await expect(Promise.resolve(engine.reclaim())).rejects.toThrow(DamagedDataError);
+  await expect(Promise.resolve(engine.write(new WriteBatch().delete(key(0))))).rejects.toThrow(DamagedDataError);
+});
+
+test('a truncated table is damage, and a locked directory is not', async () => {
+  const path = await mkdtemp(join(tmpdir(), 'truncated-'));
+  onTestFinished(() => rm(path, { recursive: true }));
+  const engine = await openRocksDbEngine({ path });
+  await expect(openRocksDbEngine({ path })).rejects.not.toBeInstanceOf(DamagedDataError);
+  await engine.write(new WriteBatch().put(key(0), value(0)));
+  await engine.reclaim();
+  await engine.close();
+  for (const name of await readdir(path)) if (name.endsWith('.sst')) await truncate(join(path, name), 100);
+  await expect(openRocksDbEngine({ path })).rejects.toThrow(DamagedDataError);
 });

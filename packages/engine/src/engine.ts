@@ -70,6 +70,7 @@ export interface EngineSnapshot extends EngineReader {
 /**
  * An ordered key-value store with named column families. Keys compare as unsigned bytes. The engine may keep the arrays
  * that it is given, so do not modify them afterwards. Using an unknown family, or a closed engine, is an error.
+ * A call that meets damaged data fails with a `DamagedDataError`.
  */
 export interface OrderedEngine extends EngineReader {
   /** The names of the column families. */

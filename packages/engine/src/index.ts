@@ -1,4 +1,5 @@
 // Ordered key-value engine: interface and the memory engine. The compliance suite is `@tikv-client/engine/compliance`.
+export { DamagedDataError } from './damaged-data-error.js';
 export type {
   Awaitable,
   EngineRange,

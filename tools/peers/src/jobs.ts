@@ -134,7 +134,12 @@ export const jobs: readonly Job[] = [
   },
   { name: 'jetcd', about: 'the Java client jetcd, compared with etcd', lane: 'etcd', run: runJetcd },
   { name: 'etcd-client-py', about: 'a Python client, compared with etcd', lane: 'etcd', run: runEtcdClientPy },
-  { name: 'etcd3gw', about: "OpenStack's client of the JSON gateway, compared with etcd", lane: 'etcd', run: runEtcd3gw },
+  {
+    name: 'etcd3gw',
+    about: "OpenStack's client of the JSON gateway, compared with etcd",
+    lane: 'etcd',
+    run: runEtcd3gw,
+  },
   { name: 'kubernetes', about: "Kubernetes' API server on three members", long: true, run: runKubernetes },
   {
     name: 'kubernetes-tikv',

@@ -126,7 +126,7 @@ export class EtcdMember {
     resolveServiceOptions(options.services ?? {});
     // The comparison of compaction hashes finds a bad disk only if those hashes come from the disk.
     const rereadOnCompaction = (options.corruptionChecks?.compactionsEveryMs ?? 0) > 0;
-    const store = await openStore({ clock, engine, rereadOnCompaction });
+    const store = await openStore({ clock, engine, logger, rereadOnCompaction });
     const node = await openRaftNode(
       seams?.stateMachine?.(store) ?? store,
       async () => planBootstrap((await discover?.(initialCluster)) ?? initialCluster, { transport, clock, addressOf }),

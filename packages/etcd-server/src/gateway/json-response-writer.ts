@@ -41,7 +41,10 @@ export class JsonResponseWriter {
     const line = Buffer.allocUnsafe(pieces.reduce((sum, { length }) => sum + length, 0));
     let at = 0;
     for (const piece of pieces) {
-      await this.#turns.run(() => line.set(piece, at), () => piece.length);
+      await this.#turns.run(
+        () => line.set(piece, at),
+        () => piece.length,
+      );
       at += piece.length;
     }
     return line;

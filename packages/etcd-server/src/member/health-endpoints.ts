@@ -23,6 +23,8 @@ export function healthEndpoints(deps: HealthEndpointsDeps): HttpHandler {
     return store.state.alarms.list().map(({ alarm }) => (alarm === 1 ? 'NOSPACE' : 'CORRUPT'));
   };
   const serializableRead: Check = () => {
+    const { failure } = backend.status;
+    if (failure !== undefined) throw failure;
     if (!isReady()) throw new Error('the member has not joined its cluster yet');
   };
   const linearizableRead: Check = async (signal) => {

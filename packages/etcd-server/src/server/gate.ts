@@ -1,3 +1,4 @@
+import { DamagedDataError } from '@tikv-client/engine';
 import { ReplicationError } from '@tikv-client/replication';
 import type { Timer } from '@tikv-client/runtime';
 import { decodeRequest, handOver } from '@tikv-client/transport';
@@ -78,8 +79,8 @@ export class Gate {
     handle: (request: Request, call: ServerCall) => Promise<Response> | Response,
     options: UnaryOptions<Request> = {},
   ): Record<string, UnaryHandler> {
-    const serve = this.#guarded(method.request, handle, options);
-    return { [method.path]: async (bytes, call) => method.response.encode(await serve(bytes, call)) };
+    const encode = (response: Response): Uint8Array => method.response.encode(response);
+    return { [method.path]: this.#guarded(method.request, handle, encode, options) };
   }
 
   /** Like `unary`, for a handler that encodes its own response. The handler must not change those bytes afterwards. */
@@ -88,8 +89,7 @@ export class Gate {
     handle: (request: Request, call: ServerCall) => Promise<Uint8Array>,
     options: UnaryOptions<Request> = {},
   ): Record<string, UnaryHandler> {
-    const serve = this.#guarded(codec, handle, options);
-    return { [path]: async (bytes, call) => handOver(await serve(bytes, call)) };
+    return { [path]: this.#guarded(codec, handle, handOver, options) };
   }
 
   stream<Request, Response>(
@@ -101,7 +101,7 @@ export class Gate {
       this.#admit(call, options.onLearner ?? false);
       const failure = this.#failure();
       if (failure !== undefined) throw failure;
-      const fail = (error: unknown): void => raw.end(statusOf(error));
+      const fail = (error: unknown): void => raw.end(statusOf(withDamageStatus(error)));
       const responses = new ResponseStream(raw);
       const stream: MessageStream<Response> = {
         send: (response) => responses.send(method.response.encode(response)),
@@ -140,12 +140,17 @@ export class Gate {
   #guarded<Request, Response>(
     codec: Pick<Codec<Request>, 'decode'>,
     handle: (request: Request, call: ServerCall) => Promise<Response> | Response,
+    encode: (response: Response) => Uint8Array,
     { onLearner }: UnaryOptions<Request>,
-  ): (bytes: Uint8Array, call: ServerCall) => Promise<Response> | Response {
-    return (bytes, call) => {
+  ): UnaryHandler {
+    return async (bytes, call) => {
       const request = decodeRequest(codec, bytes);
       this.#admit(call, onLearner?.(request) ?? false);
-      return handle(request, call);
+      try {
+        return encode(await handle(request, call));
+      } catch (error) {
+        throw withDamageStatus(error);
+      }
     };
   }
 
@@ -158,7 +163,7 @@ export class Gate {
   /** Returns the error to report if this member's storage has failed, and otherwise `undefined`. */
   #failure(): unknown {
     const { failure } = this.#member.backend.status;
-    return failure && toEtcdError(new ReplicationError('storage-failed', `the member has failed: ${failure.message}`));
+    return failure && memberFailed(failure);
   }
 
   #leaderChanged(leader: bigint | undefined): void {
@@ -188,6 +193,15 @@ export interface MessageHandlers<Request> {
   onHalfClose?(): void;
   onDrain?(): void;
   onClose?(): void;
+}
+
+function memberFailed({ message }: Error): unknown {
+  return toEtcdError(new ReplicationError('storage-failed', `the member has failed: ${message}`));
+}
+
+/** Damage has stopped this member, so the status sends the client to another one. */
+function withDamageStatus(error: unknown): unknown {
+  return DamagedDataError.is(error) ? memberFailed(error) : error;
 }
 
 function requiresLeader(call: ServerCall): boolean {

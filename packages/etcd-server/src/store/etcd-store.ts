@@ -2,7 +2,7 @@ import { createMemoryEngine, WriteBehindEngine } from '@tikv-client/engine';
 import type { Awaitable, OrderedEngine } from '@tikv-client/engine';
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import type { CommittedEntry, StateMachine, StateMachineSnapshot } from '@tikv-client/replication';
-import type { Clock } from '@tikv-client/runtime';
+import type { Clock, Logger } from '@tikv-client/runtime';
 import { applyCommand } from './apply/apply-command.js';
 import { runTxn } from './apply/txn.js';
 import { writeSize } from './apply/write-size.js';
@@ -23,6 +23,7 @@ import type { StoredTxn } from './apply/stored-response.js';
 import type { StoreHash } from './mvcc/store-hash.js';
 import { Refusal } from './etcd-errors.js';
 import { RecordMissing } from './mvcc/record-store.js';
+import { StorageGuard } from './storage-guard.js';
 import { StoreObservers } from './store-observers.js';
 import { fillFromSnapshot, pairsOf, writeSnapshot } from './store-snapshot.js';
 import type { ServedStore, StoreMemory, StoreObserver, StoreSnapshot } from './served-store.js';
@@ -54,6 +55,8 @@ export interface StoreDeps {
    * @default false
    */
   readonly rereadOnCompaction?: boolean | undefined;
+  /** Receives warnings about background work. @default no warnings */
+  readonly logger?: Pick<Logger, 'warn'> | undefined;
 }
 
 const leaseBytes = 24;
@@ -69,6 +72,9 @@ const recordsPerSlice = 4_000;
 export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
   /** Makes the applied state durable. Defined only if the engine is persistent. */
   readonly persist: StateMachine<StoreResult>['persist'];
+  /** Resolves with the cause if the engine's data is damaged, or if a write or a compaction fails. */
+  readonly failed: Promise<Error>;
+  readonly #guard: StorageGuard;
   readonly #engine: OrderedEngine;
   readonly #clock: Pick<Clock, 'nextTurn'>;
   readonly #observers = new StoreObservers((revision, before) => this.#maintenance.compact(revision, before));
@@ -84,10 +90,12 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
 
   private constructor(
     engine: OrderedEngine,
-    clock: Pick<Clock, 'nextTurn'>,
+    guard: StorageGuard,
     { space, state, appliedIndex }: LoadedState,
-    rereadOnCompaction: boolean,
+    { clock, logger, rereadOnCompaction = false }: StoreDeps,
   ) {
+    this.failed = guard.failed;
+    this.#guard = guard;
     this.#engine = engine;
     this.#clock = clock;
     this.#space = space;
@@ -96,21 +104,28 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     this.#appliedIndex = appliedIndex;
     this.persist = engine.isPersistent ? (index) => this.#persist(index) : undefined;
     const current = () => ({ space: this.#space, keys: this.#state.keys, written: this.#written });
-    this.#maintenance = new HistoryMaintenance(current, this.#nextTurn, rereadOnCompaction);
+    this.#maintenance = new HistoryMaintenance(current, {
+      nextTurn: this.#nextTurn,
+      rereads: rereadOnCompaction,
+      guard,
+      logger,
+    });
     this.#maintenance.start();
   }
 
   /** Opens a store and loads any state that its engine holds. */
-  static async open({ clock, engine: given, rereadOnCompaction = false }: StoreDeps): Promise<EtcdStore> {
+  static async open(deps: StoreDeps): Promise<EtcdStore> {
+    const { clock, engine: given } = deps;
+    const guard = new StorageGuard();
     const engine =
       given?.isPersistent === true
-        ? new WriteBehindEngine(given, { clock })
+        ? new WriteBehindEngine(guard.wrap(given), { clock })
         : (given ?? createMemoryEngine({ families: engineFamilies, packValues: true }));
     const space = await StoreSpace.open(engine);
     await space.other.clear();
     const state = createState(space);
     const appliedIndex = await loadState(space, state, turnsOf(clock));
-    return new EtcdStore(engine, clock, { space, state, appliedIndex }, rereadOnCompaction);
+    return new EtcdStore(engine, guard, { space, state, appliedIndex }, deps);
   }
 
   /** The index of the last applied entry. */
@@ -307,9 +322,10 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     return writeSize(this.#state.keys, request, new TurnBudget(nextTurn));
   }
 
-  /** Resolves when all compactions so far have physically completed. */
+  /** Resolves when all compactions so far have physically completed. Rejects if the store has failed. */
   async compacted(): Promise<void> {
     await this.#maintenance.idle();
+    this.#guard.throwIfFailed();
   }
 
   /** Releases the space that compaction has freed, so that the file system can reuse it. */
@@ -324,8 +340,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     try {
       await this.#engine.close();
     } catch {
-      // Ignoring the error loses nothing. Unwritten changes are still in the Raft log, and if `apply` was called after
-      // a failed write, it has already reported the failure.
+      // Ignoring the error loses nothing. Unwritten changes are still in the Raft log.
     }
   }
 

@@ -48,5 +48,7 @@ export async function removeCompacted(
     store.records.account(-bytes);
     await nextTurn();
   } while (from !== undefined && !stopped());
+  // The last deletions may still be queued for the disk, where they can fail.
+  if (space.isPersistent) await space.write(space.batch(), { durable: true });
   return from === undefined;
 }

@@ -1,11 +1,13 @@
+import type { Logger } from '@tikv-client/runtime';
+import type { StorageGuard } from '../storage-guard.js';
 import type { StoreSpace } from '../store-space.js';
 import type { NextTurn } from '../work-in-turns.js';
 import { ChecksumLedger } from './checksum-ledger.js';
 import { removeCompacted } from './compaction.js';
 import type { DroppedRecord } from './key-history.js';
 import type { KeyValueStore } from './key-value-store.js';
-import { hashCompaction, hashKeys } from './store-hash.js';
-import type { HashedHistory, StoreHash } from './store-hash.js';
+import { hashCompaction, hashKeys, readChecksums } from './store-hash.js';
+import type { StoreHash } from './store-hash.js';
 
 const rememberedHashes = 10;
 
@@ -17,11 +19,18 @@ interface CurrentHistory {
   readonly written: number;
 }
 
+interface MaintenanceDeps {
+  readonly nextTurn: NextTurn;
+  /** Whether each compaction reads all records, instead of reusing their checksums. */
+  readonly rereads: boolean;
+  readonly guard: StorageGuard;
+  readonly logger: Pick<Logger, 'warn'> | undefined;
+}
+
 /** Runs physical compactions and hash computations one at a time, because a compaction would disturb a hash. */
 export class HistoryMaintenance {
   readonly #current: () => CurrentHistory;
-  readonly #nextTurn: NextTurn;
-  readonly #rereads: boolean;
+  readonly #deps: MaintenanceDeps;
   #queue: Promise<unknown> = Promise.resolve();
   #epoch = 0;
   #pendingCompactions = 0;
@@ -31,11 +40,9 @@ export class HistoryMaintenance {
   #hashes: readonly StoreHash[] = [];
   #ledger = new ChecksumLedger();
 
-  /** @param rereads Whether each compaction reads all records, instead of reusing their checksums. */
-  constructor(current: () => CurrentHistory, nextTurn: NextTurn, rereads: boolean) {
-    this.#rereads = rereads;
+  constructor(current: () => CurrentHistory, deps: MaintenanceDeps) {
     this.#current = current;
-    this.#nextTurn = nextTurn;
+    this.#deps = deps;
   }
 
   /** Starts on a state that has just been loaded, whose last compaction may have been interrupted. */
@@ -70,17 +77,17 @@ export class HistoryMaintenance {
   compact(revision: number, before?: number): void {
     const epoch = this.#epoch;
     this.#pendingCompactions += 1;
-    const compaction = this.#enqueue(async ({ space, keys }) => {
-      if (epoch !== this.#epoch) return;
-      const remove = (dropped?: DroppedRecord): Promise<boolean> =>
-        removeCompacted(space, keys, revision, this.#nextTurn, () => epoch !== this.#epoch, dropped);
-      if (before === undefined) await remove();
-      else await this.#hashWhileRemoving(space, { revision, compactRevision: before }, remove);
-      this.#compacted = revision;
+    const isStopped = (): boolean => epoch !== this.#epoch;
+    void this.#enqueue(async (history) => {
+      try {
+        if (!isStopped()) await this.#compact(history, revision, before, isStopped);
+      } catch (error) {
+        // The index may have dropped records that the engine still has. The next start completes the compaction.
+        if (!isStopped()) this.#deps.guard.fail(error);
+      } finally {
+        this.#pendingCompactions -= 1;
+      }
     });
-    // A failure can be ignored here: the next start completes the compaction, and the next write reports a failed
-    // engine.
-    void compaction.catch(() => undefined).then(() => (this.#pendingCompactions -= 1));
   }
 
   /** Implements `EtcdStore.hashKeys`. */
@@ -90,22 +97,41 @@ export class HistoryMaintenance {
       if (atCompaction !== undefined) return atCompaction;
       const revision = requested === 0n ? written : keys.readRevision(requested, written);
       const history = { revision, compactRevision: this.#compacted };
-      return hashKeys(space, keys, history, this.#nextTurn);
+      return hashKeys(space, keys, history, this.#deps.nextTurn);
     });
   }
 
-  /** Remembers a compaction's hash, by which members can be compared even after some have applied later writes. */
-  async #hashWhileRemoving(
-    space: StoreSpace,
-    history: HashedHistory,
-    remove: (dropped: DroppedRecord) => Promise<boolean>,
+  async #compact(
+    { space, keys }: CurrentHistory,
+    revision: number,
+    before: number | undefined,
+    isStopped: () => boolean,
   ): Promise<void> {
+    const { nextTurn, rereads } = this.#deps;
+    const ledger = this.#ledger;
+    const remove = (dropped?: DroppedRecord): Promise<boolean> =>
+      removeCompacted(space, keys, revision, nextTurn, isStopped, dropped);
     let hash: StoreHash | undefined;
+    if (before !== undefined && (await this.#readChecksums(space, revision, isStopped))) {
+      hash = await hashCompaction(ledger, { revision, compactRevision: before }, nextTurn, remove);
+    } else await remove();
+    // By this hash, members can be compared even after some have applied later writes.
+    if (hash !== undefined) this.#hashes = [...this.#hashes, hash].slice(-rememberedHashes);
+    if (hash === undefined || rereads) this.#ledger = new ChecksumLedger();
+    this.#compacted = revision;
+  }
+
+  /** Returns false after a read error that may pass. Only the hash needs to read, so the compaction can go on. */
+  async #readChecksums(space: StoreSpace, revision: number, isStopped: () => boolean): Promise<boolean> {
+    const { guard, logger, nextTurn } = this.#deps;
     try {
-      hash = await hashCompaction(space, this.#ledger, history, this.#nextTurn, remove);
-      if (hash !== undefined) this.#hashes = [...this.#hashes, hash].slice(-rememberedHashes);
-    } finally {
-      if (hash === undefined || this.#rereads) this.#ledger = new ChecksumLedger();
+      await readChecksums(space, this.#ledger, revision, nextTurn);
+      return true;
+    } catch (error) {
+      guard.throwIfFailed();
+      if (!isStopped())
+        logger?.warn('failed to read records; compacting without a hash', { revision, error: String(error) });
+      return false;
     }
   }
 

@@ -65,21 +65,13 @@ export async function hashKeys(
   }
 }
 
-/**
- * Runs the physical compaction at `revision`, and returns the hash that etcd computes during it. Reads only the records
- * that `ledger` does not have yet. If this fails or returns `undefined`, the ledger must be discarded.
- *
- * The quirk in `hashKeys` does not apply, because a compaction always keeps the last record of `revision`.
- *
- * @param remove Removes the obsolete records and reports each. Resolves to false if it was stopped early.
- */
-export async function hashCompaction(
+/** Reads the records up to `revision` that `ledger` does not have yet. If this fails, the ledger must be discarded. */
+export async function readChecksums(
   space: StoreSpace,
   ledger: ChecksumLedger,
-  { revision, compactRevision }: HashedHistory,
+  revision: number,
   nextTurn: () => Promise<void>,
-  remove: (dropped: DroppedRecord) => Promise<boolean>,
-): Promise<StoreHash | undefined> {
+): Promise<void> {
   const snapshot = space.snapshot();
   try {
     const range = { start: revisionKey(ledger.upTo + 1, 0, false), end: revisionKey(revision + 1, 0, false) };
@@ -90,6 +82,22 @@ export async function hashCompaction(
   } finally {
     snapshot.close();
   }
+}
+
+/**
+ * Runs the physical compaction at `revision`, and returns the hash that etcd computes during it. `ledger` must have the
+ * checksums up to `revision`. If this returns `undefined`, the ledger must be discarded.
+ *
+ * The quirk in `hashKeys` does not apply, because a compaction always keeps the last record of `revision`.
+ *
+ * @param remove Removes the obsolete records and reports each. Resolves to false if it was stopped early.
+ */
+export async function hashCompaction(
+  ledger: ChecksumLedger,
+  { revision, compactRevision }: HashedHistory,
+  nextTurn: () => Promise<void>,
+  remove: (dropped: DroppedRecord) => Promise<boolean>,
+): Promise<StoreHash | undefined> {
   if (!(await remove((main, sub) => ledger.drop(main, sub)))) return undefined;
   return { hash: await ledger.sweep(crc32c(bucketName), compactRevision, nextTurn), revision, compactRevision };
 }
