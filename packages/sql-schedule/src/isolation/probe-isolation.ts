@@ -40,9 +40,11 @@ export async function probeIsolation(
   const own = `isolation_${connection.serverId}_${Math.trunc(clock.now())}`;
   const database = options.database ?? own;
   if (database === own) await connection.query(`CREATE DATABASE ${own}`);
+  let hasTable = false;
   try {
     await connection.query(`USE ${database}`);
     await connection.query('CREATE TABLE test (id INT PRIMARY KEY, value INT)');
+    hasTable = true;
     await connection.query(firstRows);
     await using sessions = await openSessions(server, ['T1', 'T2', 'T3'], { ...options, database });
     for (const name of ['T1', 'T2', 'T3'] as const) await sessions[name].query(options.begin ?? 'BEGIN');
@@ -57,7 +59,9 @@ export async function probeIsolation(
     if (abortError !== undefined) return abortError.errno;
     return run.made.some((one) => one?.waited === true) ? 'waits' : 'versions';
   } finally {
-    await connection.query(database === own ? `DROP DATABASE ${own}` : 'DROP TABLE IF EXISTS test');
+    if (database === own) await connection.query(`DROP DATABASE ${own}`);
+    // If the creation failed, a table of that name belongs to the user.
+    else if (hasTable) await connection.query('DROP TABLE IF EXISTS test');
   }
 }
 

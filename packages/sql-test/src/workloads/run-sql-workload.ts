@@ -9,6 +9,9 @@ import { undeterminedCode } from '@tikv-client/workloads/internal';
 import { settingForSnapshots } from './snapshot-isolation.js';
 import type { OperationOutcome, SqlOperation, SqlWorkload, SqlWorkloadRun } from './sql-workload.js';
 
+/** MySQL's `ER_DB_CREATE_EXISTS`. */
+const schemaExists = 1007;
+
 /** Options of {@link runSqlWorkload}. */
 export interface RunSqlWorkloadOptions extends Omit<SessionOptions, 'database'> {
   /** An existing empty schema to work in. Default: a temporary schema that is dropped afterwards. */
@@ -75,11 +78,17 @@ export async function runSqlWorkload(
     throw InvalidArgumentError.of('clients', 'a positive integer', clients);
   const database = options.database ?? `workload_${workload.name.replaceAll('-', '_')}_${Math.trunc(clock.now())}`;
   const admin = { ...options, database: undefined, isolation: undefined, prepare: undefined, clock };
-  const own = options.database === undefined;
+  let own = options.database === undefined;
   try {
     {
       await using s = await openSessions(server, ['setup'], admin);
-      if (own) await s.setup.query(`CREATE DATABASE ${database}`);
+      if (own) {
+        await s.setup.query(`CREATE DATABASE ${database}`).catch((error: unknown) => {
+          // An existing schema belongs to another run. After any other error, the statement may have taken effect.
+          own = sqlErrorOf(error)?.errno !== schemaExists;
+          throw error;
+        });
+      }
       await s.setup.query(`USE ${database}`);
       for (const statement of workload.tables) await s.setup.query(statement);
     }

@@ -1,4 +1,3 @@
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, extname } from 'node:path';
 import { InvalidArgumentError } from '@tikv-client/errors';
 import { describeSandbox, parseSchedule, planSandbox, ScheduleSyntaxError } from '@tikv-client/sql-schedule';
@@ -19,6 +18,7 @@ import { checkNesting, readTextFile, TextFileError } from '@tikv-client/text-fil
 import { ModuleLoadError } from './load-module.js';
 import type { TestModule } from './load-module.js';
 import { rewriteFile } from './rewrite-file.js';
+import { SavedSchedules } from './saved-schedules.js';
 
 const maxBytes = 4 * 2 ** 20;
 const maxParentheses = 200;
@@ -42,16 +42,6 @@ export function isScheduleModule(module: TestModule): module is ScheduleModule {
 /** Whether an argument names a schedule or a pasted report. */
 export function isSchedulePath(argument: string): boolean {
   return /\.(schedule|txt|md|sql)$/i.test(argument);
-}
-
-/** The path, beside the schedule, of its smallest failing interleaving. */
-export function smallestOf(path: string): string {
-  return `${path.slice(0, -extname(path).length)}.smallest.txt`;
-}
-
-/** The path, beside the schedule, of the order that shows a difference between two servers. `number` starts at 1. */
-function differenceOf(path: string, number: number): string {
-  return `${path.slice(0, -extname(path).length)}.difference-${number}.txt`;
 }
 
 /**
@@ -99,20 +89,15 @@ export function loadSchedule(path: string): ScheduleModule {
       const origin = { allow, file: path, lineOf, parsed };
       const maxOrders = Number(values['run.maxOrders']);
       if (values['run.against'] !== undefined) {
-        const write = (difference: string, number: number): string => {
-          writeFileSync(differenceOf(path, number), difference);
-          return differenceOf(path, number);
-        };
-        // The files of an earlier run would be mistaken for results of this one.
-        const onStart = (): void => {
-          for (let number = 1; existsSync(differenceOf(path, number)); number++) rmSync(differenceOf(path, number));
-        };
+        const saved = new SavedSchedules(path, 'difference');
+        const write = (difference: string, number: number): string => saved.write(difference, number);
+        const onStart = (): void => saved.clear();
         return [loading(path, () => twoServerTest(id, schedule, { allow, maxOrders, onStart, write }), lineOf)];
       }
       const exhaustive = values['run.allOrders'] === true;
       const orders = exhaustive ? maxOrders : values['run.interleavings'];
       if (typeof orders === 'number') {
-        const write = (smallest: string): void => writeFileSync(smallestOf(path), smallest);
+        const write = (smallest: string): void => void new SavedSchedules(path, 'smallest').write(smallest);
         return [loading(path, () => interleavingTest(id, text, { ...origin, orders, exhaustive, write }), lineOf)];
       }
       const isWritten = values['run.writeAnswers'] === true;

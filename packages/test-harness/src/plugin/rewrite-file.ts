@@ -1,9 +1,10 @@
+import { randomUUID } from 'node:crypto';
 import { readFileSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 
 /** Replaces a text file, keeping its byte order mark, encoding and line endings. A failed write leaves it as it was. */
 export function rewriteFile(path: string, text: string): void {
   const target = realpathSync(path);
-  const temporary = `${target}.${process.pid}.tmp`;
+  const temporary = `${target}.${randomUUID()}.tmp`;
   try {
     writeFileSync(temporary, encodeLike(readFileSync(target), text), { mode: statSync(target).mode });
     renameSync(temporary, target);

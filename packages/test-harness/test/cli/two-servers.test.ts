@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { openSqlServer } from '@tikv-client/sql-session';
 import { expect, test } from 'vitest';
 import { startImportServer } from '../../src/index.js';
+import { SavedSchedules } from '../../src/plugin/saved-schedules.js';
 import type { TestRunResult } from '../../src/run/tests/run-result.js';
 import { programInFolder } from './program.js';
 
@@ -21,24 +22,26 @@ test('two servers that agree are the same in all orders, and the upper bound is 
   await using first = await startImportServer();
   await using second = await startImportServer();
   write('same.txt', inserts);
-  write('same.difference-1.txt', 'from an earlier run');
+  const saved = new SavedSchedules(join(folder, 'same.txt'), 'difference');
+  write('same.difference-1.txt', 'notes of a user');
+  const earlier = saved.write('from an earlier run');
   const { code, lines } = await call(`run @same.txt --against ${withoutUser(second)}`, { TIDB_URL: first.url });
   expect([code, statusLines[0], lines[0]?.split('\n')[0]]).toEqual([
     0,
     'same: at most 3 orders',
     'same: the same in all 3 orders',
   ]);
-  expect(existsSync(join(folder, 'same.difference-1.txt'))).toBe(false);
+  expect([read('same.difference-1.txt'), existsSync(earlier)]).toEqual(['notes of a user', false]);
 });
 
 test('the saved differences of a file whose test does not run are kept', async () => {
   await using first = await startImportServer();
   await using second = await startImportServer();
   for (const name of ['chosen.txt', 'other.txt']) write(name, inserts);
-  write('other.difference-1.txt', 'from another shard');
+  new SavedSchedules(join(folder, 'other.txt'), 'difference').write('from another shard');
   const command = `run @chosen.txt @other.txt --tests chosen --against ${withoutUser(second)}`;
   expect((await call(command, { TIDB_URL: first.url })).code).toBe(0);
-  expect(read('other.difference-1.txt')).toBe('from another shard');
+  expect(read('other.difference-1.txt')).toContain('from another shard');
 });
 
 test('a difference is shown side by side in every report, and saved as a schedule that replays', async () => {
@@ -68,7 +71,8 @@ test('a difference is shown side by side in every report, and saved as a schedul
   expect(lines.join('\n')).toContain('owner: different in 10 of 10 orders');
   expect(read('r.xml')).toMatch(row);
   const [result] = (JSON.parse(read('r.json')) as TestRunResult).tests;
-  expect(result?.orders?.groups).toMatchObject([{ verdict: 'differs', schedule: read('owner.difference-1.txt') }]);
+  expect(result?.orders?.groups).toMatchObject([{ verdict: 'differs' }]);
+  expect(read('owner.difference-1.txt')).toContain(result?.orders?.groups?.[0]?.schedule);
   await call('report @r.json --report @again.html');
   for (const page of ['r.html', 'again.html'])
     expect(read(page)).toContain(`["B: SELECT name FROM owner","'Ann'","'Bob'"]]`);

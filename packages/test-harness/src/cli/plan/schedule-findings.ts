@@ -1,6 +1,6 @@
-import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { smallestOf } from '../../plugin/load-schedule.js';
+import { readFileSync } from 'node:fs';
 import type { ScheduleModule } from '../../plugin/load-schedule.js';
+import { SavedSchedules } from '../../plugin/saved-schedules.js';
 import type { Findings } from './plan.js';
 
 /** The extra output of `run` for schedule files: the files that it wrote, and how to run them. */
@@ -21,8 +21,7 @@ export function scheduleFindings(
   return {
     prepare() {
       if (writesAnswers) for (const path of paths) originals.set(path, readFileSync(path, 'utf8'));
-      // Delete the schedules that an earlier run wrote, which would be mistaken for results of this run.
-      if (interleaves) for (const path of paths) rmSync(smallestOf(path), { force: true });
+      if (interleaves) for (const path of paths) new SavedSchedules(path, 'smallest').clear();
     },
     describe: () =>
       describePastes(schedules) +
@@ -52,14 +51,16 @@ function describeWritten(originals: ReadonlyMap<string, string>, replay: string)
 }
 
 function describeSmallest(paths: readonly string[], replay: string): string {
+  const once = replay.replace(/ --(?:(?:interleavings|max-orders)[ =]\S+|all-orders)/g, '');
   return paths
-    .filter((path) => existsSync(smallestOf(path)))
-    .map((path) => {
-      const command = replay
-        .replace(/ --(?:(?:interleavings|max-orders)[ =]\S+|all-orders)/g, '')
-        .replace(path, smallestOf(path));
-      const schedule = readFileSync(smallestOf(path), 'utf8').trimEnd().replaceAll(/^/gm, '  ');
-      return `${smallestOf(path)} is the smallest schedule that fails:\n${schedule}\nrerun: ${command}\n`;
-    })
+    .flatMap((original) =>
+      new SavedSchedules(original, 'smallest')
+        .list()
+        .slice(0, 1)
+        .map(({ path, schedule }) => {
+          const indented = schedule.trimEnd().replaceAll(/^/gm, '  ');
+          return `${path} is the smallest schedule that fails:\n${indented}\nrerun: ${once.replace(original, path)}\n`;
+        }),
+    )
     .join('\n');
 }
