@@ -22,3 +22,4 @@ export type { StoreHash } from './store/mvcc/store-hash.js';
 export type { ServedState, ServedStore } from './store/served-store.js';
 export { TurnBudget, turnsOf } from './store/work-in-turns.js';
 export type { NextTurn } from './store/work-in-turns.js';
+export { loadableHeap } from './server/memory-budget.js';

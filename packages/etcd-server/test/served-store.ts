@@ -25,7 +25,7 @@ export class ServedStore {
   readonly store: EtcdStore;
   readonly backend: LocalBackend;
   /** The warnings that the services have logged. */
-  readonly warnings: { readonly message: string; readonly fields: LogFields | undefined }[] = [];
+  warnings: { readonly message: string; readonly fields: LogFields | undefined }[] = [];
   readonly #services: EtcdServices;
   readonly #server: Server;
   readonly #channel: Channel;
@@ -61,11 +61,13 @@ export class ServedStore {
     const store = (await clock.runUntil(EtcdStore.open({ clock, engine: opened })))!;
     const backend = new LocalBackend(store);
     const random = new SeededRandom(1);
-    const logger: Logger = { ...silentLogger, warn: (message, fields) => served.warnings.push({ message, fields }) };
+    const warnings: ServedStore['warnings'] = [];
+    const logger: Logger = { ...silentLogger, warn: (message, fields) => warnings.push({ message, fields }) };
     const deps = { clock, random, logger, passwords: plainPasswords, signedTokens };
     const services = serveBackend(backend, deps, options);
     const server = await network.listen(services.handlers, { address: 'etcd:2379' });
     const served = new ServedStore(clock, engines, store, backend, services, server, network.open('etcd:2379'));
+    served.warnings = warnings;
     return served;
   }
 

@@ -1,9 +1,10 @@
-import { clientTlsFlags, withFlagNames } from '@tikv-client/etcd-server/internal/cli';
+import { clientTlsFlags, memoryReport, withFlagNames } from '@tikv-client/etcd-server/internal/cli';
 import type { CommandProcess } from '@tikv-client/etcd-server/internal/cli';
 import { systemClock } from '@tikv-client/runtime';
 import type { Channel } from '@tikv-client/transport';
 import { randomBytes } from 'node:crypto';
 import { parseArgs } from 'node:util';
+import { estimateMemory } from '../migrate/estimate-memory.js';
 import { EtcdEnd } from '../migrate/etcd-end.js';
 import { migrate } from '../migrate/migrate.js';
 import { openChannel } from './client-channel.js';
@@ -70,6 +71,7 @@ export async function runMigrate(io: CommandProcess): Promise<number> {
     };
     const from = await endOf(given.from, 'from', given['from-user']);
     const to = await endOf(given.to, 'to', given['to-user']);
+    io.writeError(memoryReport(await estimateMemory(from)));
     const isEqual = await migrate(from, to, {
       passwords,
       makePassword: () => randomBytes(24).toString('base64'),

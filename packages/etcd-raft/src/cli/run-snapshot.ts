@@ -1,8 +1,18 @@
 import { authMethods, etcdserverpb, maintenanceMethods } from '@tikv-client/etcd-proto';
-import { EtcdStore } from '@tikv-client/etcd-server';
-import { clientTlsFlags, UsageError, withFlagNames } from '@tikv-client/etcd-server/internal/cli';
+import {
+  clientTlsFlags,
+  memoryLimitsOf,
+  memoryReport,
+  UsageError,
+  withFlagNames,
+} from '@tikv-client/etcd-server/internal/cli';
 import type { CommandProcess } from '@tikv-client/etcd-server/internal/cli';
-import { bumpRevision, openSnapshotFile, restoredTerm } from '@tikv-client/etcd-server/internal/snapshot';
+import {
+  bumpRevision,
+  checkSnapshot,
+  openSnapshotFile,
+  restoredTerm,
+} from '@tikv-client/etcd-server/internal/snapshot';
 import { restoreMember } from '@tikv-client/raft-node/internal';
 import { createSystemDisk, silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
 import { callMethod, StatusCode } from '@tikv-client/transport';
@@ -101,13 +111,14 @@ async function tokenOf(user: string, channel: Channel): Promise<readonly [string
 async function restore(flags: SnapshotFlags, io: CommandProcess, signal: AbortSignal): Promise<void> {
   const { file, options, given, bump, isTrusted } = flags;
   const state = await openSnapshotFile(file, { isTrusted });
-  // Without a checksum, loading the file is the only way to detect corruption before a member starts on it.
-  if (isTrusted) await (await EtcdStore.open({ clock: systemClock })).restore(1n, state.chunks());
   const initial = initialClusterOf(options, given);
-  if (options.check === 'true') {
-    // The checksum does not show that the database can be converted.
-    for await (const _ of state.pairs()) signal.throwIfAborted();
-    return io.writeOut(`Checked ${file}. Nothing was written\n`);
+  // The checksum does not show that the database can be converted. Without a checksum, reading the whole file is also
+  // the only way to detect corruption before a member starts on it.
+  if (options.check === 'true' || isTrusted) {
+    const estimate = await checkSnapshot(state, systemClock, signal);
+    if (options.check === 'true') {
+      return io.writeOut(`Checked ${file}. Nothing was written\n${memoryReport(estimate, memoryLimitsOf())}`);
+    }
   }
   const dataDir = options['data-dir'] === '' ? `${options.name}.etcd` : options['data-dir'];
   const walDir = walDirOf(options['wal-dir'], dataDir);

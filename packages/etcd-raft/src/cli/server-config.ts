@@ -1,3 +1,4 @@
+import { loadableHeap } from '@tikv-client/etcd-server/internal';
 import {
   checkElectionTimeout,
   checkUrls,
@@ -6,6 +7,7 @@ import {
   FlagError,
   isTrue,
   maxRequestBytesOf,
+  memoryLimitsOf,
   networkOf,
   portsOf,
   requireClientUrls,
@@ -87,6 +89,7 @@ export function serverConfig({ values, given, warnings }: MemberFlags): ServerCo
       ...portsOf(values),
       corruptionChecks: corruptionChecksOf(values, features),
       initialCluster: initialClusterOf(values, given),
+      maxHeapBytes: loadableHeap(memoryLimitsOf().heapLimitBytes),
       retention,
       node: {
         heartbeatMs,

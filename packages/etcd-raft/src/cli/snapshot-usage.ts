@@ -24,7 +24,7 @@ export const snapshotUsage = helpText(
     ['--key FILE', 'Private key of the client certificate (PEM).'],
   ]),
   helpSection('Flags of restore', [
-    ['--check', 'Verify FILE, and write nothing.'],
+    ['--check', 'Verify FILE, print the memory that its data needs, and write nothing.'],
     [
       '--replace',
       'Replace the data of a stopped member in --data-dir and --wal-dir. The old data is kept, and its paths are printed.',

@@ -30,6 +30,8 @@ export interface EtcdMemberOptions extends ClientPortOptions {
   readonly peerAddresses: readonly string[];
   /** When members compare hashes of their data. @default never */
   readonly corruptionChecks?: CorruptionChecks | undefined;
+  /** The heap in bytes that data may take while it is loaded. More data fails the member. @default Infinity */
+  readonly maxHeapBytes?: number | undefined;
   /** Enables automatic compaction. @default no automatic compaction */
   readonly retention?: Retention | undefined;
   /** The options of the Raft node. Its name is always that of `initialCluster`. */
@@ -120,13 +122,13 @@ export class EtcdMember {
    */
   static async open(options: EtcdMemberOptions, deps: EtcdMemberDeps): Promise<EtcdMember> {
     const { addressOf, clock, discover, disk, engine, logDisk, logger, peers, random, seams } = deps;
-    const { initialCluster } = options;
+    const { initialCluster, maxHeapBytes } = options;
     const { transport } = peers;
     // Validate the options before anything is opened.
     resolveServiceOptions(options.services ?? {});
     // The comparison of compaction hashes finds a bad disk only if those hashes come from the disk.
     const rereadOnCompaction = (options.corruptionChecks?.compactionsEveryMs ?? 0) > 0;
-    const store = await openStore({ clock, engine, logger, rereadOnCompaction });
+    const store = await openStore({ clock, engine, logger, maxHeapBytes, rereadOnCompaction });
     const node = await openRaftNode(
       seams?.stateMachine?.(store) ?? store,
       async () => planBootstrap((await discover?.(initialCluster)) ?? initialCluster, { transport, clock, addressOf }),

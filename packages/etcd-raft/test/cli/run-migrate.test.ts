@@ -56,6 +56,7 @@ test('keys, leases, roles and users are copied to another cluster, and a second 
 
   const first = await run();
   expect(first).toMatchObject({ code: 0 });
+  expect(first.output).toMatch(/--engine=memory: 139 MiB of memory.*\n.*--engine=rocksdb: 130 MiB/);
   expect(first.output).toContain('equal at revision 123: 122 keys');
   expect(first.output).toContain('set those of ann with "etcdctl user passwd NAME"');
   expect(await pairsAt(1)).toEqual(await pairsAt(0));

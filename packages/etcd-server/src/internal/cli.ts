@@ -29,3 +29,5 @@ export {
 export type { Networking } from '../cli/tls/secure-networking.js';
 export { urlProblem } from '../cli/url-problem.js';
 export { hostOf, listOf } from '../cli/urls.js';
+export { memoryReport } from '../cli/memory-report.js';
+export { memoryLimitsOf } from '../cli/memory-limits.js';

@@ -7,3 +7,5 @@ export { bumpRevision } from '../store/bump-revision.js';
 export { decodeEntry, encodeEntry } from '../store/store-entry.js';
 export type { StoreEntry } from '../store/store-entry.js';
 export type { StoredPair } from '../store/store-snapshot.js';
+export { checkSnapshot } from '../database/check-snapshot.js';
+export { MemoryEstimate } from '../store/memory-estimate.js';

@@ -40,6 +40,18 @@ export function memoryNeeded({ heapBytes, externalBytes, liveKeys }: StoreMemory
   return { heap: withReserve(heapBytes), process: withReserve(heapBytes + externalBytes) };
 }
 
+/** Returns the lowest limits whose budget holds a store, and a MiB for the next write. */
+export function lowestLimits(memory: StoreMemory): MemoryLimits {
+  const needed = memoryNeeded(memory);
+  const limitOf = (kind: keyof ByMemory): number => (needed[kind] + mib + emptyServerBytes[kind]) / storeShare;
+  return { heapLimitBytes: limitOf('heap'), memoryLimitBytes: limitOf('process') };
+}
+
+/** Returns the heap that stored data can take before V8 is likely to abort the process. */
+export function loadableHeap(heapLimitBytes: number): number {
+  return Math.max(heapLimitBytes * requestShare - emptyServerBytes.heap, heapLimitBytes / 4);
+}
+
 /** Returns the heap that one request may take. A store that is far above its budget can still be read in pages. */
 export function spareHeap({ heapLimitBytes }: MemoryLimits, memory: StoreMemory | undefined): number {
   const spare = heapLimitBytes * requestShare - emptyServerBytes.heap - (memory?.heapBytes ?? 0);

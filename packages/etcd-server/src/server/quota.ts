@@ -45,6 +45,9 @@ export class Quota {
     this.#member = member;
     this.#budget = memoryBudget(member.options);
     member.store.throttleWhen?.(() => this.#memoryShortage(0) !== undefined);
+    const shortage = this.#memoryShortage(0);
+    if (shortage !== undefined)
+      this.#warn('the data exceeds the memory budget, so writes will raise NOSPACE', shortage);
   }
 
   /**
@@ -127,12 +130,14 @@ export class Quota {
     if (shortage !== undefined) await this.#raise(shortage, call);
   }
 
+  #warn(message: string, { cause, neededBytes, budgetBytes }: Shortage): void {
+    const { remedy } = causes[cause];
+    this.#member.logger.warn(message, { 'needed-bytes': neededBytes, 'budget-bytes': budgetBytes, remedy });
+  }
+
   /** Proposes the alarm. A failure is ignored, because the client gets the same error either way. */
-  async #raise({ cause, neededBytes, budgetBytes }: Shortage, call: CallContext): Promise<void> {
-    if (this.#pendingAlarms === 0 && !this.#hasAlarm()) {
-      const { message, remedy } = causes[cause];
-      this.#member.logger.warn(message, { 'needed-bytes': neededBytes, 'budget-bytes': budgetBytes, remedy });
-    }
+  async #raise(shortage: Shortage, call: CallContext): Promise<void> {
+    if (this.#pendingAlarms === 0 && !this.#hasAlarm()) this.#warn(causes[shortage.cause].message, shortage);
     const alarm = {
       action: rpc.AlarmRequest_AlarmAction.ACTIVATE,
       memberID: this.#member.backend.status.memberId,

@@ -24,6 +24,7 @@ import type { StoreHash } from './mvcc/store-hash.js';
 import { Refusal } from './etcd-errors.js';
 import { RecordMissing } from './mvcc/record-store.js';
 import { StorageGuard } from './storage-guard.js';
+import { checkHeap } from './store-heap.js';
 import { StoreObservers } from './store-observers.js';
 import { fillFromSnapshot, pairsOf, writeSnapshot } from './store-snapshot.js';
 import type { ServedStore, StoreMemory, StoreObserver, StoreSnapshot } from './served-store.js';
@@ -55,6 +56,8 @@ export interface StoreDeps {
    * @default false
    */
   readonly rereadOnCompaction?: boolean | undefined;
+  /** The heap in bytes that data may take while it is loaded. Above it, `open` and `restore` reject. @default Infinity */
+  readonly maxHeapBytes?: number | undefined;
   /** Receives warnings about background work. @default no warnings */
   readonly logger?: Pick<Logger, 'warn'> | undefined;
 }
@@ -79,6 +82,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
   readonly #clock: Pick<Clock, 'nextTurn'>;
   readonly #observers = new StoreObservers((revision, before) => this.#maintenance.compact(revision, before));
   readonly #maintenance: HistoryMaintenance;
+  readonly #maxHeapBytes: number;
   #space: StoreSpace;
   #state: StoreState;
   #appliedIndex: bigint;
@@ -92,10 +96,11 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     engine: OrderedEngine,
     guard: StorageGuard,
     { space, state, appliedIndex }: LoadedState,
-    { clock, logger, rereadOnCompaction = false }: StoreDeps,
+    { clock, logger, maxHeapBytes = Infinity, rereadOnCompaction = false }: StoreDeps,
   ) {
     this.failed = guard.failed;
     this.#guard = guard;
+    this.#maxHeapBytes = maxHeapBytes;
     this.#engine = engine;
     this.#clock = clock;
     this.#space = space;
@@ -115,7 +120,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
 
   /** Opens a store and loads any state that its engine holds. */
   static async open(deps: StoreDeps): Promise<EtcdStore> {
-    const { clock, engine: given } = deps;
+    const { clock, engine: given, maxHeapBytes = Infinity } = deps;
     const guard = new StorageGuard();
     const engine =
       given?.isPersistent === true
@@ -124,7 +129,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     const space = await StoreSpace.open(engine);
     await space.other.clear();
     const state = createState(space);
-    const appliedIndex = await loadState(space, state, turnsOf(clock));
+    const appliedIndex = await loadState(space, state, turnsOf(clock), maxHeapBytes);
     return new EtcdStore(engine, guard, { space, state, appliedIndex }, deps);
   }
 
@@ -278,9 +283,10 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     await this.#maintenance.idle();
     const before = this.#space;
     const space = before.other;
-    await fillFromSnapshot(space, chunks);
     const state = createState(space);
-    await loadState(space, state, this.#nextTurn);
+    const freeBytes = this.#maxHeapBytes - this.memory.heapBytes;
+    await fillFromSnapshot(space, chunks, () => checkHeap(space, state, freeBytes));
+    await loadState(space, state, this.#nextTurn, freeBytes);
     saveStatus(state, index);
     await space.write(state.writes.take());
     await space.activate();

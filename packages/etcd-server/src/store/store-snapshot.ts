@@ -95,14 +95,22 @@ export async function* readSnapshot(chunks: AsyncIterable<Uint8Array>): AsyncGen
   if (!begun || rest.some((byte) => byte !== 0)) throw new Error('the store snapshot is truncated');
 }
 
-/** Replaces the contents of `space` with a snapshot. If the snapshot cannot be read, it leaves `space` empty. */
-export async function fillFromSnapshot(space: StoreSpace, chunks: AsyncIterable<Uint8Array>): Promise<void> {
+/**
+ * Replaces the contents of `space` with a snapshot. If the snapshot cannot be read, or if `check` throws after a
+ * batch, it leaves `space` empty.
+ */
+export async function fillFromSnapshot(
+  space: StoreSpace,
+  chunks: AsyncIterable<Uint8Array>,
+  check: () => void,
+): Promise<void> {
   await space.clear();
   try {
     for await (const pairs of readSnapshot(chunks)) {
       const batch = space.batch();
       for (const { family, key, value } of pairs) batch.put(family, key, value);
       await space.write(batch);
+      check();
     }
   } catch (error) {
     await space.clear();

@@ -2,6 +2,7 @@ import { downgradeKey } from './downgrade-target.js';
 import { keyToString } from './key-string.js';
 import { readRecordFields } from './mvcc/record.js';
 import { decodeRevisionKey } from './mvcc/revision.js';
+import { checkHeap } from './store-heap.js';
 import type { StoreSpace } from './store-space.js';
 import type { StoreState } from './store-state.js';
 import { visitInTurns } from './visit-in-turns.js';
@@ -31,8 +32,18 @@ export function encodeStatus({ appliedIndex, revision, compactRevision }: StoreS
 /**
  * Fills an empty `state` with the engine's contents, and removes the records of an interrupted write. Returns the
  * applied index, which is 0 for an empty engine.
+ * @throws RangeError if the state takes more heap than `maxHeapBytes`
  */
-export async function loadState(space: StoreSpace, state: StoreState, nextTurn: () => Promise<void>): Promise<bigint> {
+export async function loadState(
+  space: StoreSpace,
+  state: StoreState,
+  yieldTurn: () => Promise<void>,
+  maxHeapBytes: number,
+): Promise<bigint> {
+  const nextTurn = (): Promise<void> => {
+    checkHeap(space, state, maxHeapBytes);
+    return yieldTurn();
+  };
   const { keys, leases, auth, alarms } = state;
   const [written, downgrade] = await space.getMany([statusKey, downgradeKey], 'meta');
   const status = decodeStatus(written);

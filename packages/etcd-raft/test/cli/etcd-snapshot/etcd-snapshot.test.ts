@@ -101,6 +101,7 @@ test('an etcd snapshot restores keys with their revisions, leases, users and pas
 test('--check verifies a file and writes nothing', async () => {
   const checked = await restore(saved, '--check');
   expect([await checked.exitCode, checked.out]).toEqual([0, expect.stringContaining('Nothing was written')]);
+  expect(checked.out).toMatch(/--engine=rocksdb: \d+ MiB of memory, .*--max-old-space-size=\d+/);
   const torn = await restore(saved.subarray(0, -1), '--check');
   expect([await torn.exitCode, torn.lines[0]]).toEqual([1, expect.stringContaining('checksum')]);
   expect(await readdir(folder)).toEqual(['etcd.db']);

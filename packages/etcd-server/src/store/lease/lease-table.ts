@@ -6,9 +6,9 @@ import { Refusal } from '../etcd-errors.js';
 const maxTtl = 9_000_000_000n;
 
 /** The heap of one lease, with its set of keys and the leader's expiry time. */
-const leaseBytes = 480;
+export const leaseBytes = 480;
 /** The heap of an attached key besides its characters: a copy of the string, and entries in a map and a set. */
-const attachmentBytes = 140;
+export const attachmentBytes = 140;
 
 /** A lease without its keys. */
 export type LeaseTtl = Omit<Lease, 'keys'>;

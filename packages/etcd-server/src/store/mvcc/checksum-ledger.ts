@@ -5,7 +5,7 @@ import type { Revision } from './revision.js';
 /** The ledger grows and shrinks by blocks of this many entries, so that it is never copied as a whole. */
 const blockBits = 10;
 const blockEntries = 1 << blockBits;
-const entryBytes = 21;
+export const checksumBytes = 21;
 /** The number of entries that `sweep` handles per event-loop iteration, which is a few milliseconds of work. */
 const entriesPerTurn = 50_000;
 
@@ -31,7 +31,7 @@ export class ChecksumLedger {
 
   /** The memory that the entries take outside the heap, in bytes. */
   get bytes(): number {
-    return this.#size * entryBytes;
+    return this.#size * checksumBytes;
   }
 
   /** Adds a record that is newer than all others, with the checksum and length of its hashed bytes. */

@@ -26,6 +26,15 @@ const historyBytes = 112;
 /** The heap of an array without its elements. */
 const arrayBytes = 48;
 
+/** Estimates the heap that the history of one key takes, in bytes. */
+export function historyHeapBytes(keyLength: number, revisions: number): number {
+  const bytes = historyBytes + keyLength;
+  if (revisions === 1) return bytes;
+  const length = (revisions - 1) * stride;
+  // V8 grows a full array by half, plus 16 elements.
+  return bytes + arrayBytes + 8 * (length === stride ? length : length * 1.5 + 16);
+}
+
 /**
  * The readable revisions of one key, without its values. The newest revision is stored inline, so a key with a single
  * revision costs one small object.
@@ -61,11 +70,7 @@ export class KeyHistory {
 
   /** An estimate of the heap that this history takes, in bytes. */
   get heapBytes(): number {
-    const bytes = historyBytes + this.key.length;
-    if (this.#older === undefined) return bytes;
-    const { length } = this.#older;
-    // V8 grows a full array by half, plus 16 elements.
-    return bytes + arrayBytes + 8 * (length === stride ? length : length * 1.5 + 16);
+    return historyHeapBytes(this.key.length, 1 + (this.#older?.length ?? 0) / stride);
   }
 
   /** Adds a revision that is newer than all others. */
