@@ -184,6 +184,19 @@ tests:
         exp_samples:
           - { labels: '{alertname="EtcdTikvBatchesFailing", job="etcd-tikv"}', value: 1 }
 
+  - name: TiKV runs out of disk space
+    interval: 1m
+    input_series:
+      - { series: 'etcd_tikv_disk_full_rejections_total{job="etcd-tikv", instance="a"}', values: 0x5 1x5 }
+    promql_expr_test:
+      - eval_time: 5m
+        expr: *firing
+        exp_samples: []
+      - eval_time: 7m
+        expr: *firing
+        exp_samples:
+          - { labels: '{alertname="EtcdTikvDisksFull", job="etcd-tikv"}', value: 1 }
+
   - name: the hold on garbage collection stops moving
     interval: 1m
     input_series:

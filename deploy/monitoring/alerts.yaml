@@ -203,8 +203,17 @@ groups:
           summary: TiKV keeps failing the write batches of {{ $labels.job }}.
           description: >-
             Batches are retried, and all writes wait meanwhile. The log of the sequencer, which has
-            etcd_server_is_leader set, has the error. Run "tikv health", and look for a store that is down, full or
+            etcd_server_is_leader set, has the error. Run "tikv health", and look for a store that is down or
             unreachable from the front ends.
+
+      - alert: EtcdTikvDisksFull
+        expr: sum by (job) (rate(etcd_tikv_disk_full_rejections_total{job=~"etcd-tikv.*"}[5m])) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: TiKV has no disk space for the writes of {{ $labels.job }}.
+          description: >-
+            Puts fail with "database space exceeded". Run "tikv health" to find the full stores. Add space to them, or
+            delete keys and compact.
 
       - alert: EtcdTikvHoldsBackGc
         # Keep this well above twice --auto-compaction-retention.

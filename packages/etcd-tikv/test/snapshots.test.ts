@@ -451,3 +451,18 @@ test('a restore that keeps the cluster ID raises the term by a million and the b
     const copy = await world.start('copy', { store: 'copy' });
     expect([database.term, (await copy.put('k', 'v')).header?.raftTerm]).toEqual([2n, 1_000_503n]);
   }));
+
+test.each([[['R', 'x']], [['H', 'R', 'x']]])("a restore keeps another program's keys %j", (names) =>
+  World.run(async (world) => {
+    const [tikv, keys] = [await world.tikv(), names.map((name) => `etcd/copy/${name}`)];
+    await tikv.runTransaction(async (txn) => keys.forEach((key) => txn.put(key, 'foreign')));
+    await expect(restore(world, tikv.txn, snapshotOf(['a', '1']))).rejects.toThrow('choose another');
+    expect((await (await tikv.snapshot()).batchGet(keys)).map(text)).toEqual(keys.map(() => 'foreign'));
+  }),
+);
+
+test("a restore does not use TiKV's reserved disk space", () =>
+  World.run(async (world) => {
+    for (const { id } of world.cluster.stores) world.cluster.setStoreDisk(id, 'almostFull');
+    await expect(restore(world, (await world.tikv()).txn, snapshotOf(['a', '1']))).rejects.toThrow('disk full');
+  }));

@@ -23,6 +23,11 @@ export function sequencerMetrics(registry: Registry): SequencerMeter {
     help: 'Batches that TiKV did not commit, and that were retried.',
     registers,
   });
+  const spaceRejections = new Counter({
+    name: 'etcd_tikv_disk_full_rejections_total',
+    help: 'Commands that were rejected because TiKV is out of disk space.',
+    registers,
+  });
   const barrier = new Gauge({
     name: 'etcd_tikv_gc_barrier_timestamp_seconds',
     help: 'Unix time of the GC barrier that the sequencer has set. Other front ends report no value.',
@@ -36,6 +41,7 @@ export function sequencerMetrics(registry: Registry): SequencerMeter {
     },
     stopped: () => barrier.remove(),
     batchFailed: () => failures.inc(),
+    rejectedForSpace: () => spaceRejections.inc(),
     barrierSet: (timestamp) => barrier.set(Number(timestamp >> logicalBits) / 1000),
   };
 }

@@ -1,5 +1,5 @@
 import { DeadlineExceededError, RetriesExhaustedError } from 'tikv-client';
-import type { Snapshot, Transaction, TxnClient } from 'tikv-client';
+import type { Snapshot, Transaction, TransactionOptions, TxnClient } from 'tikv-client';
 
 /** The part of the TiKV client through which a front end reads and writes its store. */
 export type TikvAccess = Pick<TxnClient, 'begin' | 'snapshot'>;
@@ -30,21 +30,24 @@ export async function readLatest(tikv: TikvAccess): Promise<Pick<RowReader, 'get
 }
 
 /** Begins a transaction on a store. */
-export function beginTransaction(tikv: TikvAccess, { causalConsistency = false } = {}): Promise<Transaction> {
+export function beginTransaction(tikv: TikvAccess, options: TransactionOptions = {}): Promise<Transaction> {
   // After an async commit, the lock on the store's metadata row would outlive the response, and block the next commit.
-  return tikv.begin({ asyncCommit: false, causalConsistency });
+  return tikv.begin({ ...options, asyncCommit: false });
 }
 
 /**
  * Runs `work` with a transaction and a snapshot at its start timestamp. Rolls the transaction back unless `work` has
  * committed it.
+ *
+ * Without `opened`, the transaction may use TiKV's reserved disk space, so that elections and cleanups work on almost
+ * full disks.
  */
 export async function withTransaction<Result>(
   tikv: TikvAccess,
   work: (txn: Transaction, reader: RowReader) => Promise<Result>,
   opened?: Transaction,
 ): Promise<Result> {
-  const txn = opened ?? (await beginTransaction(tikv));
+  const txn = opened ?? (await beginTransaction(tikv, { diskFullOpt: 'allowedOnAlmostFull' }));
   try {
     return await work(txn, await readAt(tikv, txn.startTs));
   } finally {

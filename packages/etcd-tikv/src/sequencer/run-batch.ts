@@ -25,6 +25,8 @@ const commitMsPerRow = 1;
 /** One attempt to commit some commands. */
 export interface BatchAttempt {
   readonly commands: readonly Command[];
+  /** Whether a command may add data. The batch must then leave TiKV's reserved disk space alone. */
+  readonly hasData: boolean;
   /** Whether to commit even if nothing changed, to show that the sequencer is alive. */
   readonly isHeartbeat: boolean;
   /** Aborted when the sequencer stops. No commit starts after that. */
@@ -73,7 +75,8 @@ export async function runBatch(
 ): Promise<FinishedBatch> {
   const { layout, store, tikv } = deps;
   const before = store.reader.position;
-  const { txn: opened, isEarly } = await transactions.take(before.readTs);
+  const { txn: opened, guard, isEarly } = await transactions.take(before.readTs);
+  guard.mayUseReserve = !attempt.hasData;
   const checkHead = async (reader: Pick<RowReader, 'get'>): Promise<void> => {
     const stored = await reader.get(layout.head);
     const head = stored && decodeHead(stored);

@@ -1,4 +1,5 @@
 import { anonymous, encodeCommand, Refusal } from '@tikv-client/etcd-server/internal';
+import type { Command } from '@tikv-client/etcd-server/internal';
 import { ReplicationError } from '@tikv-client/replication';
 import type { Timer } from '@tikv-client/runtime';
 import { InvalidArgumentError, RegionError, TikvError, TooLargeError, TxnAbortedByGcError } from 'tikv-client';
@@ -10,6 +11,7 @@ import type { TikvStore } from '../store/tikv-store.js';
 import type { Update } from '../store/update.js';
 import { BatchFailures } from './batch-failures.js';
 import { BatchTransactions } from './batch-transactions.js';
+import { addsData, DiskFullError, DiskSpace } from './disk-space.js';
 import { HistoryKeeper } from './history-keeper.js';
 import type { LeaseTime } from './lease-time.js';
 import { OwnerCheck } from './owner-check.js';
@@ -26,6 +28,7 @@ import { hasEffect } from './write-batch.js';
 export interface SequencerMeter {
   batchCommitted(commands: number, ms: number): void;
   batchFailed(): void;
+  rejectedForSpace(): void;
   barrierSet(timestamp: bigint): void;
   stopped(): void;
 }
@@ -56,6 +59,7 @@ export class Sequencer implements Route {
   readonly #epoch: bigint;
   readonly #queue = new ProposalQueue();
   readonly #failures: BatchFailures;
+  readonly #space: DiskSpace;
   readonly #transactions: BatchTransactions;
   readonly #ownership: OwnerCheck;
   readonly #history: HistoryKeeper;
@@ -79,6 +83,7 @@ export class Sequencer implements Route {
     this.ended = new Promise((resolve) => (this.#onEnded = resolve));
     this.#committedAt = clock.monotonic();
     this.#failures = new BatchFailures(deps.timing);
+    this.#space = new DiskSpace(deps);
     this.#transactions = new BatchTransactions(deps.tikv, this.#stopping.signal);
     store.leases = leases;
     store.adopt({ position, tables });
@@ -166,10 +171,11 @@ export class Sequencer implements Route {
   async #runNext(): Promise<void> {
     const { clock, meter, store } = this.#deps;
     const startedAt = clock.monotonic();
-    const batch = this.#queue.take(startedAt);
+    const batch = this.#take(startedAt);
     for (const { proposal } of batch) proposal.started();
     const attempt: BatchAttempt = {
       commands: batch.map(({ command }) => command),
+      hasData: batch.some(({ command }) => addsData(command)),
       isHeartbeat: this.#isHeartbeatDue(),
       signal: this.#stopping.signal,
       costs: batch.map(() => 0),
@@ -185,6 +191,7 @@ export class Sequencer implements Route {
     if (outcome.commitTs !== undefined) {
       this.#committedAt = clock.monotonic();
       this.#failures.committed(this.#committedAt, hasEffect(outcome, store.position));
+      this.#space.committed(attempt.hasData);
       if (batch.length > 0) meter.batchCommitted(batch.length, this.#committedAt - startedAt);
       this.#publish(outcome, outcome.commitTs);
     }
@@ -193,6 +200,23 @@ export class Sequencer implements Route {
       if (result instanceof OverLimitError) proposal.reject(result);
       else proposal.resolve(result);
     }
+  }
+
+  #take(now: number): readonly Queued[] {
+    // A heartbeat must not fail together with the puts, or the sequencer would seem dead.
+    if (this.#space.isShort && this.#isHeartbeatDue()) return [];
+    const batch = this.#queue.take(now);
+    return this.#space.rejectsData ? this.#rejectForSpace(batch, addsData) : batch;
+  }
+
+  /** Rejects the matching commands with etcd's space error, and returns the others. */
+  #rejectForSpace(batch: readonly Queued[], matches: (command: Command) => boolean): readonly Queued[] {
+    return batch.filter(({ command, proposal }) => {
+      if (!matches(command)) return true;
+      this.#deps.meter.rejectedForSpace();
+      proposal.reject(new Refusal('no-space'));
+      return false;
+    });
   }
 
   #publish({ head, leases, ledger, startTs, tables }: FinishedBatch, commitTs: bigint): void {
@@ -211,12 +235,24 @@ export class Sequencer implements Route {
   }
 
   /** Handles a batch that is known not to be committed. */
-  async #recover(batch: readonly Queued[], { costs }: BatchAttempt, error: Error, startedAt: number): Promise<void> {
-    const { clock, logger, meter, timing } = this.#deps;
+  async #recover(
+    batch: readonly Queued[],
+    { costs, hasData }: BatchAttempt,
+    error: Error,
+    startedAt: number,
+  ): Promise<void> {
+    const { clock, logger, meter } = this.#deps;
     if (error instanceof FencedError || error instanceof EtcdStoreError) {
       if (error instanceof FencedError && error.isOwnCommit) for (const { proposal } of batch) proposal.reject(lost());
       else this.#queue.retry(batch);
       return this.stop(error.message);
+    }
+    if (error instanceof DiskFullError) {
+      // This is no reason to step down, because every front end has the same disks.
+      this.#space.rejected(hasData, error);
+      if (this.#space.rejectsAll) this.#rejectForSpace(batch, () => true);
+      else this.#queue.retry(this.#space.rejectsData ? this.#rejectForSpace(batch, addsData) : batch);
+      return this.#pause();
     }
     const rejection = rejectionFor(error);
     if (rejection !== undefined && batch.length > 0) {
@@ -229,11 +265,16 @@ export class Sequencer implements Route {
     this.#queue.retry(batch);
     this.#failures.failed(startedAt, clock.monotonic(), batch.length > 0);
     this.#deps.store.health.probe();
+    await this.#pause();
+  }
+
+  async #pause(): Promise<void> {
+    const { clock, timing } = this.#deps;
     await clock.sleep(timing.retryMs, this.#stopping.signal).catch(() => undefined);
   }
 
   #isHeartbeatDue(): boolean {
-    return this.#deps.clock.monotonic() - this.#committedAt >= this.#deps.timing.heartbeatMs;
+    return this.#deps.clock.monotonic() - this.#committedAt >= this.#deps.timing.heartbeatMs && !this.#space.rejectsAll;
   }
 
   #scheduleProbe(): void {
