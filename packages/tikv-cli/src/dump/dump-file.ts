@@ -1,6 +1,7 @@
 import { dirname } from 'node:path';
 import { syncDirectory } from '@tikv-client/runtime';
 import { CommandError } from '../command-error.js';
+import type { Context } from '../context/context.js';
 import { readChunks } from '../context/files.js';
 import type { CommandFile, CommandFiles, FileAccess } from '../context/files.js';
 import { startOfDump } from './dump-format.js';
@@ -24,6 +25,7 @@ export interface ResumePoint {
 }
 
 const maxTornHeaderBytes = 2 ** 16;
+const maxEndRecordBytes = 256;
 const ownerOnly = 0o600;
 
 /**
@@ -50,13 +52,24 @@ export async function findResumePoint(access: FileAccess, path: string): Promise
   } catch (error) {
     const isPartial = point.position.header !== undefined && !point.position.isComplete;
     if (!(error instanceof CommandError && isPartial)) throw error;
+    // Raw keys have no snapshot, so the lines after the damage may be the only copy of their data.
+    if (point.position.header?.data === 'raw' && (await hasEndRecord(access, path))) {
+      const problem = `cannot resume ${path}: it is a finished raw dump that is damaged after byte ${point.offset}`;
+      throw new CommandError('badDump', `${problem}. Start a new dump in another file`, { cause: error });
+    }
   }
   return point;
 }
 
+async function hasEndRecord(access: FileAccess, path: string): Promise<boolean> {
+  let tail = Buffer.alloc(0);
+  for await (const chunk of readChunks(access, path)) tail = Buffer.concat([tail, chunk]).subarray(-maxEndRecordBytes);
+  return /\{"complete":true,[^}]*\}\s*$/.test(tail.toString('latin1'));
+}
+
 /** Creates a new file, or cuts an existing one back to its resume point. Only its owner can then read it. */
 export async function openDumpFile(
-  { files }: FileAccess,
+  { files, print }: Context,
   path: string,
   resume: ResumePoint | undefined,
 ): Promise<DumpSink> {
@@ -76,6 +89,11 @@ export async function openDumpFile(
     await file.close();
     throw error;
   }
+  let hasWarned = false;
+  const warn = (message: string): void => {
+    if (!hasWarned) print.warn(`${dirname(path)}: ${message}`);
+    hasWarned = true;
+  };
   return {
     async write(line) {
       await assertSize(offset);
@@ -93,7 +111,7 @@ export async function openDumpFile(
       if (named === undefined || named.ino !== (await file.stat()).ino) {
         throw new CommandError('failed', `${path} was removed or replaced during the dump`);
       }
-      await syncDirectory(dirname(path), { open: (folder, flags) => files.open(folder, flags) });
+      await syncDirectory(dirname(path), { open: (folder, flags) => files.open(folder, flags), logger: { warn } });
     },
     close: () => file.close(),
   };
