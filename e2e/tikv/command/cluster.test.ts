@@ -25,6 +25,19 @@ describe('locks and health', () => {
       expect((await tikv('locks')).stdout).toMatch(new RegExp(`${txn.startTs} +2\\.\\ds +\\d\\d?\\.\\ds +a\n$`));
     }));
 
+  test('on almost full disks, health names the state, and delete works although put does not', () =>
+    onSimulatedTime({ stores: 3 }, async ({ client, clock, cluster, tikv }) => {
+      await fill(client, 'old/', 3);
+      for (const { id } of cluster.stores) cluster.setStoreDisk(id, id === 3n ? 'alreadyFull' : 'almostFull');
+      await clock.sleep(10_000);
+      const stdout = expect.stringMatching(/degraded\n.*\nstore 1 .*almost full.*\n.*\nstore 3 .*already full/);
+      expect(await tikv('health')).toMatchObject({ code: 1, stdout });
+      expect((await client.health()).status).toBe('ok');
+      expect(await tikv('put new v')).toMatchObject({ code: 1, stderr: expect.stringContaining('disk full') });
+      expect((await tikv('delete old/00000')).code).toBe(0);
+      expect((await tikv('delete --prefix old/ --yes')).stdout).toBe('Deleted 2 keys\n');
+    }));
+
   test('health fails when a store is down, and when PD cannot be reached', async () => {
     const { cluster, url, tikv } = await setUp({ stores: 3, clusterId: 2n ** 63n + 1n });
     const healthy = await tikv('health --json');

@@ -27,3 +27,16 @@ test('with all disks full, writes wait for space and reads do not; errors report
   for (const { id } of sim.cluster.stores) sim.cluster.setStoreDisk(id, 'normal');
   expectSuccess(await sim.run(waiting), 10_000);
 });
+
+test.each(['allowedOnAlmostFull', 'allowedOnAlreadyFull'] as const)(
+  'with %s, a transaction commits when all disks are almost full',
+  async (diskFullOpt) => {
+    const sim = await Simulated.start();
+    const client = await sim.client();
+    for (const { id } of sim.cluster.stores) sim.cluster.setStoreDisk(id, 'almostFull');
+    for (const mode of ['optimistic', 'pessimistic'] as const) {
+      const options = { diskFullOpt, mode, timeoutMs: 2000 };
+      expectSuccess(await sim.timed(async () => client.runTransaction(async (txn) => txn.delete('k'), options)), 400);
+    }
+  },
+);

@@ -244,10 +244,22 @@ class DirectPdClient implements PdClient {
   }
 
   async getStore(id: bigint, options?: PdCallOptions): Promise<metapb.Store | undefined> {
+    const store = (await this.#getStore(id, options))?.store;
+    return store && jsonReady(store);
+  }
+
+  async getStoreStats(id: bigint, options?: PdCallOptions): Promise<pdpb.StoreStats | undefined> {
+    const stats = (await this.#getStore(id, options))?.stats;
+    // Until a store's first heartbeat to this leader, PD responds with zeros.
+    return stats === undefined || stats.capacity === 0n ? undefined : jsonReady(stats);
+  }
+
+  async #getStore(id: bigint, options: PdCallOptions | undefined): Promise<pdpb.GetStoreResponse | undefined> {
     checkUint64('id', id);
     try {
-      const { store } = await this.#caller.call(pdMethods.GetStore, { storeId: id }, options);
-      return store === undefined || store.id === 0n || isRemoved(store) ? undefined : jsonReady(store);
+      const response = await this.#caller.call(pdMethods.GetStore, { storeId: id }, options);
+      const { store } = response;
+      return store === undefined || store.id === 0n || isRemoved(store) ? undefined : response;
     } catch (error) {
       if (error instanceof PdError && isUnknownStore(error)) return undefined;
       throw error;

@@ -37,6 +37,7 @@ export interface ClientParts extends Environment {
   readonly keyspace: Keyspace | undefined;
   readonly options: ResolvedTikvClientOptions;
   readonly rpc: StoreRpc;
+  readonly http: TikvClientDeps['http'];
   readonly modeParts: ModeParts;
   readonly rawMode: ModeRequester;
   readonly safeTs: SafeTimestamps;
@@ -112,7 +113,7 @@ export function createClientParts(
   const feedDeps = { ...environment, transport, meter, closing: rawMode.cache.closing };
   const feeds = new ClientFeeds({ pd, keyspace, timeoutMs, ...connectionOptions(options), ...feedDeps });
   const created = { rpc, modeParts, rawMode, safeTs, resourceControl, telemetry, feeds, retries };
-  return { ...environment, pd, keyspace, options, ...created, openReads: new OpenReads() };
+  return { ...environment, pd, keyspace, options, http: deps.http, ...created, openReads: new OpenReads() };
 }
 
 export function openRaw({ options, modeParts, rawMode, telemetry, feeds, clock }: ClientParts): RawClient {

@@ -22,7 +22,8 @@ export type { Meter, Tracer } from '@opentelemetry/api';
 export type { MinSafeTsOptions } from './tikv-client.js';
 export type { RetryCounts, TikvClientSnapshot } from './client-snapshot.js';
 export type { TraceCategory } from './telemetry/spans.js';
-export type { CheckResult, StoreHealth, TikvHealth } from './health/health.js';
+export type { CheckResult, HealthOptions, StoreHealth, TikvHealth } from './health/health.js';
+export type { StoreDisk } from './health/store-disk.js';
 export type { HttpGet } from './server-config/http-get.js';
 export {
   AbortError,

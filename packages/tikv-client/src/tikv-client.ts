@@ -27,7 +27,7 @@ import { resolveCollectorOptions } from './gc/collector-options.js';
 import type { GarbageCollectorOptions } from './gc/collector-options.js';
 import type { GarbageCollector } from './gc/garbage-collector.js';
 import { startCollector } from './gc/running-collector.js';
-import type { TikvHealth } from './health/health.js';
+import type { HealthOptions, TikvHealth } from './health/health.js';
 import { checkHealth } from './health/health.js';
 import type { ApiVersion, ResolvedTikvClientOptions } from './options.js';
 import { callOptionNames } from './options.js';
@@ -218,11 +218,14 @@ export class TikvClient {
    * in the result. It rejects only with `signal.reason` or for an invalid option.
    * @default timeoutMs 5000
    */
-  async health(options: CallOptions = {}): Promise<TikvHealth> {
-    checkOptions(options, callOptionNames);
-    const { pd, rpc, clock, rawMode } = this.#parts;
+  async health(options: HealthOptions = {}): Promise<TikvHealth> {
+    checkOptions(options, [...callOptionNames, 'disks']);
+    if (typeof (options.disks ?? false) !== 'boolean')
+      throw InvalidArgumentError.of('disks', 'a boolean', options.disks);
+    const { pd, rpc, http, clock, rawMode } = this.#parts;
+    const disks = options.disks === true ? { pd, http, clock, tls: this.#parts.options.tls !== undefined } : undefined;
     const limits = resolveCall(clock, options, 5000, InvalidArgumentError.of);
-    return checkHealth({ pd, loader: rawMode.loader, requester: rawMode.requester, rpc, clock }, limits);
+    return checkHealth({ pd, loader: rawMode.loader, requester: rawMode.requester, rpc, clock, disks }, limits);
   }
 
   /** The client's current state, for debugging. It contains no keys or secrets. */

@@ -222,7 +222,7 @@ function clusterCommands(): Definition[] {
     {
       name: 'health',
       group,
-      summary: 'Check that PD and every store respond',
+      summary: 'Check PD, every store and its disk space',
       details: 'Exits with 1 if the cluster is degraded or down.',
       flags: [],
       examples: ['tikv health --url tikv://pd-1:2379'],

@@ -47,11 +47,11 @@ export async function locks(context: Context, flags: LocksFlags): Promise<void> 
   }
 }
 
-/** Checks PD and every store. It fails unless all of them respond. */
+/** Checks PD and every store. It fails unless all of them respond and have disk space. */
 export async function health(context: Context): Promise<void> {
   const client = await context.connectToPd();
   const { clusterId, apiVersion } = client;
-  const report = await client.health(context.call);
+  const report = await client.health({ ...context.call, disks: true });
   const rows = [
     ['pd', '', ...cellsOf(report.pd)],
     ...report.stores.map((store) => [`store ${store.id}`, store.address, ...cellsOf(store)]),

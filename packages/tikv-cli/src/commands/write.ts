@@ -1,6 +1,6 @@
 import { nextKey } from '@tikv-client/codec';
 import { UndeterminedError } from 'tikv-client';
-import type { TikvClient, Transaction } from 'tikv-client';
+import type { TikvClient, Transaction, TransactionOptions } from 'tikv-client';
 import { CommandError } from '../command-error.js';
 import { maxPairBytes } from '../context/client-options.js';
 import type { Context } from '../context/context.js';
@@ -27,6 +27,8 @@ export interface DeleteFlags extends WriteFlags, RangeFlags {
 
 /** A range delete without `--yes` counts up to this many keys. */
 const previewKeys = 10_000;
+
+const freesSpace = { diskFullOpt: 'allowedOnAlmostFull' } as const;
 
 /** Writes one key. */
 export async function put(
@@ -67,7 +69,7 @@ export async function remove(context: Context, keyText: string | undefined, flag
   const client = await connectForWrite(context, { start: key, end: nextKey(key) }, flags);
   const commitTs = await (flags.raw === true
     ? sendRawWrite(context, async () => client.raw.delete(key, context.call))
-    : commit(context, client, (txn) => txn.delete(key)));
+    : commit(context, client, (txn) => txn.delete(key), freesSpace));
   await printWritten(context, key, commitTs);
 }
 
@@ -99,7 +101,7 @@ async function removeRange(context: Context, range: Range, flags: DeleteFlags): 
       const keys = block.map(({ key }) => key);
       await (flags.raw === true
         ? sendRawWrite(context, async () => client.raw.batchDelete(keys, call))
-        : commit(context, client, (txn) => keys.forEach((key) => txn.delete(key))));
+        : commit(context, client, (txn) => keys.forEach((key) => txn.delete(key)), freesSpace));
       deleted += keys.length;
       print.progress(() => `Deleting: ${formatCount(deleted, 'key')}`);
     }
@@ -118,10 +120,11 @@ async function commit(
   { call, signal }: Context,
   client: TikvClient,
   change: (txn: Transaction) => void,
+  options: TransactionOptions = {},
 ): Promise<bigint | undefined> {
   let last: Transaction | undefined;
   try {
-    await client.runTransaction((txn) => Promise.resolve(change((last = txn))), call);
+    await client.runTransaction((txn) => Promise.resolve(change((last = txn))), { ...call, ...options });
     return last?.commitTs;
   } catch (error) {
     if (!(error instanceof UndeterminedError) || signal.aborted) throw error;

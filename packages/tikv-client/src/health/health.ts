@@ -5,7 +5,19 @@ import type { RegionLoader } from '@tikv-client/region-cache';
 import type { RegionRequester, RpcInterceptor } from '@tikv-client/region-request';
 import type { StoreRpc } from '@tikv-client/rpc';
 import { jsonReady } from '@tikv-client/runtime';
-import type { CallLimits, Clock } from '@tikv-client/runtime';
+import type { CallLimits, CallOptions, Clock } from '@tikv-client/runtime';
+import { readStoreDisk } from './store-disk.js';
+import type { DiskAccess, StoreDisk } from './store-disk.js';
+
+/** Options of `client.health`. */
+export interface HealthOptions extends CallOptions {
+  /**
+   * Also checks each store's disk, which takes a request to PD and one to the store's status port. A store fails the
+   * check if its disk is almost full or already full.
+   * @default false
+   */
+  readonly disks?: boolean | undefined;
+}
 
 /** Result of one health check. */
 export interface CheckResult {
@@ -24,6 +36,8 @@ export interface StoreHealth extends CheckResult {
    * it is not known to lead a region.
    */
   readonly check: 'read' | 'probe';
+  /** The store's disk, if the option `disks` is set and PD reports it. */
+  readonly disk?: StoreDisk | undefined;
 }
 
 /** Result of `client.health`. */
@@ -55,10 +69,12 @@ export async function checkHealth(
     readonly requester: RegionRequester;
     readonly rpc: StoreRpc;
     readonly clock: Clock;
+    /** Without it, disks are not checked. */
+    readonly disks?: DiskAccess | undefined;
   },
   limits: CallLimits,
 ): Promise<TikvHealth> {
-  const { pd, loader, requester, rpc, clock } = parts;
+  const { pd, loader, requester, rpc, clock, disks } = parts;
   const timed = async (work: () => Promise<unknown>): Promise<CheckResult> => {
     const start = clock.monotonic();
     try {
@@ -101,7 +117,8 @@ export async function checkHealth(
   // healthy.
   const leaderless = stores.some(({ key }) => key !== undefined) ? undefined : timed(() => read(firstKey));
   const results = await Promise.all(
-    stores.map(async ({ id, address, key }): Promise<StoreHealth> => {
+    stores.map(async ({ id, address, statusAddress = '', key }): Promise<StoreHealth> => {
+      const disk = disks && listing.ok ? readStoreDisk(disks, { id, statusAddress }, limits) : undefined;
       let check: StoreHealth['check'] = key === undefined ? 'probe' : 'read';
       const result = await timed(async () => {
         if (key !== undefined) {
@@ -112,7 +129,7 @@ export async function checkHealth(
         const liveness = await rpc.liveness(address, deadline);
         if (liveness !== 'reachable') throw new Error(liveness);
       });
-      return { ...result, id, address, check };
+      return withDisk({ ...result, id, address, check }, await disk);
     }),
   );
   await leaderless;
@@ -127,10 +144,23 @@ export async function checkHealth(
   });
 }
 
+const diskProblems = {
+  almostFull: 'the disk is almost full: delete data or add space',
+  alreadyFull: 'the disk is already full: add space',
+};
+
+function withDisk(health: StoreHealth, disk: StoreDisk | undefined): StoreHealth {
+  if (disk === undefined) return health;
+  if (disk.usage === 'normal') return { ...health, disk };
+  const error = [health.error, diskProblems[disk.usage]].filter((problem) => problem !== undefined).join('; ');
+  return { ...health, ok: false, error, disk };
+}
+
 /** A store to check. `key` is in a region that it leads, if one is known. */
 interface KnownStore {
   readonly id: bigint;
   readonly address: string;
+  readonly statusAddress?: string;
   readonly key: Uint8Array | undefined;
 }
 
@@ -144,9 +174,9 @@ async function listStores(
   const regions = await loader.scanRegions(empty, empty, regionsSearched, options);
   return metas
     .filter((store) => store.state === up && storeEngine(store) === 'tikv')
-    .map(({ id, address }) => {
+    .map(({ id, address, statusAddress }) => {
       const led = regions.find(({ leader }) => leader?.storeId === id);
-      return { id, address, key: led === undefined ? undefined : keyIn(led.meta.startKey) };
+      return { id, address, statusAddress, key: led === undefined ? undefined : keyIn(led.meta.startKey) };
     });
 }
 

@@ -23,8 +23,8 @@ export interface TransactionOptions extends RequestSettings {
    */
   readonly assertionLevel?: 'off' | 'fast' | 'strict' | undefined;
   /**
-   * `'allowedOnAlmostFull'` or `'allowedOnAlreadyFull'` lets stores with full disks accept the writes. Use it for
-   * transactions that free space.
+   * `'allowedOnAlmostFull'` lets the writes use the stores' reserved disk space. Use it for transactions that free
+   * space. `'allowedOnAlreadyFull'` means the same, because a store that is already full accepts no write.
    * @default 'notAllowedOnFull'
    */
   readonly diskFullOpt?: 'notAllowedOnFull' | 'allowedOnAlmostFull' | 'allowedOnAlreadyFull' | undefined;
@@ -67,7 +67,8 @@ const assertionLevels = { off: AssertionLevel.Off, fast: AssertionLevel.Fast, st
 const diskFullOpts = {
   notAllowedOnFull: DiskFullOpt.NotAllowedOnFull,
   allowedOnAlmostFull: DiskFullOpt.AllowedOnAlmostFull,
-  allowedOnAlreadyFull: DiskFullOpt.AllowedOnAlreadyFull,
+  // Despite its name, TiKV's `AllowedOnAlreadyFull` allows less: it is rejected once most replicas are almost full.
+  allowedOnAlreadyFull: DiskFullOpt.AllowedOnAlmostFull,
 };
 
 export const transactionOptionNames: readonly string[] = [

@@ -44,7 +44,7 @@ function configOf(store: Store, { apiVersion, enableTtl }: ConfigFacts): Record<
   const { peers, splitKeys } = store.options;
   const { timeoutMs, wakeUpDelayMs } = store.txn.waits.options;
   return {
-    storage: { 'api-version': apiVersion, 'enable-ttl': enableTtl, 'max-key-size': 8192 },
+    storage: { 'api-version': apiVersion, 'enable-ttl': enableTtl, 'max-key-size': 8192, 'reserve-space': '5GiB' },
     raftstore: { 'raft-entry-max-size': `${peers.maxEntryBytes / 1024 / 1024}MiB` },
     ...(splitKeys === undefined ? {} : { coprocessor: { 'region-max-keys': splitKeys } }),
     'pessimistic-txn': {
