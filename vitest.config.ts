@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import type { TestProjectInlineConfiguration } from 'vitest/config';
+import { slowFiles, soakFiles, tier, whollySlowFiles } from './tools/vitest-tiers.js';
 
 /**
  * `npm test` sets this after its build. Tests then import other packages as they are published, which is what users get and
@@ -8,20 +9,8 @@ import type { TestProjectInlineConfiguration } from 'vitest/config';
  */
 const built = process.env.TEST_BUILT_PACKAGES === '1';
 
-/** Extra seeds and long runs. `npm test` leaves them to `npm run soak`. */
-const soak = '{packages/*/{src,test},e2e}/**/*.soak.test.ts';
-
-/** `npm run soak` sets this. It also runs the files of `moreSeeds`, which read the variable to choose their seeds. */
-const soaking = process.env.TEST_SOAK === '1';
-const moreSeeds = [
-  'e2e/etcd/client/{lease,watch}-storm.test.ts',
-  'e2e/simulation/test/etcd-seeds.test.ts',
-  'e2e/tikv/hostile/merges.test.ts',
-  'e2e/tikv/versions/seeds.test.ts',
-  'packages/etcd-server/src/store/apply/txn.test.ts',
-  'packages/etcd-tikv/test/same-as-etcd-raft.test.ts',
-  'packages/raft-node/test/simulation/ledger.test.ts',
-];
+const everyFile = ['{packages,tools}/*/{src,test}/**/*.test.ts', 'e2e/**/*.test.ts'];
+const leftOut = tier === 'quick' ? [soakFiles, ...whollySlowFiles] : [];
 
 /** Files that need a process to themselves, because they count its handles or watch its memory. */
 const alone = [
@@ -42,7 +31,7 @@ function project(test: NonNullable<TestProjectInlineConfiguration['test']>): Tes
       expect: { poll: { timeout: 30_000 } },
       // Files share the modules of their worker, because loading takes longer than most tests.
       isolate: false,
-      setupFiles: ['./tools/vitest-setup.ts'],
+      setupFiles: ['./tools/vitest-setup.ts', './tools/vitest-tier-setup.ts'],
       // Clear this variable, because it makes every child process parse a CA bundle at startup. Tests trust only
       // certificates that they generate.
       env: { NODE_EXTRA_CA_CERTS: '' },
@@ -65,11 +54,15 @@ export default defineConfig({
     projects: [
       project({
         name: 'together',
-        include: ['{packages,tools}/*/{src,test}/**/*.test.ts', 'e2e/**/*.test.ts'],
-        exclude: [...alone, soak, '**/node_modules/**'],
+        include: tier === 'slow' ? [soakFiles, ...Object.keys(slowFiles)] : everyFile,
+        exclude: [...alone, ...leftOut, '**/node_modules/**'],
       }),
-      project({ name: 'alone', include: alone, isolate: true }),
-      project({ name: 'soak', include: soaking ? [soak, ...moreSeeds] : [soak] }),
+      project({
+        name: 'alone',
+        include: alone.filter((file) => tier !== 'slow' || file in slowFiles || file.includes('.soak.')),
+        exclude: leftOut,
+        isolate: true,
+      }),
     ],
   },
 });

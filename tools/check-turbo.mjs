@@ -5,7 +5,7 @@ import { appendFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readFileSyn
 import { tmpdir } from 'node:os';
 import { dirname, join, posix } from 'node:path';
 import { root } from './commands.mjs';
-import { affectedFolders, queryTurbo, turbo, turboVariables } from './turbo.mjs';
+import { affectedFolders, affectedInE2e, queryTurbo, turbo, turboVariables } from './turbo.mjs';
 
 // A git hook sets these, and they would point the commands that are meant for the copy at this repository.
 for (const name of ['GIT_DIR', 'GIT_INDEX_FILE', 'GIT_WORK_TREE']) delete process.env[name];
@@ -23,6 +23,7 @@ try {
   });
   assert.ok(problems.length === 0, `turbo.json does not match the workspace:\n${problems.join('\n')}`);
   checkChanges(join(scratch, 'copy'));
+  checkProducts();
   checkRun(join(scratch, 'cache'));
 } finally {
   rmSync(scratch, { recursive: true, force: true });
@@ -148,6 +149,21 @@ function checkChanges(copy) {
     );
     git(copy, 'add', '--all');
     git(copy, 'reset', '--quiet', '--hard');
+  }
+}
+
+/** A change selects the end-to-end tests of the products that use it. */
+function checkProducts() {
+  const changes = [
+    // The changed file, a folder that is tested, and one that is not.
+    ['packages/rawkv/src/new.ts', 'e2e/tikv/rawkv', 'e2e/etcd3'],
+    ['packages/raft/src/new.ts', 'e2e/etcd/client', 'e2e/tikv/rawkv'],
+    ['docs/reference/errors.md', 'e2e/tikv/component', 'e2e/tikv/rawkv'],
+    ['vitest.config.ts', 'e2e', 'e2e/readme'],
+  ];
+  for (const [file, tested, untested] of changes) {
+    const affected = affectedInE2e([file]);
+    assert.ok(affected.includes(tested) && !affected.includes(untested), `${file} affects [${affected.join()}]`);
   }
 }
 

@@ -19,7 +19,7 @@ import { checks, selectChecks } from './checks.mjs';
 import { installedProgram, node, pnpm, root, typeScript } from './commands.mjs';
 import { packCommands, unknownPackages } from './install/pack.mjs';
 import { replacePacked } from './install/packed-folder.mjs';
-import { affectedFolders, turbo, turboVariables } from './turbo.mjs';
+import { affectedFolders, affectedInE2e, changedFiles, turbo, turboVariables } from './turbo.mjs';
 
 const [job = 'help', ...rawArgs] = process.argv.slice(2);
 const args = rawArgs[0] === '--' ? rawArgs.slice(1) : rawArgs;
@@ -72,26 +72,47 @@ const jobs = {
     await bundle({ scope: 'programs' });
     await step('demo', node('packages/test-harness/dist/cli/main.js', 'demo', ...args), { failFast: false });
   },
+  /** The quick tier. A test file that is named runs whole. */
   async test() {
-    await vitest('tests', '!soak', args);
-    if (args.length > 0) return;
-    await step('coverage map', typeScript('tools/coverage-map/src/main.ts', '--totals'));
+    await bundle();
+    const isWhole = args.some((word) => /\.test(\.ts)?$|^--config\b/.test(word));
+    await vitest('tests', isWhole ? 'both' : 'quick', args);
+    if (!isWhole) printLeftOut();
   },
-  /** The tests that read a file that has changed since `--since COMMIT`, by default `main`. Other flags go to Vitest. */
+  /** The slow tier. */
+  async soak() {
+    await bundle();
+    await vitest('soak', 'slow', args);
+  },
+  /** Both tiers, and the coverage map unless arguments are given. */
+  async 'test:all'() {
+    await bundle();
+    await vitest('all tests', 'both', args);
+    if (args.length > 0) return;
+    await step(
+      'coverage map',
+      typeScript('tools/coverage-map/src/main.ts', '--totals', '--results=reports/all-tests.json'),
+    );
+  },
+  /**
+   * The quick tests that read a file that has changed since `--since COMMIT`, by default `main`. `--slow` adds the slow
+   * ones. Other flags go to Vitest.
+   */
   async 'test:affected'() {
-    const [since, flags] = takeSince(args);
+    const [since, flags] = takeSince(args.filter((word) => word !== '--slow'));
     await install();
-    const folders = await orUsageError(() => affectedFolders(since));
+    const members = await orUsageError(() => affectedFolders(since));
+    const folders = members.flatMap((member) => (member === 'e2e' ? affectedInE2e(changedFiles(since)) : member));
     process.stdout.write(`affected since ${since}: ${folders.join(', ') || 'nothing'}\n`);
-    if (folders.length > 0) await vitest('tests', '!soak', [...folders.map((folder) => `${folder}/`), ...flags]);
+    if (folders.length === 0) return;
+    await bundle();
+    const tier = args.includes('--slow') ? 'both' : 'quick';
+    await vitest('tests', tier, [...folders.map((folder) => `${folder}/`), ...flags]);
+    if (tier === 'quick') process.stdout.write('Left out: the slow tests of these folders. Add them with: -- --slow\n');
   },
   async turbo() {
     await install();
     await step('turbo', turbo(...args), { env: { ...process.env, ...turboVariables } });
-  },
-  /** The extra seeds and long runs that `test` leaves out. */
-  async soak() {
-    await vitest('soak', 'soak', args, { TEST_SOAK: '1' });
   },
   /** Runs the named steps of `checks.mjs`, or its default ones. */
   async check() {
@@ -206,20 +227,32 @@ async function bundle(needs) {
   await step('build', node('tools/bundle.mjs'));
 }
 
-/** Builds, runs the tests of `project`, and writes their results to `reports/NAME.json`. */
-async function vitest(name, project, vitestArgs, variables = {}) {
-  await bundle();
+/** Runs the tier `quick`, `slow` or `both` on the built packages, and writes the results to `reports/NAME.json`. */
+async function vitest(name, tier, vitestArgs) {
   mkdirSync(join(root, 'reports'), { recursive: true });
-  const reporters = ['minimal', './tools/vitest-progress.ts', './tools/vitest-closing-line.ts', 'json'];
+  const reporters = [
+    './tools/vitest-failures.ts',
+    './tools/vitest-progress.ts',
+    './tools/vitest-closing-line.ts',
+    'json',
+  ];
   const flags = [
-    `--project=${project}`,
     ...reporters.map((reporter) => `--reporter=${reporter}`),
-    `--outputFile.json=reports/${name}.json`,
+    `--outputFile.json=reports/${name.replace(' ', '-')}.json`,
     ...(process.stdout.isTTY ? [] : ['--no-color']),
   ];
   await step(name, node('node_modules/vitest/vitest.mjs', 'run', ...flags, ...vitestArgs), {
-    env: { ...environment, ...variables, TEST_BUILT_PACKAGES: '1' },
+    env: { ...environment, TEST_TIER: tier, TEST_SOAK: tier === 'quick' ? '0' : '1', TEST_BUILT_PACKAGES: '1' },
   });
+}
+
+function printLeftOut() {
+  const patterns = Object.values(JSON.parse(readFileSync(join(root, 'tools/slow-tests.json'), 'utf8')));
+  const whole = patterns.filter((pattern) => pattern === null).length;
+  process.stdout.write(
+    `Left out: ${whole} slow files and most cases of ${patterns.length - whole} others (tools/slow-tests.json), ` +
+      'the *.soak.test.ts files, and the coverage map.\n"npm run soak" runs those tests, and "npm run test:all" everything.\n',
+  );
 }
 
 /** Splits `--since COMMIT` or `--since=COMMIT` from the other arguments. */

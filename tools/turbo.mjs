@@ -1,6 +1,6 @@
 // Starts turbo, and reads from it which tests a change affects.
-import { spawnSync } from 'node:child_process';
-import { installedProgram, npx, readManifest, root } from './commands.mjs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { installedProgram, npx, readManifest, root, typeScript } from './commands.mjs';
 
 /** Turns off turbo's telemetry, which `turbo.json` cannot do. */
 export const turboVariables = { TURBO_TELEMETRY_DISABLED: '1' };
@@ -33,4 +33,18 @@ export function affectedFolders(since, cwd = root) {
     .filter(({ name, command }) => name === 'test' && command?.endsWith('test-package.mjs'))
     .map((task) => task.package.path.replaceAll('\\', '/'))
     .sort();
+}
+
+/** The files that have changed since this branch left the commit `since`, including uncommitted and untracked ones. */
+export function changedFiles(since) {
+  return [
+    ['diff', '-z', '--name-only', '--no-renames', '--merge-base', since, '--'],
+    ['ls-files', '-z', '--others', '--exclude-standard'],
+  ].flatMap((args) => execFileSync('git', args, { cwd: root, encoding: 'utf8' }).split('\0').slice(0, -1));
+}
+
+/** The folders of `e2e` that a change to `files` affects. */
+export function affectedInE2e(files) {
+  const [program, ...args] = typeScript('tools/affected-e2e.ts');
+  return JSON.parse(execFileSync(program, args, { cwd: root, input: JSON.stringify(files), encoding: 'utf8' }));
 }

@@ -22,7 +22,7 @@ export default class ClosingLine implements Reporter {
         const { state } = result;
         if (state === 'passed') passed += 1;
         else if (state === 'failed') failed += 1;
-        else {
+        else if (test.meta().otherTier !== true) {
           skipped += 1;
           // Keep only the first line, because Node appends the require stack of a missing module.
           const reason = result.state === 'skipped' ? result.note?.split('\n', 1)[0] : undefined;

@@ -15,7 +15,7 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-node@v4
         with: { node-version: 20 }
-      - run: npm test
+      - run: npm run test:all
       - run: npm run check all
       - name: publishing to a local registry
         run: node tools/install/check.mjs registry

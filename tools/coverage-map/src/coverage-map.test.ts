@@ -15,7 +15,7 @@ const report = {
     },
   ],
 };
-const results = readResults(report, '/repo');
+const results = readResults([report], '/repo');
 const one = 'packages/latch/src/latch.test.ts :: client-go: a/b_test.go > TestOne';
 const more = 'packages/latch/src/latch.test.ts :: client-go: a/b_test.go > TestOneMore';
 
@@ -25,6 +25,16 @@ test('ids are the file and the titles; a title that occurs twice must pass twice
     [more, false],
     ['packages/latch/src/latch.test.ts :: twice', false],
   ]);
+});
+
+test('a test that one tier leaves to the other has the result of that tier', () => {
+  const run = (result: object) => ({
+    testResults: [{ name: 'a', assertionResults: [{ ancestorTitles: [], title: 'b', ...result }] }],
+  });
+  const left = run({ status: 'skipped', meta: { otherTier: true } });
+  expect([...readResults([left, run({ status: 'passed' })], '/repo')]).toEqual([['a :: b', true]]);
+  expect([...readResults([left, run({ status: 'skipped' })], '/repo')]).toEqual([['a :: b', false]]);
+  expect([...readResults([left], '/repo')]).toEqual([]);
 });
 
 describe('problems', () => {

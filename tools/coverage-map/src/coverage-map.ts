@@ -23,16 +23,18 @@ interface VitestReport {
       readonly ancestorTitles: readonly string[];
       readonly title: string;
       readonly status: string;
+      readonly meta?: { readonly otherTier?: boolean };
     }[];
   }[];
 }
 
-/** Reads vitest's JSON report; paths become relative to `root`. A title that occurs twice passed only if both did. */
-export function readResults(report: unknown, root: string): Results {
+/** Reads vitest's JSON reports; paths become relative to `root`. A title that occurs twice passed only if both did. */
+export function readResults(reports: readonly unknown[], root: string): Results {
   const results = new Map<string, boolean>();
-  for (const file of (report as VitestReport).testResults) {
+  for (const file of reports.flatMap((report) => (report as VitestReport).testResults)) {
     const path = file.name.startsWith(root) ? file.name.slice(root.length).replace(/^\//, '') : file.name;
-    for (const { ancestorTitles, title, status } of file.assertionResults) {
+    for (const { ancestorTitles, title, status, meta } of file.assertionResults) {
+      if (meta?.otherTier === true) continue;
       const id = `${path} :: ${[...ancestorTitles, title].join(' > ')}`;
       results.set(id, status === 'passed' && (results.get(id) ?? true));
     }

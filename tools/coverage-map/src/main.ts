@@ -1,4 +1,5 @@
-// coverage-map [--results FILE] [--adopt] [--totals]: checks tools/coverage-map/maps against a run of our tests and prints the counts.
+// coverage-map [--results FILE]… [--adopt] [--totals]: checks tools/coverage-map/maps against a run of our tests and prints the counts.
+// By default it reads the latest results of `npm test` and `npm run soak`.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,13 +10,20 @@ import type { Row } from './coverage-map.js';
 const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 const { values } = parseArgs({
   options: {
-    results: { type: 'string', default: join(root, 'reports/tests.json') },
+    results: {
+      type: 'string',
+      multiple: true,
+      default: [join(root, 'reports/tests.json'), join(root, 'reports/soak.json')],
+    },
     adopt: { type: 'boolean', default: false },
     totals: { type: 'boolean', default: false },
   },
 });
 
-const results = readResults(JSON.parse(readFileSync(values.results, 'utf8')), root);
+const results = readResults(
+  values.results.map((file): unknown => JSON.parse(readFileSync(file, 'utf8'))),
+  root,
+);
 const folder = join(root, 'tools/coverage-map/maps');
 for (const name of readdirSync(folder)
   .filter((each) => each.endsWith('.json'))

@@ -38,9 +38,9 @@ export class ImportGraph {
     }
   }
 
-  /** Returns a file and everything that imports it, directly or not. The nearest come first. */
-  reaching(source: string): string[] {
-    const found = new Set([source]);
+  /** Returns the files and everything that imports them, directly or not. The nearest come first. */
+  reaching(...sources: string[]): string[] {
+    const found = new Set(sources);
     for (const file of found) for (const importer of this.#importers.get(file) ?? []) found.add(importer);
     return [...found];
   }

@@ -52,7 +52,11 @@ export async function mutate(options: Omit<Options, 'minutes'>, deps: MutateDeps
     );
     return await new Search(placed.mutants, {
       run: (run) => runTests(sandbox, run, signal),
-      testFilesOf: (source) => graph.reaching(source).filter((file) => testFiles.has(file)),
+      testFilesOf: (source) =>
+        graph
+          .reaching(source)
+          .filter((file) => testFiles.has(file))
+          .toSorted(soakLast),
       progress,
       signal,
     }).complete();
@@ -68,4 +72,9 @@ function selectedLines(filters: readonly string[], file: string): LineRange[] {
 function assertMatches(filters: readonly string[], files: readonly string[], kind: string): void {
   const unused = filters.find((filter) => files.every((file) => linesSelectedBy(filter, file).length === 0));
   if (unused !== undefined) throw new Error(`no ${kind} matches ${unused}; paths start at the repository's root`);
+}
+
+/** Soak tests take the longest, so they run only for the mutants that the other tests leave. */
+function soakLast(a: string, b: string): number {
+  return Number(a.endsWith('.soak.test.ts')) - Number(b.endsWith('.soak.test.ts'));
 }

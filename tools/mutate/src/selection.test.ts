@@ -41,7 +41,7 @@ test.each([
   ['packages/a/src/x.test.ts', false, true],
   ['packages/a/test/world.ts', false, false],
   ['e2e/x/y.test.ts', false, true],
-  ['e2e/x/y.soak.test.ts', false, false],
+  ['e2e/x/y.soak.test.ts', false, true],
 ])('the role of %s', (file, mutable, isTest) => {
   expect([isMutable(file), isTestFile(file)]).toEqual([mutable, isTest]);
 });

@@ -12,9 +12,9 @@ export function isMutable(file: string): boolean {
   return /^packages\/[^/]+\/src\/.*\.ts$/.test(file) && !/\.(test|d)\.ts$|\/gen\//.test(file);
 }
 
-/** Whether `npm test` runs a file against the packages. */
+/** Whether a file tests the packages, in either tier. */
 export function isTestFile(file: string): boolean {
-  return /^(packages\/[^/]+\/(src|test)|e2e)\/.*(?<!\.soak)\.test\.ts$/.test(file);
+  return /^(packages\/[^/]+\/(src|test)|e2e)\/.*\.test\.ts$/.test(file);
 }
 
 /** Returns the lines that a filter selects in a file. A filter is a file, a folder or a glob, with an optional `:LINE` or `:FIRST-LAST`. */

@@ -74,7 +74,7 @@ async function run(turned: (removal: number) => number): Promise<Results> {
       stdio: ['ignore', 'ignore', 'inherit'],
     });
     await once(child, 'exit');
-    return readResults(JSON.parse(readFileSync(report, 'utf8')), root);
+    return readResults([JSON.parse(readFileSync(report, 'utf8'))], root);
   } finally {
     rmSync(work, { recursive: true });
   }
