@@ -36,6 +36,8 @@ import type {
   WatchBuilder,
   Watcher,
 } from 'etcd3';
+import type * as RPC from 'etcd3/lib/rpc.js';
+import { onceEvent, toBuffer } from 'etcd3/lib/util.js';
 
 /** Compiles only if `value` is assignable to the type argument. */
 declare function is<Type>(value: Type): void;
@@ -316,4 +318,9 @@ export function errors(error: Error): void {
     etcd3.NotCampaigningError,
     etcd3.STMConflictError,
   ]);
+}
+
+export async function innerModules(client: Etcd3): Promise<RPC.IKeyValue> {
+  await client.get(toBuffer('a')).catch((error) => error.code);
+  return (await onceEvent(client.watch().key('a').watcher(), 'data')).events[0].kv;
 }
