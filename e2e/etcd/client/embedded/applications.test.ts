@@ -40,6 +40,24 @@ describe.each<[string, (client: EtcdClient, options: CallOptions) => Promise<unk
   });
 });
 
+test('the writes of a burst that were still waiting for their turn fail as not applied', async () => {
+  const client = etcd.client({ timeoutMs: 500 });
+  await etcd.run(client.get('k'));
+  etcd.cutOff({});
+  const puts = Array.from({ length: 2_050 }, () => client.put('k', '').catch((error: Error) => error.name));
+  const names = await etcd.run(Promise.all(puts));
+  expect(names.slice(-3)).toEqual(['UndeterminedError', 'DeadlineExceededError', 'DeadlineExceededError']);
+});
+
+test('the transactions of a burst start as earlier ones end', async () => {
+  const client = etcd.client({ timeoutMs: 500 });
+  const { clock } = etcd;
+  const start = clock.now();
+  const work = () => clock.sleep(100).then(() => clock.now() - start);
+  const ends = await etcd.run(Promise.all(Array.from({ length: 2_050 }, () => client.runTransaction(work))));
+  expect(ends.slice(-3)).toEqual([100, 200, 200]);
+});
+
 test('a value is a valid body of a Response', async () => {
   const client = etcd.client();
   await etcd.run(client.put('page', 'hello'));

@@ -14,6 +14,7 @@ import { addAbortListener, followSignals, removeAbortListener, resolveCall, wait
 import type { CallLimits, CallOptions, Clock, Random, Timer } from '@tikv-client/runtime';
 import type { Metadata, Status } from '@tikv-client/http2';
 import type { Endpoints } from '@tikv-client/http2/building-blocks';
+import { Admission } from './admission.js';
 import { Attempts } from './attempts.js';
 import type { AttemptDeps, AttemptTimeouts, CallManner, Outcome, Success } from './attempts.js';
 import { EtcdError } from './etcd-error.js';
@@ -31,6 +32,11 @@ export interface CallerDeps {
   readonly settings: EtcdClientSettings;
 }
 
+interface BegunCall {
+  readonly limits: CallLimits & { readonly signal: AbortSignal };
+  readonly release: () => void;
+}
+
 /** Pauses between rounds over all members. */
 const betweenRounds: BackoffKind = {
   name: 'etcd',
@@ -46,6 +52,9 @@ const betweenRounds: BackoffKind = {
  */
 const maxRenewals = 3;
 
+/** The number of requests, and of longer operations, that start at once. */
+const maxActive = 2_048;
+
 /** Sends unary calls to one member after another, until one responds or the deadline passes. */
 export class EtcdCaller {
   readonly #deps: CallerDeps;
@@ -53,11 +62,16 @@ export class EtcdCaller {
   readonly #closing = new AbortController();
   /** The calls that `close` aborts. Adding or removing a listener on `#closing` would take linear time. */
   readonly #running = new Set<{ abort(reason: unknown): void }>();
+  readonly #requests: Admission;
+  /** Operations queue separately, so that the commit of one does not wait behind the first reads of all the others. */
+  readonly #operations: Admission;
   readonly tokens: Tokens;
   readonly bounds: DeletionBounds;
 
   constructor(deps: CallerDeps) {
     this.#deps = deps;
+    this.#requests = new Admission(deps.clock, maxActive);
+    this.#operations = new Admission(deps.clock, maxActive);
     this.#attemptDeps = { ...deps, caller: this };
     const { user, password, token, strictDeleteBounds } = deps.settings;
     this.bounds = new DeletionBounds(strictDeleteBounds, 'ETCD_UNDEFINED_BOUND');
@@ -75,23 +89,30 @@ export class EtcdCaller {
     work: (limits: CallLimits) => Promise<T>,
     defaultTimeoutMs = this.#deps.settings.timeoutMs,
   ): Promise<T> {
-    const { limits, release } = this.begin(options, defaultTimeoutMs);
+    const given = this.#limits(options, defaultTimeoutMs);
+    const turn = this.#operations.enter(given);
+    if (turn !== undefined) await turn;
+    const { limits, release } = this.#follow(given);
     try {
       return await work(limits);
     } finally {
       release();
+      this.#operations.leave(given);
     }
   }
 
   /** Like `within`, for a call that is not a single promise, such as a stream. Call `release` when it has finished. */
-  begin(
-    options: CallOptions | undefined,
-    defaultTimeoutMs: number,
-  ): { readonly limits: CallLimits & { readonly signal: AbortSignal }; readonly release: () => void } {
-    const closing = this.#closing.signal;
-    closing.throwIfAborted();
-    const { clock } = this.#deps;
-    const { deadline, signal: given } = resolveCall(clock, options, defaultTimeoutMs, InvalidArgumentError.of);
+  begin(options: CallOptions | undefined, defaultTimeoutMs: number): BegunCall {
+    return this.#follow(this.#limits(options, defaultTimeoutMs));
+  }
+
+  #limits(options: CallOptions | undefined, defaultTimeoutMs: number): CallLimits {
+    this.#closing.signal.throwIfAborted();
+    return resolveCall(this.#deps.clock, options, defaultTimeoutMs, InvalidArgumentError.of);
+  }
+
+  #follow({ deadline, signal: given }: CallLimits): BegunCall {
+    this.#closing.signal.throwIfAborted();
     const call = new AbortController();
     const onAbort = (): void => call.abort(given?.reason);
     if (given?.aborted === true) onAbort();
@@ -120,14 +141,16 @@ export class EtcdCaller {
     options: CallOptions | undefined,
     manner: CallManner,
   ): Promise<Res> {
-    this.#closing.signal.throwIfAborted();
-    const { clock, settings } = this.#deps;
-    const limits = resolveCall(clock, options, settings.timeoutMs, InvalidArgumentError.of);
+    const limits = this.#limits(options, this.#deps.settings.timeoutMs);
     const attempts = this.#attempts(method, fields, limits, manner);
     this.#running.add(attempts);
     try {
+      const turn = this.#requests.enter(limits);
+      if (turn !== undefined) await turn;
       return await this.#respond(attempts, manner);
     } finally {
+      attempts.end();
+      this.#requests.leave(limits);
       this.#running.delete(attempts);
     }
   }
@@ -143,7 +166,8 @@ export class EtcdCaller {
     limits: CallLimits,
     manner: CallManner,
   ): Promise<Res> {
-    return this.#respond(this.#attempts(method, fields, limits, manner), manner);
+    const attempts = this.#attempts(method, fields, limits, manner);
+    return this.#respond(attempts, manner).finally(() => attempts.end());
   }
 
   #attempts<Req, Res>(
@@ -158,17 +182,13 @@ export class EtcdCaller {
 
   /** Resolves with the first response, whether it belongs to the current attempt or to an overdue one. */
   async #respond<Req, Res>(attempts: Attempts<Req, Res>, manner: CallManner): Promise<Res> {
-    try {
-      const outcome = await new Promise<Outcome<Res>>((resolve, reject) => {
-        attempts.onLateOutcome = resolve;
-        this.#tryMembers(attempts, manner).then(resolve, reject);
-      });
-      if ('verdict' in outcome) throw traced(outcome.verdict.reason);
-      manner.onAnswered?.(outcome.startedAt);
-      return outcome.response;
-    } finally {
-      attempts.end();
-    }
+    const outcome = await new Promise<Outcome<Res>>((resolve, reject) => {
+      attempts.onLateOutcome = resolve;
+      this.#tryMembers(attempts, manner).then(resolve, reject);
+    });
+    if ('verdict' in outcome) throw traced(outcome.verdict.reason);
+    manner.onAnswered?.(outcome.startedAt);
+    return outcome.response;
   }
 
   async #tryMembers<Req, Res>(attempts: Attempts<Req, Res>, manner: CallManner): Promise<Success<Res>> {
@@ -288,6 +308,7 @@ export class EtcdCaller {
 
   close(): void {
     this.#closing.abort(new ClosedError('etcd client'));
+    for (const queue of [this.#requests, this.#operations]) queue.close(this.#closing.signal.reason);
     for (const call of this.#running) call.abort(this.#closing.signal.reason);
   }
 

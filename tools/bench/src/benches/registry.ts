@@ -78,6 +78,12 @@ export const benches: Readonly<Record<string, Bench>> = {
     defaults: { inFlights: [64], seconds: 2, rounds: 1 },
     isOptIn: true,
   },
+  'etcd-burst': {
+    about: '10,000 and 100,000 gets at once on a new etcd client; runs only by name',
+    load: async () => ({ run: (await import('./etcd-burst.js')).etcdBurst }),
+    defaults: { rounds: 1 },
+    isOptIn: true,
+  },
   kubernetes: {
     about: "a Kubernetes cluster's load on etcd, etcd-raft and etcd-tikv; runs only by name",
     load: async () => (await import('./kubernetes/kubernetes.js')).kubernetes,

@@ -1,0 +1,102 @@
+import { DeadlineExceededError } from '@tikv-client/errors';
+import { addAbortListener, removeAbortListener } from '@tikv-client/runtime';
+import type { CallLimits, Clock, Timer } from '@tikv-client/runtime';
+
+/** How long calls wait behind the same active ones, which may be stuck on one member, or be waiting for them. */
+const maxStallMs = 2_000;
+
+interface Waiter {
+  readonly limits: CallLimits;
+  readonly timer: Timer | undefined;
+  readonly resolve: () => void;
+  readonly reject: (reason: unknown) => void;
+  /** Called when the call's signal aborts. */
+  handleEvent(): void;
+}
+
+/**
+ * Limits the calls that are active at once, and starts the others in order. If all calls of a large burst started
+ * together, they would starve the event loop and time out together. A call is identified by its `limits` object.
+ */
+export class Admission {
+  readonly #clock: Clock;
+  readonly #maxActive: number;
+  readonly #active = new Set<CallLimits>();
+  readonly #waiting = new Set<Waiter>();
+  /** A new iterator for each admission would skip the deleted entries again, which takes quadratic time. */
+  #oldest: Iterator<Waiter> | undefined;
+  #stall: Timer | undefined;
+
+  constructor(clock: Clock, maxActive: number) {
+    this.#clock = clock;
+    this.#maxActive = maxActive;
+  }
+
+  /** Returns `undefined` if the call may start now, or else a promise for its turn. Call `leave` when it ends. */
+  enter(limits: CallLimits): Promise<void> | undefined {
+    if (this.#active.size < this.#maxActive) return void this.#active.add(limits);
+    const { deadline, signal } = limits;
+    return new Promise((resolve, reject) => {
+      signal?.throwIfAborted();
+      const onLate = (): void => this.#take(waiter).reject(late());
+      const timer =
+        deadline === Infinity ? undefined : this.#clock.setTimer(deadline - this.#clock.monotonic(), onLate);
+      const waiter: Waiter = {
+        limits,
+        timer,
+        resolve,
+        reject,
+        handleEvent: () => this.#take(waiter).reject(signal?.reason),
+      };
+      addAbortListener(signal, waiter);
+      this.#waiting.add(waiter);
+      if (this.#waiting.size === 1) this.#watchStall();
+    });
+  }
+
+  leave(limits: CallLimits): void {
+    this.#active.delete(limits);
+    this.#admit();
+  }
+
+  /** Rejects the calls that are waiting. */
+  close(reason: unknown): void {
+    for (const waiter of this.#waiting) this.#take(waiter).reject(reason);
+  }
+
+  #admit(): void {
+    while (this.#waiting.size > 0 && this.#active.size < this.#maxActive) {
+      this.#oldest ??= this.#waiting.values();
+      const { limits, resolve, reject } = this.#take(this.#oldest.next().value as Waiter);
+      if (limits.deadline <= this.#clock.monotonic()) {
+        reject(late());
+      } else {
+        this.#active.add(limits);
+        resolve();
+      }
+    }
+  }
+
+  #take(waiter: Waiter): Waiter {
+    waiter.timer?.cancel();
+    removeAbortListener(waiter.limits.signal, waiter);
+    this.#waiting.delete(waiter);
+    if (this.#waiting.size === 0) {
+      this.#oldest = undefined;
+      this.#stall?.cancel();
+    }
+    return waiter;
+  }
+
+  #watchStall(): void {
+    this.#stall = this.#clock.setTimer(maxStallMs, () => {
+      this.#active.clear();
+      this.#admit();
+      if (this.#waiting.size > 0) this.#watchStall();
+    });
+  }
+}
+
+function late(): Error {
+  return new DeadlineExceededError({ what: 'waiting behind earlier calls of this client' });
+}
