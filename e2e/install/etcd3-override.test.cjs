@@ -22,7 +22,7 @@ test('keys, watches and locks work in the sandbox', async () => {
 
 test('the inner modules have the classes of the main entry', () => {
   expect(require('etcd3/lib/errors').EtcdLockFailedError).toBe(EtcdLockFailedError);
-  expect(require('etcd3/lib/rpc').KVClient.prototype.range).toBeDefined();
+  expect(require('etcd3/lib/rpc').KVClient).toBe(require('etcd3').KVClient);
 });
 
 test('an export can be replaced by a spy or an automatic mock', () => {

@@ -61,6 +61,7 @@ test('the transactions of a burst start as earlier ones end', async () => {
 test('a value is a valid body of a Response', async () => {
   const client = etcd.client();
   await etcd.run(client.put('page', 'hello'));
-  const body: Uint8Array<ArrayBuffer> | undefined = (await etcd.run(client.get('page')))?.value;
+  // The DOM's `BodyInit` needs this type. Node's is less strict.
+  const body = (await etcd.run(client.get('page')))?.value satisfies ArrayBufferView<ArrayBuffer> | undefined;
   expect(await new Response(body).text()).toBe('hello');
 });

@@ -72,7 +72,8 @@ async function endWrite(etcd: EmbeddedEtcd, write: Write, ending: (typeof ending
 }
 
 function outcomeOf(error: Error): string {
-  const isA = (type: abstract new (...args: never[]) => Error) => error instanceof type || error.cause instanceof type;
+  const isA = (type: abstract new (...args: never[]) => Error) =>
+    [error, error.cause].some((one) => one instanceof type);
   if (isA(UndeterminedError)) return 'undetermined';
   if (isA(ClosedError) || isA(ClientClosedError)) return 'closed';
   return error === abortReason || isA(DeadlineExceededError) || isA(GRPCDeadlineExceededError)
