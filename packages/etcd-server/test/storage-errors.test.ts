@@ -51,7 +51,7 @@ async function start() {
   const served = await ServedStore.start({}, engine);
   onTestFinished(() => served.close());
   const failures: string[] = [];
-  void served.store.failed.then(({ message }) => failures.push(message));
+  void served.store.storageFailed.then(({ message }) => failures.push(message));
   return { data, engine, served, failures };
 }
 

@@ -58,7 +58,7 @@ export interface StateMachine<Result> {
    * Resolves with the cause if the state machine finds outside these methods that it cannot go on, for example because
    * a read met damaged data. The member then fails as if `apply` had thrown. It must not reject.
    */
-  readonly failed?: Promise<Error> | undefined;
+  readonly storageFailed?: Promise<Error> | undefined;
   /** Captures the current state. It is called between two calls of `apply`. */
   snapshot(): StateMachineSnapshot;
   /**

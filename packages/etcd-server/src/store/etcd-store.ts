@@ -76,7 +76,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
   /** Makes the applied state durable. Defined only if the engine is persistent. */
   readonly persist: StateMachine<StoreResult>['persist'];
   /** Resolves with the cause if the engine's data is damaged, or if a write or a compaction fails. */
-  readonly failed: Promise<Error>;
+  readonly storageFailed: Promise<Error>;
   readonly #guard: StorageGuard;
   readonly #engine: OrderedEngine;
   readonly #clock: Pick<Clock, 'nextTurn'>;
@@ -98,7 +98,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     { space, state, appliedIndex }: LoadedState,
     { clock, logger, maxHeapBytes = Infinity, rereadOnCompaction = false }: StoreDeps,
   ) {
-    this.failed = guard.failed;
+    this.storageFailed = guard.failed;
     this.#guard = guard;
     this.#maxHeapBytes = maxHeapBytes;
     this.#engine = engine;

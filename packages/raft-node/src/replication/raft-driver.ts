@@ -112,6 +112,7 @@ export class RaftDriver
     this.backlog = new ApplyBacklog(this, options.maxUnappliedBytes);
     this.snapshots = new SnapshotExchange(this, opened, options, deps);
     this.#wal = new WalWriter(this, log, storage);
+    void opened.stateMachine.storageFailed?.then((cause) => this.fail(cause));
   }
 
   get committed(): bigint {

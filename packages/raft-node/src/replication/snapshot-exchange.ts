@@ -4,6 +4,7 @@ import type { Logger } from '@tikv-client/runtime';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { RaftNodeDeps, ResolvedNodeOptions } from '../model/node-options.js';
 import type { NodeStats } from '../model/node-stats.js';
+import { StorageError } from '../model/storage-error.js';
 import type { Peers } from '../peers/peers.js';
 import { sendSnapshot } from '../peers/snapshot-transfer.js';
 import type { SnapshotHead } from '../snapshot/snapshot-head.js';
@@ -80,12 +81,13 @@ export class SnapshotExchange {
     this.#snapshots.onApplied({ index, bytes }, confState, applier.membership);
   }
 
-  /** Takes a snapshot now. */
-  async save(): Promise<void> {
+  /** Takes a snapshot now, unless the newest file is current and not damaged. */
+  async save({ isDamaged = false } = {}): Promise<void> {
     await this.#snapshots.drain();
     await this.#driver.applier.betweenBatches(() => {
       const { isRunning, applied, confState, applier } = this.#driver;
-      if (!isRunning || applied <= this.#snapshots.savedIndex) return;
+      const { savedIndex } = this.#snapshots;
+      if (!isRunning || applied < savedIndex || (applied === savedIndex && !isDamaged)) return;
       this.#snapshots.take(applied, confState, applier.membership);
     });
     await this.#snapshots.drain();
@@ -111,6 +113,10 @@ export class SnapshotExchange {
     } catch (error) {
       this.#snapshots.releaseLog(to);
       rateLimitedLogger.warn('could not send a snapshot', { peer: to.toString(16), reason: String(error) });
+      // The state in memory is intact, and may be the only copy. Stopping would lose it, so write the file again.
+      if (error instanceof StorageError && error.code === 'corrupt') {
+        await this.save({ isDamaged: true }).catch((cause: unknown) => this.#driver.fail(cause));
+      }
       if (error instanceof StatusError && error.status.code === StatusCode.RESOURCE_EXHAUSTED)
         this.#busy.set(to, busyTicks);
       else this.#driver.withRaft((raft) => raft.reportSnapshot(to, 'failure'));
