@@ -1,9 +1,30 @@
-import { identityFile, lockDisk, logFolder, withRestoreMarker } from '@tikv-client/raft-node/internal';
+import { StorageError } from '@tikv-client/raft-node';
+import {
+  bootstrapMarker,
+  hasLog,
+  hasRestoreMarker,
+  identityFile,
+  isLogOf,
+  isLogUnused,
+  lockDisk,
+  logFolder,
+  namesIn,
+  readIdentity,
+  withRestoreMarker,
+} from '@tikv-client/raft-node/internal';
 import { syncDirectory } from '@tikv-client/runtime';
 import type { Disk } from '@tikv-client/runtime';
 import { existsSync } from 'node:fs';
 import { rename } from 'node:fs/promises';
-import { basename, dirname, join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
+import {
+  assertMovable,
+  memberFolders,
+  move,
+  moveMemberFiles,
+  removeIfEmpty,
+  removeMember,
+} from './move-member-files.js';
 
 /** The directories of a member. `walDir` is undefined if the WAL is in the data directory. */
 export interface MemberFolders {
@@ -23,19 +44,14 @@ export interface ReplaceMemberDeps {
 const incoming = 'restore.new';
 /** The folder that collects the old member. Its name is fixed, so that a second attempt continues to fill it. */
 const outgoing = 'restore.old';
-/**
- * A member's files, in the order in which they move. A member with an identity and no log does not start, nor does one
- * with the restore marker and no identity. The log leaves first, because a start without an identity discards it.
- */
-const memberFiles = [logFolder, 'snapshots', 'engine', identityFile];
 
 /**
  * Replaces a stopped member with the one that `write` creates, and returns the paths of the old data. The directories
- * must exist. They stay in place and locked, so they can be mount points.
+ * must exist. They stay in place and locked, so they can be mount points. Files that no member wrote stay too.
  *
  * After an interruption, a member starts with all of the old data, with all of the new data, or not at all. Another
  * call then completes the replacement.
- * @throws StorageError `in-use` if the member is running
+ * @throws StorageError `in-use` if the member is running, `foreign` if the WAL belongs to another data directory
  */
 export async function replaceMember(
   { dataDir, walDir }: MemberFolders,
@@ -53,10 +69,16 @@ export async function replaceMember(
     if ((await data.list('')).includes('member') || (await wal?.list(''))?.some((name) => name.endsWith('.wal'))) {
       throw new Error('--replace does not replace the files of etcd: restore into an empty directory');
     }
+    if (wal !== undefined && !(await ownsLog(data, wal))) {
+      const remedy = `check --data-dir and --wal-dir. If that WAL is obsolete, move ${join(walDir!, logFolder)} away first`;
+      throw new StorageError('foreign', `the WAL in ${walDir} does not match a member in ${dataDir}: ${remedy}`);
+    }
+    await assertMovable(dataDir, memberFolders);
+    if (walDir !== undefined) await assertMovable(walDir, [logFolder]);
     try {
       const writeIncoming = async (): Promise<void> => {
         for (const disk of disks) {
-          await disk.remove(incoming);
+          await removeMember(disk, incoming);
           await disk.makeFolder(incoming);
         }
         await write({ dataDir: join(dataDir, incoming), walDir: walDir && join(walDir, incoming) });
@@ -67,19 +89,23 @@ export async function replaceMember(
       if (hasMember) await writeIncoming();
       await withRestoreMarker(data, async () => {
         if (!hasMember) await writeIncoming();
-        if (wal !== undefined && (await wal.list('')).includes(logFolder)) {
-          kept.push(join(walDir!, await move(wal, logFolder, `${logFolder}.${stamp}`)));
+        // The identity leaves first and arrives last. In between, the marker keeps a member from starting.
+        if (hasMember) await move(data, identityFile, `${outgoing}/${identityFile}`);
+        if (wal !== undefined) {
+          await moveMemberFiles(wal, walDir!, logFolder, { to: outgoing });
+          if ((await namesIn(wal, outgoing)).includes(logFolder)) {
+            kept.push(join(walDir!, await move(wal, `${outgoing}/${logFolder}`, `${logFolder}.${stamp}`)));
+          }
+          await removeIfEmpty(wal, outgoing);
         }
-        for (const name of await memberFilesIn(data, '')) {
-          await data.makeFolder(outgoing);
-          await move(data, name, `${outgoing}/${name}`);
-        }
+        for (const folder of memberFolders) await moveMemberFiles(data, dataDir, folder, { to: outgoing });
         if ((await data.list('')).includes(outgoing)) kept.unshift(await keepOutgoing(data, dataDir, stamp));
-        if (wal !== undefined) await move(wal, `${incoming}/${logFolder}`, logFolder);
-        for (const name of await memberFilesIn(data, incoming)) await move(data, `${incoming}/${name}`, name);
+        if (wal !== undefined) await moveMemberFiles(wal, walDir!, logFolder, { from: incoming });
+        for (const folder of memberFolders) await moveMemberFiles(data, dataDir, folder, { from: incoming });
+        await move(data, `${incoming}/${identityFile}`, identityFile);
       });
     } finally {
-      for (const disk of disks) await disk.remove(incoming);
+      for (const disk of disks) await removeMember(disk, incoming);
     }
     return kept;
   } finally {
@@ -87,21 +113,21 @@ export async function replaceMember(
   }
 }
 
-async function memberFilesIn(disk: Disk, folder: string): Promise<string[]> {
-  const names = await disk.list(folder);
-  return memberFiles.filter((name) => names.includes(name));
-}
-
-/** Renames durably, and returns the new path. It gets a suffix if `to` exists, so nothing is overwritten. */
-async function move(disk: Disk, from: string, to: string): Promise<string> {
-  const folderOf = (path: string): string => (path.includes('/') ? dirname(path) : '');
-  const taken = await disk.list(folderOf(to));
-  let free = to;
-  for (let count = 1; taken.includes(basename(free)); count += 1) free = `${to}.${count}`;
-  await disk.rename(from, free);
-  await disk.syncFolder(folderOf(to));
-  await disk.syncFolder(folderOf(from));
-  return free;
+/** Whether the WAL directory is free of any log that another data directory may need. */
+async function ownsLog(data: Disk, wal: Disk): Promise<boolean> {
+  if (!(await hasLog(wal))) return true;
+  if (await hasLog(data)) return false;
+  for (const folder of ['', outgoing]) {
+    if (!(await namesIn(data, folder)).includes(identityFile)) continue;
+    try {
+      return await isLogOf(wal, await readIdentity(data, folder));
+    } catch (error) {
+      if (error instanceof StorageError && error.code === 'corrupt') return false;
+      throw error;
+    }
+  }
+  const wasInterrupted = (await hasRestoreMarker(data)) || (await wal.list(logFolder)).includes(bootstrapMarker);
+  return wasInterrupted && isLogUnused(wal);
 }
 
 /** Moves the old member beside the data directory, and returns its path. */

@@ -10,6 +10,7 @@ import {
   withFlagNames,
 } from '@tikv-client/etcd-server/internal/cli';
 import type { CommandProcess, ServerLogger } from '@tikv-client/etcd-server/internal/cli';
+import { checkDirectories } from '@tikv-client/raft-node/internal';
 import { ReplicationError } from '@tikv-client/replication';
 import { createSystemDisk, systemClock, systemRandom, waitWithin } from '@tikv-client/runtime';
 import { join } from 'node:path';
@@ -17,7 +18,7 @@ import { toolkitVersion, version } from '../../package.json';
 import { CorruptionError } from '../member/corruption-check.js';
 import { EtcdMember } from '../member/etcd-member.js';
 import type { EtcdMemberDeps } from '../member/etcd-member.js';
-import { openEngine } from '../member/open-engine.js';
+import { engineFolder, openEngine } from '../member/open-engine.js';
 import { makeDataFolder } from './data-folder.js';
 import { startProblem } from './data-of-etcd.js';
 import type { DiscoverDeps } from './discovery/discover.js';
@@ -58,6 +59,10 @@ async function serve(config: ServerConfig, log: ServerLogger, io: CommandProcess
   try {
     await makeDataFolder(dataDir);
     if (walDir !== undefined) await makeDataFolder(walDir);
+    await checkDirectories({
+      disk: createSystemDisk(dataDir),
+      logDisk: walDir === undefined ? undefined : createSystemDisk(walDir),
+    });
     const { clients, metrics, signedTokens, ...resources } = await serverResources(config, dataDir, log);
     addDiskSpaceMetrics(metrics, { data: dataDir, wal: walDir ?? dataDir }, systemClock);
     const peers = measuredPeers(resources.peers, systemClock, metrics);
@@ -67,7 +72,7 @@ async function serve(config: ServerConfig, log: ServerLogger, io: CommandProcess
       clock: systemClock,
       logger: loggerWithFlagNames(log, peerTlsFlags),
       ...(walDir === undefined ? { disk: logDisk } : { disk: createSystemDisk(dataDir), logDisk }),
-      engine: measuredEngine(await openEngine(engine, join(dataDir, 'engine')), systemClock, metrics),
+      engine: measuredEngine(await openEngine(engine, join(dataDir, engineFolder)), systemClock, metrics),
       metrics,
       random: systemRandom,
       signedTokens,

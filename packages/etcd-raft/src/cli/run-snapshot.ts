@@ -17,12 +17,13 @@ import { restoreMember } from '@tikv-client/raft-node/internal';
 import { createSystemDisk, silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
 import { callMethod, StatusCode } from '@tikv-client/transport';
 import type { Channel } from '@tikv-client/transport';
-import { open, rename, rm } from 'node:fs/promises';
 import { openChannel } from './client-channel.js';
 import { makeDataFolder } from './data-folder.js';
 import { directoryProblem } from './data-of-etcd.js';
 import { systemResolver } from './discovery/system-resolver.js';
 import { initialClusterOf } from './initial-cluster-flags.js';
+import { assertNoOrphanedEngine } from './orphaned-engine.js';
+import { replaceFile } from './replace-file.js';
 import { replaceMember } from './replace-member.js';
 import type { MemberFolders } from './replace-member.js';
 import { snapshotFlags } from './snapshot-flags.js';
@@ -62,9 +63,7 @@ export async function runSnapshot(io: CommandProcess): Promise<number> {
 
 async function save({ file, options }: SnapshotFlags, io: CommandProcess, signal: AbortSignal): Promise<void> {
   const channel = await openChannel(options.endpoints.split(',', 1)[0]!, 'endpoints', options);
-  const unfinished = `${file}.part`;
-  const out = await open(unfinished, 'w', 0o600);
-  try {
+  await replaceFile(file, async (out, unfinished) => {
     const metadata = options.user === '' ? [] : [await tokenOf(options.user, channel)];
     let written = Promise.resolve();
     await new Promise<void>((resolve, reject) => {
@@ -87,15 +86,9 @@ async function save({ file, options }: SnapshotFlags, io: CommandProcess, signal
       stream.end();
     });
     await written;
-    await out.sync();
     await openSnapshotFile(unfinished);
-    await rename(unfinished, file);
-    io.writeOut(`Snapshot saved at ${file}\n`);
-  } finally {
-    channel.close();
-    await out.close();
-    await rm(unfinished, { force: true });
-  }
+  }).finally(() => channel.close());
+  io.writeOut(`Snapshot saved at ${file}\n`);
 }
 
 /** Authenticates, and returns the metadata entry with the token. */
@@ -128,7 +121,8 @@ async function restore(flags: SnapshotFlags, io: CommandProcess, signal: AbortSi
     const disk = createSystemDisk(folders.dataDir);
     const logDisk = folders.walDir === undefined ? undefined : createSystemDisk(folders.walDir);
     const addressOf = (host: string): Promise<string> => systemResolver.address(host);
-    const deps = { disk, logDisk, random: systemRandom, logger: silentLogger, addressOf };
+    const assertNoState = (): Promise<void> => assertNoOrphanedEngine(folders.dataDir);
+    const deps = { disk, logDisk, random: systemRandom, logger: silentLogger, addressOf, assertNoState };
     const chunks = abortable(bump === 0 ? state.chunks() : bumpRevision(state.chunks(), bump), signal);
     return restoreMember(initial, { chunks, term: restoredTerm(state.term, bump) }, deps);
   };
@@ -136,6 +130,7 @@ async function restore(flags: SnapshotFlags, io: CommandProcess, signal: AbortSi
     const stamp = String(Math.floor(systemClock.now() / 1000));
     const kept = await replaceMember({ dataDir, walDir }, write, { openDisk: createSystemDisk, stamp, signal });
     for (const path of kept) io.writeOut(`Kept the old data in ${path}\n`);
+    if (kept.length === 0) io.writeOut(`There was no member to replace in ${dataDir}\n`);
   } else {
     await write({ dataDir, walDir });
   }

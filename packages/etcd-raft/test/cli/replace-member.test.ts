@@ -1,85 +1,24 @@
-import { etcdserverpb, kvMethods } from '@tikv-client/etcd-proto';
 import { createSystemDisk } from '@tikv-client/runtime';
 import type { Disk } from '@tikv-client/runtime';
-import { callMethod, createGrpcTransport } from '@tikv-client/transport';
 import { once } from 'node:events';
-import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { needEngine } from '../../../etcd-server/test/engines.js';
 import { replaceMember } from '../../src/cli/replace-member.js';
 import type { MemberFolders } from '../../src/cli/replace-member.js';
-import { runServer } from '../../src/cli/run-server.js';
 import { runSnapshot } from '../../src/cli/run-snapshot.js';
-import { Command, endpointOf } from './command.js';
-
-const key = Buffer.from('key');
-let root: string;
-let backup: string;
-let engine: string;
-beforeEach(async () => {
-  root = await mkdtemp(join(tmpdir(), 'etcd-raft-'));
-  backup = join(root, 'backup.db');
-  engine = 'memory';
-});
-afterEach(() => rm(root, { recursive: true }));
-
-const foldersOf = (name: string, hasWalDir: boolean): MemberFolders => ({
-  dataDir: join(root, name, 'data'),
-  walDir: hasWalDir ? join(root, name, 'wal') : undefined,
-});
-const flagsOf = ({ dataDir, walDir = '' }: MemberFolders): string[] => [`--data-dir=${dataDir}`, `--wal-dir=${walDir}`];
-const restore = (folders: MemberFolders, ...more: string[]): Command =>
-  new Command(runSnapshot, 'snapshot', 'restore', backup, ...flagsOf(folders), ...more);
-
-function start(folders: MemberFolders): Command {
-  const urls = ['listen-client', 'advertise-client', 'listen-peer'].map((name) => `--${name}-urls=http://127.0.0.1:0`);
-  return new Command(runServer, ...flagsOf(folders), ...urls, `--engine=${engine}`);
-}
-
-async function stop(server: Command): Promise<void> {
-  server.stop();
-  await server.exitCode;
-}
-
-/** Starts a member whose key has the value `current`, after it was saved to `backup` with the value `saved`. */
-async function startWithBackup(folders: MemberFolders): Promise<Command> {
-  const server = start(folders);
-  const endpoint = await endpointOf(server);
-  const channel = createGrpcTransport().open(endpoint);
-  const put = (value: string) => {
-    const request = etcdserverpb.PutRequest.fromPartial({ key, value: Buffer.from(value) });
-    return callMethod(channel, kvMethods.Put, request, { deadline: Infinity });
-  };
-  await put('saved');
-  expect(await new Command(runSnapshot, 'snapshot', 'save', backup, '--endpoints', endpoint).exitCode).toBe(0);
-  await put('current');
-  channel.close();
-  return server;
-}
-
-/** Starts a member, and returns the key's value or `no start`. */
-async function valueIn(folders: MemberFolders): Promise<string> {
-  const server = start(folders);
-  const endpoint = await Promise.race([endpointOf(server), server.exitCode]);
-  if (typeof endpoint === 'number') return 'no start';
-  const channel = createGrpcTransport().open(endpoint);
-  const request = etcdserverpb.RangeRequest.fromPartial({ key });
-  const { kvs } = await callMethod(channel, kvMethods.Range, request, { deadline: Infinity });
-  channel.close();
-  await stop(server);
-  return kvs.map(({ value }) => Buffer.from(value).toString()).join();
-}
+import { Command } from './command.js';
+import { memberHome, stop } from './member-home.js';
 
 test.for([
   ['memory', false],
   ['rocksdb', true],
 ] as const)('--replace restores over a member and keeps its data (%s, --wal-dir: %s)', async (row, context) => {
   needEngine(row[0], context);
-  engine = row[0];
+  const { foldersOf, restore, startWithBackup, valueIn } = await memberHome(row[0]);
   const folders = foldersOf('one', row[1]);
   await stop(await startWithBackup(folders));
   const command = restore(folders, '--replace');
@@ -93,6 +32,7 @@ test.for([
 });
 
 test('--replace rejects both directories of a running member', async () => {
+  const { root, foldersOf, restore, startWithBackup, valueIn } = await memberHome();
   const folders = foldersOf('one', true);
   const server = await startWithBackup(folders);
   for (const [target, what] of [
@@ -108,6 +48,7 @@ test('--replace rejects both directories of a running member', async () => {
 });
 
 test('--replace leaves the member as it was if the new one cannot be written', async () => {
+  const { foldersOf, restore, startWithBackup, valueIn } = await memberHome();
   const folders = foldersOf('one', false);
   await stop(await startWithBackup(folders));
   const before = await readdir(folders.dataDir);
@@ -117,6 +58,7 @@ test('--replace leaves the member as it was if the new one cannot be written', a
 });
 
 test('no member starts in an empty directory in which --replace has failed', async () => {
+  const { foldersOf, restore, startWithBackup, valueIn } = await memberHome();
   await stop(await startWithBackup(foldersOf('one', false)));
   const folders = foldersOf('empty', false);
   await mkdir(folders.dataDir, { recursive: true });
@@ -135,6 +77,7 @@ test.for([
   ['one', ['--check'], 'current'],
   ['empty', [], 'no start'],
 ] as const)('a signal ends a restore into %s with %j', async ([name, flags, value]) => {
+  const { foldersOf, restore, startWithBackup, valueIn } = await memberHome();
   await stop(await startWithBackup(foldersOf('one', false)));
   const command = restore(foldersOf(name, false), ...flags);
   command.stop();
@@ -143,6 +86,7 @@ test.for([
 });
 
 test('a signal that arrives once the new member is written keeps the old one in place', async () => {
+  const { foldersOf, restore, startWithBackup, valueIn } = await memberHome();
   const folders = foldersOf('one', false);
   await stop(await startWithBackup(folders));
   const stopping = new AbortController();
@@ -156,6 +100,7 @@ test('a signal that arrives once the new member is written keeps the old one in 
 });
 
 test('a signal ends a save that waits for its server, and keeps the earlier backup', async () => {
+  const { root, backup } = await memberHome();
   await writeFile(backup, 'earlier');
   await using silent = createServer().listen(0, '127.0.0.1');
   await once(silent, 'listening');
@@ -170,10 +115,11 @@ test('a signal ends a save that waits for its server, and keeps the earlier back
 });
 
 test('--replace accepts missing directories, and rejects those of etcd', async () => {
+  const { root, foldersOf, restore, startWithBackup } = await memberHome();
   await stop(await startWithBackup(foldersOf('one', false)));
   const command = restore(foldersOf('empty', true), '--replace');
   expect(await command.exitCode).toBe(0);
-  expect(command.out).toMatch(/^Restored/);
+  expect(command.out).toMatch(/^There was no member to replace in .*\nRestored/);
   for (const [name, path] of Object.entries({ a: 'data/member', b: 'wal/0.wal' })) {
     await mkdir(join(root, name, path), { recursive: true });
     const rejected = restore(foldersOf(name, true), '--replace');
@@ -182,6 +128,7 @@ test('--replace accepts missing directories, and rejects those of etcd', async (
 });
 
 test('old data that cannot move beside the data directory stays inside it', async () => {
+  const { foldersOf } = await memberHome();
   const folders = foldersOf('one', false);
   await mkdir(folders.dataDir, { recursive: true });
   const write = ({ dataDir }: MemberFolders) => writeFile(join(dataDir, 'member.json'), dataDir);
@@ -214,8 +161,10 @@ test.for([
   { timeout: 120_000 },
   async (row, context) => {
     needEngine(row[0], context);
-    engine = row[0];
+    const { root, foldersOf, restore, startWithBackup, valueIn } = await memberHome(row[0]);
     await stop(await startWithBackup(foldersOf('original', row[1])));
+    // With a foreign file in it, a folder cannot move as a whole.
+    await writeFile(join(root, 'original', row[1] ? 'wal' : 'data', 'log/notes.txt'), '');
     const write = async (folders: MemberFolders) => expect(await restore(folders).exitCode).toBe(0);
     const seen: string[] = [];
     for (let count = 0; seen.at(-1) !== 'saved'; count += 1) {
@@ -233,6 +182,6 @@ test.for([
       if (row[1]) await cp(join(home, 'wal/log.1'), join(old.dataDir, 'log'), { recursive: true });
       expect(await valueIn(old)).toBe('current');
     }
-    expect(seen.join()).toMatch(/^current(,no start){5,},saved$/);
+    expect(seen.join()).toMatch(/^current(,no start){4,},saved$/);
   },
 );

@@ -4,11 +4,11 @@ import { freePorts } from '@tikv-client/simulator';
 import { callMethod, createGrpcTransport, StatusCode } from '@tikv-client/transport';
 import type { ChannelOptions, Status } from '@tikv-client/transport';
 import { once } from 'node:events';
-import { mkdir, mkdtemp, readdir, readFile, rename, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, open, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import manifest from '../../package.json';
 import { runServer } from '../../src/cli/run-server.js';
 import { runSnapshot } from '../../src/cli/run-snapshot.js';
@@ -311,11 +311,14 @@ test('`snapshot save` fails with a clear error on a full disk', async () => {
   // More data than one message carries.
   for (let key = 0; key < 16; key += 1) await put(endpoint, Uint8Array.of(key), new Uint8Array(1_000_000));
   const file = join(folder, 'snapshot.db');
-  // Linux's device that is always full. On other systems, opening it fails.
-  await symlink('/dev/full', `${file}.part`);
+  const earlier = await open(file, 'w');
+  await earlier.close();
+  using append = vi.spyOn(Object.getPrototypeOf(earlier) as typeof earlier, 'appendFile');
+  append.mockRejectedValue(new Error('ENOSPC: no space left on device, write'));
   const save = new Command(runSnapshot, 'snapshot', 'save', file, '--endpoints', endpoint);
   expect(await save.exitCode).toBe(1);
-  expect(save.lines).toEqual([expect.stringMatching(/^Error: E[A-Z]+: /)]);
+  expect(save.lines).toEqual([expect.stringMatching(/^Error: ENOSPC: /)]);
+  expect((await readdir(folder)).toSorted()).toEqual(['one', 'snapshot.db']);
   server.stop();
   await server.exitCode;
 });

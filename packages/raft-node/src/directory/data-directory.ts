@@ -2,21 +2,26 @@ import type { Disk } from '@tikv-client/runtime';
 import { openDedicatedLog } from './dedicated-log.js';
 import type { DedicatedLog } from './dedicated-log.js';
 import { identityFile, readIdentity, writeIdentity } from './identity-file.js';
-import type { Identity } from './identity-file.js';
+import type { StoredIdentity } from './identity-file.js';
 import { lockDisk } from './lock-disk.js';
-import { logFolder } from '../log/raft-log.js';
+import { bootstrapMarker, discardMemberFiles, hasLog, markFinished, namesIn } from './member-files.js';
+import { hasRestoreMarker } from './restore-marker.js';
+import { isLogUnused, logFolder } from '../log/raft-log.js';
 import { StorageError } from '../model/storage-error.js';
+import { isSnapshotName, snapshotFolder } from '../snapshot/snapshot-store.js';
 
 /** A member's data directory, locked against other processes. */
 export interface DataDirectory {
   /** Undefined if no member has been bootstrapped in it. */
-  readonly identity: Identity | undefined;
+  readonly identity: StoredIdentity | undefined;
   /** The disk that holds the write-ahead log. */
   readonly logDisk: Disk;
   /** The first step of bootstrapping a member, before its log is written. */
-  prepare(identity: Identity): Promise<void>;
+  prepare(identity: StoredIdentity): Promise<void>;
   /** The last step of bootstrapping. It durably marks the directory as this member's. */
-  commit(identity: Identity): Promise<void>;
+  commit(identity: StoredIdentity): Promise<void>;
+  /** Replaces the identity of a running member. `release` waits for it. */
+  update(identity: StoredIdentity): Promise<void>;
   release(): Promise<void>;
 }
 
@@ -27,7 +32,9 @@ export interface DataDirectory {
 export async function openDataDirectory(disk: Disk, dedicated?: Disk): Promise<DataDirectory> {
   const lock = await lockDisk(disk, 'the data directory');
   let log: DedicatedLog | undefined;
+  let updating: Promise<void> | undefined;
   const release = async (): Promise<void> => {
+    await updating?.catch(() => undefined);
     await log?.release();
     await lock.release();
   };
@@ -38,15 +45,20 @@ export async function openDataDirectory(disk: Disk, dedicated?: Disk): Promise<D
       throw new StorageError('foreign', message, { file: 'member' });
     }
     const identity = names.includes(identityFile) ? await readIdentity(disk) : undefined;
+    if (identity === undefined) await assertNoData(disk);
     if (dedicated !== undefined) {
-      if (identity !== undefined && names.includes(logFolder)) {
+      if (identity !== undefined && (await hasLog(disk))) {
         const message = `the log of this member is in its data directory: move ${logFolder}/ from there into the WAL directory`;
         throw new StorageError('corrupt', message, { file: logFolder });
       }
       log = await openDedicatedLog(dedicated, identity);
     }
-    // Discard the remains of an interrupted bootstrap.
-    if (identity === undefined) for (const name of [logFolder, 'snapshots']) await disk.remove(name);
+    if (identity === undefined) {
+      await discardMemberFiles(disk, logFolder);
+      await discardMemberFiles(disk, snapshotFolder);
+    } else {
+      await markFinished(disk, snapshotFolder);
+    }
     return {
       identity,
       logDisk: dedicated ?? disk,
@@ -55,11 +67,34 @@ export async function openDataDirectory(disk: Disk, dedicated?: Disk): Promise<D
         await log?.sync();
         await writeIdentity(disk, committed);
         await log?.commit();
+        await markFinished(disk, snapshotFolder);
       },
+      update: (updated) => (updating = writeIdentity(disk, updated)),
       release,
     };
   } catch (error) {
     await release();
     throw error;
   }
+}
+
+/** Checks that a directory without an identity holds at most the remains of an interrupted bootstrap. */
+async function assertNoData(disk: Disk): Promise<void> {
+  const snapshots = await namesIn(disk, snapshotFolder);
+  const hasSnapshot = snapshots.some(isSnapshotName) && !snapshots.includes(bootstrapMarker);
+  if (!hasSnapshot && (!(await hasLog(disk)) || (await isLogUnused(disk)))) return;
+  if (await hasRestoreMarker(disk)) {
+    throw new StorageError(
+      'corrupt',
+      'a restore into the data directory has not finished: run it again with --replace',
+    );
+  }
+  throw missingIdentity(`${hasSnapshot ? snapshotFolder : logFolder}/`);
+}
+
+/** The error for a directory that has no identity, although `holder` has data. */
+export function missingIdentity(holder: string): StorageError {
+  const remedy = 'put the file back, restore a snapshot with --replace, or use an empty data directory';
+  const message = `${identityFile} is missing, but ${holder} holds a member's data: ${remedy}`;
+  return new StorageError('corrupt', message, { file: identityFile });
 }

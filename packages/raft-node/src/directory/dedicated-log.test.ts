@@ -38,7 +38,7 @@ async function moveLog(from: MemoryDisk, to: MemoryDisk): Promise<void> {
 describe('a log on a separate disk', () => {
   test('after a power failure at any step, a member bootstraps again or has all acknowledged writes', async () => {
     const seen = { fresh: 0, begun: 0, confirmed: 0 };
-    for (let diesAt = 1; diesAt <= 60; diesAt += 1) {
+    for (let diesAt = 1; diesAt <= 80; diesAt += 1) {
       for (let seed = 0; seed < 10; seed += 1) {
         let step = 0;
         const before = (): void => {

@@ -1,7 +1,8 @@
 import type { Disk } from '@tikv-client/runtime';
 import { identityFile, readIdentity, writeIdentity } from './identity-file.js';
-import type { Identity } from './identity-file.js';
+import type { StoredIdentity } from './identity-file.js';
 import { lockDisk } from './lock-disk.js';
+import { bootstrapMarker, discardMemberFiles, hasLog, markFinished, markUnfinished } from './member-files.js';
 import { logFolder } from '../log/raft-log.js';
 import { StorageError } from '../model/storage-error.js';
 
@@ -12,7 +13,7 @@ import { StorageError } from '../model/storage-error.js';
  */
 export interface DedicatedLog {
   /** Call this before anything is written to a new member's log. */
-  prepare(identity: Identity): Promise<void>;
+  prepare(identity: StoredIdentity): Promise<void>;
   /** Makes the log folder's name durable. Call this before the data directory's identity file is written. */
   sync(): Promise<void>;
   /** Removes the bootstrap marker. Call this after the data directory's identity file is written. */
@@ -20,30 +21,22 @@ export interface DedicatedLog {
   release(): Promise<void>;
 }
 
-/** A file that marks an unfinished bootstrap. It exists until the data directory is known to have its identity file. */
-const bootstrapMarker = `${logFolder}/beginning`;
-
 /**
  * Locks and checks the log's disk. `identity` is that of the data directory, if it has one.
  * @throws StorageError `in-use`, `foreign`, `newer-format`, `corrupt`
  */
-export async function openDedicatedLog(disk: Disk, identity: Identity | undefined): Promise<DedicatedLog> {
+export async function openDedicatedLog(disk: Disk, identity: StoredIdentity | undefined): Promise<DedicatedLog> {
   const lock = await lockDisk(disk, 'the WAL directory');
-  const commit = async (): Promise<void> => {
-    await disk.remove(bootstrapMarker);
-    await disk.syncFolder(logFolder);
-  };
+  const commit = (): Promise<void> => markFinished(disk, logFolder);
   try {
     const names = await disk.list('');
     if (names.some((name) => name.endsWith('.wal'))) {
       throw new StorageError('foreign', 'the WAL directory contains files of etcd (*.wal): use an empty one');
     }
-    if (names.includes(logFolder)) {
-      if (identity === undefined) await clearUnfinished(disk);
-      else {
-        await claim(disk, identity);
-        await commit();
-      }
+    if (identity === undefined) await clearUnfinished(disk);
+    else if (await hasLog(disk)) {
+      await claim(disk, identity);
+      await commit();
     }
   } catch (error) {
     await lock.release();
@@ -51,9 +44,7 @@ export async function openDedicatedLog(disk: Disk, identity: Identity | undefine
   }
   return {
     async prepare(prepared) {
-      await disk.makeFolder(logFolder);
-      await (await disk.open(bootstrapMarker)).close();
-      await disk.syncFolder(logFolder);
+      await markUnfinished(disk, logFolder);
       await writeIdentity(disk, prepared, logFolder);
     },
     sync: () => disk.syncFolder(''),
@@ -64,22 +55,27 @@ export async function openDedicatedLog(disk: Disk, identity: Identity | undefine
 
 /** Removes the remains of an interrupted bootstrap. Any other log belongs to a member with another data directory. */
 async function clearUnfinished(disk: Disk): Promise<void> {
-  const paths = (await disk.list(logFolder)).map((name) => `${logFolder}/${name}`);
-  if (paths.length > 0 && !paths.includes(bootstrapMarker)) {
+  if ((await hasLog(disk)) && !(await disk.list(logFolder)).includes(bootstrapMarker)) {
     const message = 'the data directory is empty, but the WAL directory contains the log of a member';
     throw new StorageError('foreign', `${message}: is a disk missing?`);
   }
-  // The marker is removed last. If a crash left other files without the marker, they would look like a member's log.
-  for (const path of paths) if (path !== bootstrapMarker) await disk.remove(path);
-  await disk.syncFolder(logFolder);
-  await disk.remove(logFolder);
+  await discardMemberFiles(disk, logFolder);
 }
 
-async function claim(disk: Disk, identity: Identity): Promise<void> {
-  // A log that was moved here from the data directory has no identity file.
-  if (!(await disk.list(logFolder)).includes(identityFile)) return writeIdentity(disk, identity, logFolder);
-  const { clusterId, memberId } = await readIdentity(disk, logFolder);
-  if (clusterId !== identity.clusterId || memberId !== identity.memberId) {
-    throw new StorageError('foreign', 'the WAL directory contains the log of another member');
+async function claim(disk: Disk, identity: StoredIdentity): Promise<void> {
+  if (!(await isLogOf(disk, identity))) {
+    throw new StorageError('foreign', 'the WAL directory contains the log of another member, or of another restore');
   }
+  if (!(await disk.list(logFolder)).includes(identityFile)) await writeIdentity(disk, identity, logFolder);
+}
+
+/** Whether the log in a WAL directory can be this member's. @throws StorageError `newer-format`, `corrupt` */
+export async function isLogOf(disk: Disk, identity: StoredIdentity): Promise<boolean> {
+  // A log that was moved here from the data directory has no identity file.
+  if (!(await disk.list(logFolder)).includes(identityFile)) return true;
+  // An adopted origin is recorded only in the data directory.
+  const { clusterId, memberId, origin = identity.origin } = await readIdentity(disk, logFolder);
+  return (
+    clusterId === identity.clusterId && memberId === identity.memberId && origin?.digest === identity.origin?.digest
+  );
 }

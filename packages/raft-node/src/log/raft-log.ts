@@ -95,11 +95,7 @@ export class RaftLog {
     snapshotIndex = 0n,
   ): Promise<{ readonly log: RaftLog; readonly recovered: RecoveredLog }> {
     const recovered = new RecoveredLog(snapshotIndex);
-    if (!(await deps.disk.list('')).includes(folder)) {
-      const message = `there is no ${folder}/: if the member ran with another --wal-dir before, use that again or move ${folder}/ from there`;
-      throw new StorageError('corrupt', message, { file: folder });
-    }
-    const segments = segmentsOf(await deps.disk.list(folder));
+    const segments = await findSegments(deps.disk);
     let sequence = segments[0]?.sequence ?? 0n;
     let end: { readonly size: number; readonly salt: number; readonly format: number } | undefined;
     for (const segment of Array.from(segments)) {
@@ -108,6 +104,7 @@ export class RaftLog {
       }
       const read = await readSegment(deps, segment, segment === segments.at(-1));
       if (read === undefined) {
+        if (segments.length === 1) break;
         // The power failed before the segment's header frame was written, so the segment has no other frames either.
         await deps.disk.remove(segment.path);
         await deps.disk.syncFolder(folder);
@@ -188,6 +185,35 @@ export class RaftLog {
     this.#file = created.file;
     this.#salt = created.salt;
     this.#size = created.size;
+  }
+}
+
+export function isSegmentName(name: string): boolean {
+  return namePattern.test(name);
+}
+
+/** @throws StorageError `corrupt` if the disk has no log */
+export async function findSegments(disk: Disk): Promise<Segment[]> {
+  const segments = (await disk.list('')).includes(folder) ? segmentsOf(await disk.list(folder)) : [];
+  if (segments.length > 0) return segments;
+  const message = `there is no ${folder}/ with a WAL: if the member ran with another --wal-dir before, use that again or move ${folder}/ from there`;
+  throw new StorageError('corrupt', message, { file: folder });
+}
+
+/** Whether a log holds at most what `RaftLog.create` writes, so that its member has never voted or taken an entry. */
+export async function isLogUnused(disk: Disk): Promise<boolean> {
+  const segments = await findSegments(disk);
+  if (segments.length > 1 || segments[0]!.sequence > 0n) return false;
+  const file = await disk.open(segments[0]!.path);
+  try {
+    const bytes = withoutZeros(await file.read(0, await file.size()));
+    const [first] = scanFrames(bytes.subarray(0, headBytes), 0, 0).payloads;
+    const head = first === undefined ? undefined : decodeSegmentHead(first);
+    if (head === undefined) return bytes.length <= headBytes;
+    const { payloads, end, how } = scanFrames(bytes, headBytes, head.salt);
+    return payloads.length === 0 ? how !== 'damaged' : payloads.length === 1 && end === bytes.length;
+  } finally {
+    await file.close();
   }
 }
 

@@ -1,6 +1,7 @@
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { Handlers, ServerCall } from '@tikv-client/transport';
 import { encodeClusterDescription } from '../peers/cluster-description.js';
+import { compareOrigins } from '../peers/compare-origins.js';
 import type { PeerCalls } from '../peers/peer-calls.js';
 import { removedMessage } from '../peers/peer-link.js';
 import { decodeAddressing, decodeMessages, isDataStream, peerPaths, receiverMetadata } from '../peers/peer-protocol.js';
@@ -49,8 +50,8 @@ export function peerHandlers(driver: RaftDriver, peerCalls: PeerCalls): Handlers
   };
 }
 
-/** Rejects calls from other clusters and from removed members, and calls for a member that had this address before. */
-function admit(call: ServerCall, { id, peers, applier, rateLimitedLogger }: RaftDriver): PeerAddressing {
+/** Rejects calls from other clusters, other histories and removed members, and calls for this address's earlier member. */
+function admit(call: ServerCall, { id, peers, applier, committed, rateLimitedLogger }: RaftDriver): PeerAddressing {
   const addressing = decodeAddressing(call.metadata);
   const rejection = (reason: string): StatusError => {
     const sender = typeof addressing === 'string' ? {} : { peer: addressing.from.toString(16) };
@@ -63,6 +64,13 @@ function admit(call: ServerCall, { id, peers, applier, rateLimitedLogger }: Raft
     throw rejection(`cluster ID mismatch: this is ${peers.clusterId.toString(16)}, not ${clusterId.toString(16)}`);
   }
   if (to !== id) throw rejection(`member ID mismatch: this is ${id.toString(16)}, not ${to.toString(16)}`);
+  // This comes first, because a removal in another history must not stop the caller.
+  const { mismatch, adopt } = compareOrigins(
+    { origin: peers.origin, membership: applier.membership, committed },
+    addressing,
+  );
+  if (mismatch !== undefined) throw rejection(mismatch);
   if (applier.membership.wasRemoved(from)) throw rejection(removedMessage);
+  if (adopt !== undefined) peers.adopt(adopt);
   return addressing;
 }

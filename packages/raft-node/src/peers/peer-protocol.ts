@@ -1,6 +1,7 @@
 import { messageCodec } from '@tikv-client/raft';
 import type { Message } from '@tikv-client/raft';
 import type { Metadata } from '@tikv-client/transport';
+import type { Origin } from '../model/origin.js';
 
 /**
  * The protocol between members: gRPC on their peer ports. Each member opens two streams to every other member: a data
@@ -37,11 +38,13 @@ export interface PeerAddressing {
   readonly clusterId: bigint;
   readonly from: bigint;
   readonly to: bigint;
+  /** The sender's origin. Undefined if the sender is of release 0.5 or earlier, which cannot be checked. */
+  readonly origin?: Origin | 'none' | undefined;
   /** The sender's peer URLs, for a receiver whose log does not have them yet. */
   readonly peerUrls?: readonly string[] | undefined;
 }
 
-export function encodeAddressing({ clusterId, from, to, peerUrls = [] }: PeerAddressing): Metadata {
+export function encodeAddressing({ clusterId, from, to, origin, peerUrls = [] }: PeerAddressing): Metadata {
   const urls = peerUrls.join();
   return [
     ...(/^[!-~]+$/.test(urls) ? ([['x-peer-urls', urls]] as const) : []),
@@ -49,12 +52,13 @@ export function encodeAddressing({ clusterId, from, to, peerUrls = [] }: PeerAdd
     ['x-cluster-id', clusterId.toString(16)],
     ['x-member-from', from.toString(16)],
     ['x-member-to', to.toString(16)],
+    ...(origin === undefined ? [] : ([['x-cluster-origin', encodeOrigin(origin)]] as const)),
   ];
 }
 
 /** The metadata of a data stream. It omits the sender's URLs, which the control stream announces. */
-export function encodeDataAddressing({ clusterId, from, to }: PeerAddressing): Metadata {
-  return [...encodeAddressing({ clusterId, from, to }), ['x-peer-stream', 'data']];
+export function encodeDataAddressing({ clusterId, from, to, origin }: PeerAddressing): Metadata {
+  return [...encodeAddressing({ clusterId, from, to, origin }), ['x-peer-stream', 'data']];
 }
 
 export function isDataStream(metadata: Metadata): boolean {
@@ -73,7 +77,19 @@ export function decodeAddressing(metadata: Metadata): PeerAddressing | string {
   });
   if (clusterId === undefined || from === undefined || to === undefined)
     return 'the cluster ID or a member ID is missing';
-  return { clusterId, from, to, peerUrls: valueOf(metadata, 'x-peer-urls')?.split(',') };
+  const origin = valueOf(metadata, 'x-cluster-origin');
+  if (origin !== undefined && !/^(none|[0-9a-f]+(,[0-9a-f]+)*)$/.test(origin)) return 'the cluster origin is malformed';
+  return { clusterId, from, to, origin: decodeOrigin(origin), peerUrls: valueOf(metadata, 'x-peer-urls')?.split(',') };
+}
+
+function encodeOrigin(origin: Origin | 'none'): string {
+  return origin === 'none' ? origin : [origin.digest, ...origin.founders.map((id) => id.toString(16))].join();
+}
+
+function decodeOrigin(text: string | undefined): PeerAddressing['origin'] {
+  if (text === undefined || text === 'none') return text;
+  const [digest, ...founders] = text.split(',');
+  return { digest: digest!, founders: founders.map((id) => BigInt(`0x${id}`)) };
 }
 
 function valueOf(metadata: Metadata, name: string): string | undefined {

@@ -3,6 +3,7 @@ import type { Member } from '@tikv-client/replication';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
 import type { Channel, Transport } from '@tikv-client/transport';
 import type { Connections } from '../membership/reconfiguration.js';
+import type { Origin } from '../model/origin.js';
 import { DataStreams } from './data-streams.js';
 import { PeerLink } from './peer-link.js';
 import type { PeerAddressing } from './peer-protocol.js';
@@ -15,6 +16,9 @@ export interface PeersDeps {
   readonly onReady: () => void;
   readonly onUnreachable: (member: bigint) => void;
   readonly onRemoved: () => void;
+  /** The origin that the data directory records. */
+  readonly origin?: Origin | undefined;
+  readonly onAdopted?: (origin: Origin) => void;
 }
 
 /** A peer is healthy once its connection has lasted this long, as in etcd. */
@@ -37,6 +41,7 @@ export class Peers implements Connections {
   /** The URLs that this member announces. */
   #ownUrls: readonly string[];
   readonly #configuredUrls: readonly string[];
+  #origin: Origin | undefined;
   #isClosed = false;
   readonly self: bigint;
 
@@ -47,6 +52,22 @@ export class Peers implements Connections {
     this.#ownUrls = configuredUrls;
     this.self = self;
     this.#deps = deps;
+    this.#origin = deps.origin;
+  }
+
+  get origin(): Origin | undefined {
+    return this.#origin;
+  }
+
+  /** Takes the origin of the cluster that this member has joined. It reconnects, so that every peer checks that origin. */
+  adopt(origin: Origin): void {
+    if (this.#isClosed) return;
+    this.#origin = origin;
+    this.#deps.onAdopted?.(origin);
+    for (const [id, link] of this.#links) {
+      link.close();
+      this.#connect(id, link.peerUrls);
+    }
   }
 
   /** Connects to new and moved members, and disconnects from removed ones. */
@@ -92,6 +113,7 @@ export class Peers implements Connections {
       clusterId: this.clusterId,
       from: this.self,
       to,
+      origin: this.#origin ?? 'none',
       get peerUrls() {
         return ownUrls();
       },

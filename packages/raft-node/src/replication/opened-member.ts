@@ -1,13 +1,14 @@
 import type { ConfState, MemoryStorage } from '@tikv-client/raft';
 import type { StateMachine } from '@tikv-client/replication';
-import type { Identity } from '../directory/identity-file.js';
+import type { StoredIdentity } from '../directory/identity-file.js';
 import type { RaftLog } from '../log/raft-log.js';
 import type { Membership } from '../membership/membership.js';
+import type { Origin } from '../model/origin.js';
 import type { SnapshotStore } from '../snapshot/snapshot-store.js';
 
 /** A member's state after its data directory has been read. */
 export interface OpenedMember<Result> {
-  readonly identity: Identity;
+  readonly identity: StoredIdentity;
   readonly membership: Membership;
   readonly confState: ConfState;
   /** The index of the last entry that the state machine and `membership` contain. */
@@ -16,6 +17,8 @@ export interface OpenedMember<Result> {
   readonly log: RaftLog;
   readonly snapshots: SnapshotStore;
   readonly stateMachine: StateMachine<Result>;
+  /** Records the origin that the member has adopted. */
+  saveOrigin(origin: Origin): Promise<void>;
   /** Unlocks the data directory. */
   release(): Promise<void>;
 }

@@ -104,6 +104,8 @@ export class RaftDriver
       onReady: () => this.proposals.resume(),
       onUnreachable: (id) => this.withRaft((raft) => raft.reportUnreachable(id)),
       onRemoved,
+      origin: identity.origin,
+      onAdopted: (origin) => void opened.saveOrigin(origin).catch((error: unknown) => this.fail(error)),
     });
     this.proposals = new Proposals(this, deps);
     this.memberProposals = new MemberProposals(this);

@@ -5,10 +5,20 @@ import { StorageError } from '../model/storage-error.js';
 import { decodeSnapshotHead, encodeSnapshotHead, snapshotFormat } from './snapshot-head.js';
 import type { SnapshotHead } from './snapshot-head.js';
 
-const folder = 'snapshots';
+export const snapshotFolder = 'snapshots';
+const folder = snapshotFolder;
 const namePattern = /^([0-9a-f]{16})-([0-9a-f]{16})\.snapshot$/;
 /** The size of the chunks in which a snapshot is stored and sent. */
 export const chunkBytes = 256 * 1024;
+
+export function isSnapshotName(name: string): boolean {
+  return namePattern.test(name);
+}
+
+/** Whether a name is that of a snapshot that is still being written. */
+export function isUnfinishedName(name: string): boolean {
+  return /^unfinished-\d+$/.test(name);
+}
 
 /** A snapshot that is being read. */
 export interface StoredSnapshot {
@@ -37,7 +47,7 @@ export class SnapshotStore {
   async prepare(): Promise<void> {
     await this.#disk.makeFolder(folder);
     for (const name of await this.#disk.list(folder)) {
-      if (!namePattern.test(name)) await this.#disk.remove(`${folder}/${name}`);
+      if (isUnfinishedName(name)) await this.#disk.remove(`${folder}/${name}`);
     }
   }
 

@@ -1,15 +1,20 @@
 import { confChangeCodec, EntryType } from '@tikv-client/raft';
 import type { ConfState, Entry } from '@tikv-client/raft';
 import type { Member } from '@tikv-client/replication';
+import type { Disk } from '@tikv-client/runtime';
+import { createHash } from 'node:crypto';
+import type { Hash } from 'node:crypto';
 import type { DataDirectory } from '../directory/data-directory.js';
-import type { Identity } from '../directory/identity-file.js';
+import type { Identity, StoredIdentity } from '../directory/identity-file.js';
+import { markUnfinished } from '../directory/member-files.js';
 import { RaftLog } from '../log/raft-log.js';
 import type { RaftLogDeps } from '../log/raft-log.js';
 import type { LogBatch } from '../log/log-record.js';
 import { encodeMemberChange } from '../membership/member-change.js';
 import type { MemberChange } from '../membership/member-change.js';
 import { Membership } from '../membership/membership.js';
-import { SnapshotStore } from '../snapshot/snapshot-store.js';
+import type { Origin } from '../model/origin.js';
+import { snapshotFolder, SnapshotStore } from '../snapshot/snapshot-store.js';
 
 /** How a member with an empty data directory gets its first state. */
 export type BootstrapPlan =
@@ -27,34 +32,54 @@ export type BootstrapPlan =
       readonly term?: bigint | undefined;
     };
 
-/** Writes a member's first state. It takes effect only once all of it is on disk. */
-export async function bootstrapMember(plan: BootstrapPlan, directory: DataDirectory, deps: RaftLogDeps): Promise<void> {
-  const snapshots = new SnapshotStore(deps.disk);
-  await snapshots.prepare();
-  const first = await firstBatch(plan, snapshots);
-  await directory.prepare(plan.identity);
+/** Writes a member's first state, and returns its identity. It takes effect only once all of it is on disk. */
+export async function bootstrapMember(
+  plan: BootstrapPlan,
+  directory: DataDirectory,
+  deps: RaftLogDeps,
+): Promise<StoredIdentity> {
+  await new SnapshotStore(deps.disk).prepare();
+  const { first, origin } = await firstState(plan, deps.disk);
+  const identity = { ...plan.identity, origin };
+  await directory.prepare(identity);
   const log = await RaftLog.create(first, { ...deps, disk: directory.logDisk });
   await log.close();
-  await directory.commit(plan.identity);
+  await directory.commit(identity);
+  return identity;
 }
 
-async function firstBatch(plan: BootstrapPlan, snapshots: SnapshotStore): Promise<LogBatch> {
-  const origin = { index: 0n, term: 0n };
-  if (plan.kind === 'join') return { installed: origin, entries: [] };
+async function firstState(
+  plan: BootstrapPlan,
+  disk: Disk,
+): Promise<{ readonly first: LogBatch; readonly origin?: Origin }> {
+  const installed = { index: 0n, term: 0n };
+  if (plan.kind === 'join') return { first: { installed, entries: [] } };
   // The log of a new cluster starts with its members, as if they had been added one by one.
   const entries = plan.members.map((member, at) =>
     memberEntry({ kind: 'add', member, maxLearners: Infinity }, BigInt(at + 1), 1n),
   );
   const commit = BigInt(entries.length);
   const hardState = { term: 1n, vote: 0n, commit };
-  if (plan.kind === 'bootstrap') return { installed: origin, entries, hardState };
+  if (plan.kind === 'bootstrap') return { first: { installed, entries, hardState } };
   const membership = new Membership();
   for (const member of plan.members) membership.apply({ kind: 'add', member, maxLearners: Infinity }, '');
   const { clusterId } = plan.identity;
   const { term = 1n } = plan;
   const head = { clusterId, index: commit, term, confState: confStateOf(plan.members), membership };
-  await snapshots.write(head, plan.chunks);
-  return { installed: head, entries: [], hardState: { ...hardState, term } };
+  const hash = createHash('sha256').update(`${term}:`);
+  await markUnfinished(disk, snapshotFolder);
+  await new SnapshotStore(disk).write(head, hashing(plan.chunks, hash));
+  return {
+    first: { installed: head, entries: [], hardState: { ...hardState, term } },
+    origin: { digest: hash.digest().toString('hex', 0, 8), founders: plan.members.map(({ id }) => id) },
+  };
+}
+
+async function* hashing(chunks: AsyncIterable<Uint8Array>, hash: Hash): AsyncGenerator<Uint8Array> {
+  for await (const chunk of chunks) {
+    hash.update(chunk);
+    yield chunk;
+  }
 }
 
 /** Creates the entry for a membership change that does not go through Raft. */

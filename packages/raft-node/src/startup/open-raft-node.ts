@@ -1,8 +1,9 @@
 import type { StateMachine } from '@tikv-client/replication';
 import { bootstrapMember } from './bootstrap-member.js';
 import type { BootstrapPlan } from './bootstrap-member.js';
-import { openDataDirectory } from '../directory/data-directory.js';
+import { missingIdentity, openDataDirectory } from '../directory/data-directory.js';
 import { assertNoUnfinishedRestore } from '../directory/restore-marker.js';
+import { findSegments } from '../log/raft-log.js';
 import { resolveNodeOptions } from '../model/node-options.js';
 import type { RaftNodeDeps, RaftNodeOptions } from '../model/node-options.js';
 import { RaftNode } from '../node/raft-node.js';
@@ -32,13 +33,27 @@ export async function openRaftNode<Result>(
     let { identity } = directory;
     if (identity === undefined) {
       await assertNoUnfinishedRestore(deps.disk);
-      const plan = await bootstrap();
-      identity = plan.identity;
-      await bootstrapMember(plan, directory, deps);
+      if (stateMachine.appliedIndex > 0n) throw missingIdentity("the state machine's storage");
+      identity = await bootstrapMember(await bootstrap(), directory, deps);
     }
     return new RaftNode(await recoverMember(stateMachine, identity, directory, resolved, deps), resolved, deps);
   } catch (error) {
     await directory.release();
     throw error;
+  }
+}
+
+/**
+ * Rejects the directories that `openRaftNode` would reject before it reads the log. Call it before a state machine
+ * creates its own files in them.
+ * @throws StorageError
+ */
+export async function checkDirectories({ disk, logDisk }: Pick<RaftNodeDeps, 'disk' | 'logDisk'>): Promise<void> {
+  const directory = await openDataDirectory(disk, logDisk);
+  try {
+    if (directory.identity === undefined) await assertNoUnfinishedRestore(disk);
+    else await findSegments(directory.logDisk);
+  } finally {
+    await directory.release();
   }
 }

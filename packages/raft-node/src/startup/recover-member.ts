@@ -2,7 +2,7 @@ import { MemoryStorage } from '@tikv-client/raft';
 import type { ConfState, HardState } from '@tikv-client/raft';
 import type { StateMachine } from '@tikv-client/replication';
 import type { DataDirectory } from '../directory/data-directory.js';
-import type { Identity } from '../directory/identity-file.js';
+import type { StoredIdentity } from '../directory/identity-file.js';
 import type { LogPosition } from '../log/log-record.js';
 import { RaftLog } from '../log/raft-log.js';
 import { Membership } from '../membership/membership.js';
@@ -18,7 +18,7 @@ const noMembers: ConfState = { voters: [], learners: [], votersOutgoing: [], lea
 /** Recovers a member from disk. It restores the newest snapshot into the state machine, and loads the log after it. */
 export async function recoverMember<Result>(
   stateMachine: StateMachine<Result>,
-  identity: Identity,
+  identity: StoredIdentity,
   directory: DataDirectory,
   options: ResolvedNodeOptions,
   deps: RaftNodeDeps,
@@ -28,8 +28,17 @@ export async function recoverMember<Result>(
   const newest = await snapshots.newest();
   const position: LogPosition = newest?.head ?? { index: 0n, term: 0n };
   const logDeps = { ...deps, disk: directory.logDisk };
-  const { log, recovered } = await RaftLog.open(logDeps, { fsync: options.fsync }, position.index);
+  const { log, recovered } = await RaftLog.open(logDeps, { fsync: options.fsync }, position.index).catch(
+    async (error: unknown) => {
+      await newest?.close();
+      throw error;
+    },
+  );
   try {
+    if (newest !== undefined && newest.head.clusterId !== identity.clusterId) {
+      const message = `snapshots: the snapshot of entry ${position.index} belongs to another cluster, ${newest.head.clusterId.toString(16)}`;
+      throw new StorageError('foreign', message, { file: 'snapshots' });
+    }
     const following = recovered.after(position);
     if (following === undefined) {
       throw new StorageError('corrupt', `log: entries between ${position.index} and its beginning are missing`, {
@@ -40,9 +49,6 @@ export async function recoverMember<Result>(
     const membership = newest?.head.membership ?? new Membership();
     let last: LogPosition = entries.at(-1) ?? position;
     let hardState = hardStateFor(recovered.hardState, position);
-    // The member crashed after storing a snapshot from the leader, and before recording it in the log.
-    const isLogOld = entries.length === 0 && !recovered.endsAt(position);
-    if (isLogOld) await log.append([{ installed: position, entries: [], hardState }]);
     if (stateMachine.appliedIndex > last.index) {
       const message = `log: it ends at entry ${last.index}, and the state machine has applied entry ${stateMachine.appliedIndex}`;
       throw new StorageError('corrupt', message, { file: 'log' });
@@ -50,9 +56,13 @@ export async function recoverMember<Result>(
     // Only committed entries are applied, and the commit index is written lazily.
     if (stateMachine.appliedIndex > hardState.commit) hardState = { ...hardState, commit: stateMachine.appliedIndex };
     if (hardState.commit > last.index) {
-      const message = `log: it ends at entry ${last.index}, and ${hardState.commit} entries were committed`;
+      const message = `log: it ends at entry ${last.index}, and ${hardState.commit} entries were committed. It is incomplete, or belongs to another data directory`;
       throw new StorageError('corrupt', message, { file: 'log' });
     }
+    // The member crashed after storing a snapshot from the leader, and before recording it in the log. This record
+    // discards the log, so it follows every check.
+    const isLogOld = entries.length === 0 && !recovered.endsAt(position);
+    if (isLogOld) await log.append([{ installed: position, entries: [], hardState }]);
     if (options.forceNewCluster) {
       const changes = removeOthers(membership, entries, identity.memberId, { ...last, term: hardState.term });
       entries.push(...changes);
@@ -69,7 +79,18 @@ export async function recoverMember<Result>(
     storage.append(entries);
     storage.setHardState(hardState);
     const release = () => directory.release();
-    return { identity, membership, confState, applied: position.index, storage, log, snapshots, stateMachine, release };
+    return {
+      identity,
+      membership,
+      confState,
+      applied: position.index,
+      storage,
+      log,
+      snapshots,
+      stateMachine,
+      release,
+      saveOrigin: (origin) => directory.update({ ...identity, origin }),
+    };
   } catch (error) {
     await log.close();
     throw error;
