@@ -37,6 +37,7 @@ async function expectStore(pd: string, folder: string): Promise<void> {
 describe.each([
   { release: '0.3', folder: 'written-by-444ff038', savedAs: 'timestamp' },
   { release: '0.4', folder: 'written-by-0e85b169', savedAs: 'token' },
+  { release: '0.5', folder: 'written-by-851244ba', savedAs: 'token' },
 ])('data written by $release', ({ folder, savedAs }) => {
   const read = (file: string) => readFileSync(pathOf(folder, file), 'utf8');
 
@@ -74,8 +75,10 @@ describe.each([
   });
 });
 
-test('a snapshot that a front end of 0.4 saved restores with its keys, leases and users', async () => {
-  const folder = 'written-by-0e85b169';
+test.for([
+  ['0.4', 'written-by-0e85b169'],
+  ['0.5', 'written-by-851244ba'],
+] as const)('a snapshot that a front end of %s saved restores with its keys, leases and users', async ([, folder]) => {
   const { url: pd } = await setUp();
   const restore = new Command(runSnapshot, 'snapshot', 'restore', pathOf(folder, 'etcd-store.db'), `--pd=${pd}`);
   expect(await restore.exitCode).toBe(0);

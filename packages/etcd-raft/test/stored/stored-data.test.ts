@@ -57,6 +57,7 @@ describe.each([
   ['0.2', 'written-by-6db4c0f5'],
   ['0.3', 'written-by-444ff038'],
   ['0.4', 'written-by-0e85b169'],
+  ['0.5', 'written-by-851244ba'],
 ])('data written by %s', (_release, folderName) => {
   const fixtures = fileURLToPath(new URL(folderName, import.meta.url));
 

@@ -7,13 +7,9 @@ import type { DemoResult } from '../../src/run/result.js';
 import type { TestRunResult } from '../../src/run/tests/run-result.js';
 import { programInFolder } from '../cli/program.js';
 
-// Never regenerate these files to make a test pass: users have files in these formats.
-const fixtures = fileURLToPath(new URL('written-by-6db4c0f5', import.meta.url));
 const { folder, write, call } = programInFolder();
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
 const replay = 'run txn @purse.txt @wrong.txt --tests T02,T08,purse,wrong --target replay:@tests.jsonl';
-
-beforeEach(() => cpSync(fixtures, folder, { recursive: true }));
 
 function jsonLines(text: string): unknown[] {
   return text
@@ -38,7 +34,14 @@ function outcomes(file: string) {
   }));
 }
 
-describe('files written by 0.2', () => {
+// Never regenerate these files to make a test pass: users have files in these formats.
+describe.each([
+  ['0.2', 'written-by-6db4c0f5', /bank: transfers +20 +26 +45\.7 +382\.7 +116 /],
+  ['0.5', 'written-by-851244ba', /bank: transfers +20 +5 +26\.0 +4386\.8 +3126 /],
+])('files written by %s', (_release, folderName, figures) => {
+  const fixtures = fileURLToPath(new URL(folderName, import.meta.url));
+  beforeEach(() => cpSync(fixtures, folder, { recursive: true }));
+
   test('a recording is read without losing a response', () => {
     const [header, ...sessions] = jsonLines(read('tests.jsonl'));
     const { format: _format, ...server } = header as { format: string };
@@ -91,7 +94,7 @@ describe('files written by 0.2', () => {
   test('a demo result file yields a report with its figures and invariants', async () => {
     const { code, lines } = await call('report @demo.json --report @demo.html');
     expect(code).toBe(0);
-    expect(lines.join('\n')).toMatch(/bank: transfers +20 +26 +45\.7 +382\.7 +116 /);
+    expect(lines.join('\n')).toMatch(figures);
     const { invariants } = (JSON.parse(read('demo.json')) as DemoResult).workloads[0]!;
     expect(invariants).toHaveLength(3);
     for (const { name } of invariants) expect(read('demo.html')).toContain(name);
