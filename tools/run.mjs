@@ -230,12 +230,7 @@ async function bundle(needs) {
 /** Runs the tier `quick`, `slow` or `both` on the built packages, and writes the results to `reports/NAME.json`. */
 async function vitest(name, tier, vitestArgs) {
   mkdirSync(join(root, 'reports'), { recursive: true });
-  const reporters = [
-    './tools/vitest-failures.ts',
-    './tools/vitest-progress.ts',
-    './tools/vitest-closing-line.ts',
-    'json',
-  ];
+  const reporters = ['minimal', './tools/vitest-progress.ts', './tools/vitest-closing-line.ts', 'json'];
   const flags = [
     ...reporters.map((reporter) => `--reporter=${reporter}`),
     `--outputFile.json=reports/${name.replace(' ', '-')}.json`,

@@ -1,10 +1,11 @@
 // Runs before each test file. In a file that both tiers share, it leaves out the tests of the other tier.
-import { beforeAll } from 'vitest';
+import { beforeAll, TestRunner } from 'vitest';
 import type { RunnerTask } from 'vitest';
 import { slowFiles, tier } from './vitest-tiers.js';
 
-// oxlint-disable-next-line no-empty-pattern -- Vitest requires a pattern as the first parameter.
-beforeAll(({}, { file }) => {
+const { file } = TestRunner.getCurrentSuite();
+
+beforeAll(() => {
   const source = slowFiles[file.name];
   if ((tier !== 'quick' && tier !== 'slow') || typeof source !== 'string') return;
   const pattern = new RegExp(source);

@@ -6,7 +6,7 @@ jobs:
   test:
     runs-on: ubuntu-latest
     strategy:
-      matrix: { node: [20, 22, 24] }
+      matrix: { node: [20, 22, 24, 26] }
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -38,6 +38,15 @@ jobs:
         with: { node-version: 20 }
       - run: npm run build
       - run: node tools/install/check.mjs yarn-1 yarn-4
+  source-archive:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 20 }
+      - uses: mamba-org/setup-micromamba@v2
+      - run: npm install
+      - run: node tools/install/check.mjs source-archive
   site:
     runs-on: ubuntu-latest
     steps:
@@ -58,4 +67,8 @@ jobs:
         with: { distribution: temurin, java-version: 17 }
       - uses: actions/setup-python@v5
         with: { python-version: '3.11' }
+      - uses: mamba-org/setup-micromamba@v2
+      - run: bash .ci/prerequisites
+      # Some peers create namespaces, which Ubuntu otherwise allows only for root.
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: bash .ci/run

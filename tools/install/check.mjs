@@ -4,6 +4,7 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { node, root } from '../commands.mjs';
+import { checkSourceArchive } from './check-archive.mjs';
 import { checkGitInstall, checkNpx, snapshotRepository } from './check-git.mjs';
 import { checkNpmOverride, checkPnpmOverride, checkYarnOverride } from './check-override.mjs';
 import { checkRegistry, checkRegistryGuard } from './check-registry.mjs';
@@ -46,6 +47,7 @@ const defaultChecks = {
 const checks = {
   ...defaultChecks,
   registry: async (folder) => checkRegistry(folder, await repository()),
+  'source-archive': async () => checkSourceArchive(await repository()),
   'yarn-4': (folder) => checkWithYarn(folder, '@yarnpkg/cli-dist@4.19.0'),
   'yarn-1': (folder) => checkWithYarn(folder, 'yarn@1.22.22'),
 };
