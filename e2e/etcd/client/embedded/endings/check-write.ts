@@ -4,7 +4,7 @@ import type { Method } from '@tikv-client/etcd-proto';
 import { ClientClosedError, Etcd3, GRPCDeadlineExceededError } from '@tikv-client/etcd3';
 import { SeededRandom, silentLogger } from '@tikv-client/runtime';
 import { expect, onTestFinished } from 'vitest';
-import { EmbeddedEtcd } from '../embedded-etcd.js';
+import { EmbeddedEtcd } from '../../embedded-etcd.js';
 import { ttlSeconds } from './writes.js';
 import type { Write } from './writes.js';
 

@@ -1,7 +1,7 @@
 import { PrefixView } from '@tikv-client/codec';
 import { text } from '@tikv-client/etcd-client';
 import { expect, onTestFinished, test } from 'vitest';
-import { EmbeddedEtcd } from '../embedded-etcd.js';
+import { EmbeddedEtcd } from '../../embedded-etcd.js';
 import { checkWrite } from './check-write.js';
 import { writes } from './writes.js';
 
