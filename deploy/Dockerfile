@@ -12,6 +12,8 @@ RUN echo '{}' > package.json \
   && node packed/install.mjs npm --ignore-scripts --no-audit --cache=npm-cache \
   && rm -r npm-cache
 ENV PATH=/opt/tikv-toolkit/node_modules/.bin:$PATH
+# Half of these threads resolve names, so three names that hang delay no other.
+ENV UV_THREADPOOL_SIZE=8
 # The remedies of the alerts use etcdctl.
 COPY --from=etcd /usr/local/bin/etcdctl /usr/local/bin/etcdctl
 RUN etcdctl version

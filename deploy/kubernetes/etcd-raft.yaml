@@ -107,6 +107,8 @@ spec:
             - { name: ETCDCTL_KEY, value: $(ETCD_KEY_FILE) }
             # Change this with the memory limit. Buffers and RocksDB are outside the heap.
             - { name: NODE_OPTIONS, value: --max-old-space-size=1024 }
+            # Half of these threads resolve names, so three names that hang delay no other.
+            - { name: UV_THREADPOOL_SIZE, value: '8' }
           ports:
             - { name: client, containerPort: 2379 }
             - { name: peer, containerPort: 2380 }

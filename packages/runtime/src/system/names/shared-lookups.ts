@@ -1,56 +1,49 @@
-import { shareSignal } from '../../share-signal.js';
+import { addAbortListener, removeAbortListener } from '../../abort-listeners.js';
 
-interface Flight {
-  readonly controller: AbortController;
-  readonly waiters: Set<(outcome: Promise<readonly string[]>) => void>;
-}
+type Waiters = Set<(outcome: Promise<readonly string[]>) => void>;
 
-/** Lookups in flight, by key. Concurrent callers share one lookup. Results are not cached. */
+/**
+ * Lookups in flight, by key. Results are not cached.
+ *
+ * Node runs only two of the system's lookups at a time by default, and cannot cancel them. Later callers therefore join
+ * a lookup, even an abandoned one, so that a slow name occupies one thread however often it is retried.
+ */
 export class SharedLookups {
-  readonly #flights = new Map<string, Flight>();
-  readonly #lookUp: (key: string, signal: AbortSignal) => Promise<readonly string[]>;
-  readonly #canCancel: boolean;
+  readonly #flights = new Map<string, Waiters>();
+  readonly #lookUp: (key: string) => Promise<readonly string[]>;
 
-  /**
-   * @param canCancel Whether `lookUp` obeys its signal, which aborts when the last caller has left. A lookup that
-   * cannot be cancelled stays open to later callers, so that retries do not pile up behind it.
-   */
-  constructor(lookUp: (key: string, signal: AbortSignal) => Promise<readonly string[]>, canCancel: boolean) {
+  constructor(lookUp: (key: string) => Promise<readonly string[]>) {
     this.#lookUp = lookUp;
-    this.#canCancel = canCancel;
   }
 
   /** Starts or joins a lookup. Rejects with the signal's reason as soon as it aborts. */
   async get(key: string, signal: AbortSignal | undefined): Promise<string[]> {
     signal?.throwIfAborted();
-    const { controller, waiters } = this.#flights.get(key) ?? this.#start(key);
+    const waiters = this.#flights.get(key) ?? this.#start(key);
     const found = await new Promise<readonly string[]>((resolve, reject) => {
       const onOutcome = (outcome: Promise<readonly string[]>): void => {
-        signal?.removeEventListener('abort', leave);
+        if (signal !== undefined) removeAbortListener(signal, leave);
         resolve(outcome);
       };
       const leave = (): void => {
         waiters.delete(onOutcome);
         reject(signal!.reason as Error);
-        if (waiters.size > 0 || !this.#canCancel) return;
-        this.#flights.delete(key);
-        controller.abort();
       };
       waiters.add(onOutcome);
-      if (signal !== undefined) shareSignal(signal).addEventListener('abort', leave, { once: true });
+      if (signal !== undefined) addAbortListener(signal, leave);
     });
     return [...found];
   }
 
-  #start(key: string): Flight {
-    const flight: Flight = { controller: new AbortController(), waiters: new Set() };
-    this.#flights.set(key, flight);
-    const outcome = this.#lookUp(key, flight.controller.signal);
+  #start(key: string): Waiters {
+    const waiters: Waiters = new Set();
+    this.#flights.set(key, waiters);
+    const outcome = this.#lookUp(key);
     const finish = (): void => {
-      if (this.#flights.get(key) === flight) this.#flights.delete(key);
-      for (const waiter of flight.waiters) waiter(outcome);
+      this.#flights.delete(key);
+      for (const waiter of waiters) waiter(outcome);
     };
     outcome.then(finish, finish);
-    return flight;
+    return waiters;
   }
 }

@@ -1,75 +1,61 @@
-import { lookup, lookupService, Resolver } from 'node:dns/promises';
-import { readFile } from 'node:fs/promises';
+import dns from 'node:dns';
 import { connect, isIP } from 'node:net';
 import type { LookupFunction, Socket, TcpNetConnectOpts } from 'node:net';
-import { hostname, networkInterfaces } from 'node:os';
-import { NameResolver } from './name-resolver.js';
-import type { ResolverSettings } from './resolver-config.js';
+import { SharedLookups } from './shared-lookups.js';
 
-/** There is one resolver, because the threads that run `getaddrinfo` belong to the whole process. */
-const resolver = new NameResolver({
-  readSettings: () => readSettings().catch(() => undefined),
-  createClient: (options) => new Resolver(options),
-  getaddrinfo: async (host) => (await lookup(host, { all: true })).map(({ address }) => address),
-  getnameinfo: async (address) => [(await lookupService(address, 0)).hostname],
-});
+// These belong to the whole process, as the threads that run the lookups do.
+const addresses = new SharedLookups(systemAddresses);
+const names = new SharedLookups(async (address) => [(await dns.promises.lookupService(address, 0)).hostname]);
 
 /**
- * Resolves a host name to its IP addresses, by the system's hosts file, search domains and name servers. Concurrent
- * lookups of one name are shared. On Linux, a slow name delays no other name, and a lookup that `signal` has cancelled
- * does not keep the process alive.
+ * Resolves a host name to its IP addresses with `dns.lookup`, as `net.connect` does. Concurrent lookups of one name are
+ * shared, so one slow name delays no other. `signal` ends the wait, but not the system's lookup.
  *
- * Rejects as `dns.lookup` does, with the code `ENOTFOUND` or `EAI_AGAIN`, or with the signal's reason.
+ * Rejects as `dns.lookup` does, with a code such as `ENOTFOUND` or `EAI_AGAIN`, or with the signal's reason.
  */
-export function lookupHost(host: string, signal?: AbortSignal): Promise<string[]> {
-  return resolver.addressesOf(host, signal);
+export async function lookupHost(host: string, signal?: AbortSignal): Promise<string[]> {
+  return isIP(host) === 0 ? addresses.get(host, signal) : [host];
 }
 
-/** Resolves an IP address to its host names, in the manner of `lookupHost`. A failed lookup finds no names. */
-export function lookupAddress(address: string, signal?: AbortSignal): Promise<string[]> {
-  return resolver.namesOf(address, signal);
+/**
+ * Resolves an IP address to its host names: those in DNS, and the one that the system's resolver returns. A failed
+ * lookup finds no names. Rejects only with the signal's reason.
+ */
+export async function lookupAddress(address: string, signal?: AbortSignal): Promise<string[]> {
+  signal?.throwIfAborted();
+  // DNS goes first. It needs no thread, so a caller that stops waiting for a slow reverse zone leaves none occupied.
+  const resolver = new dns.promises.Resolver();
+  const cancel = (): void => resolver.cancel();
+  signal?.addEventListener('abort', cancel);
+  const inDns = await resolver.reverse(address).catch(() => []);
+  signal?.removeEventListener('abort', cancel);
+  const ofSystem = await names.get(address, signal).catch(() => []);
+  signal?.throwIfAborted();
+  return [...new Set([...ofSystem, ...inDns])];
 }
 
-/** Opens a TCP connection as `net.connect` does, but with `lookupHost`. Destroying the socket cancels the lookup. */
+/** Opens a TCP connection as `net.connect` does, but shares its lookup as `lookupHost` does. */
 export function connectToHost(options: Omit<TcpNetConnectOpts, 'lookup' | 'family' | 'hints'>): Socket {
   const closed = new AbortController();
-  const lookUp: LookupFunction = (host, { all }, report) => {
-    const onFound = (addresses: readonly string[]): void => {
-      const v4 = addresses.filter((address) => isIP(address) === 4);
-      const usable = v4.length === 0 || (all === true && hasIpv6()) ? addresses : v4;
-      const entries = usable.map((address) => ({ address, family: isIP(address) }));
-      if (all === true) report(null, entries);
-      else report(null, entries[0]!.address, entries[0]!.family);
+  const lookup: LookupFunction = (host, { all }, report) => {
+    const onFound = (found: readonly string[]): void => {
+      const entries = found.map((address) => ({ address, family: isIP(address) }));
+      if (all === true) return report(null, entries);
+      const { address, family } = entries.find((entry) => entry.family === 4) ?? entries[0]!;
+      report(null, address, family);
     };
     lookupHost(host, closed.signal).then(onFound, (error: Error) => report(error, []));
   };
-  return connect({ ...options, lookup: lookUp }).once('close', () => closed.abort());
+  return connect({ ...options, lookup }).once('close', () => closed.abort());
 }
 
-/** The test that `net.connect` asks of libc with `AI_ADDRCONFIG`. */
-function hasIpv6(): boolean {
-  try {
-    return Object.values(networkInterfaces()).some((all) => all?.some((one) => one.family === 'IPv6' && !one.internal));
-  } catch {
-    // Some sandboxes hide the interfaces.
-    return true;
-  }
-}
-
-async function readSettings(): Promise<ResolverSettings | undefined> {
-  // Other systems keep their settings elsewhere, and other runtimes have their own resolvers.
-  if (process.platform !== 'linux' || 'bun' in process.versions || 'deno' in process.versions) return undefined;
-  const [hosts, nsswitch, resolvConf] = await Promise.all(['hosts', 'nsswitch.conf', 'resolv.conf'].map(readEtc));
-  if (resolvConf === undefined) return undefined;
-  const { LOCALDOMAIN: localDomain, RES_OPTIONS: resOptions } = process.env;
-  return { hosts, nsswitch, resolvConf, localDomain, resOptions, hostName: hostname() };
-}
-
-async function readEtc(name: string): Promise<string | undefined> {
-  try {
-    return await readFile(`/etc/${name}`, 'utf8');
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-    throw error;
-  }
+function systemAddresses(host: string): Promise<string[]> {
+  // With `ADDRCONFIG`, a machine without IPv6 does not wait for AAAA records. It would also hide ::1 there.
+  const hints = process.platform === 'win32' || /\blocalhost\.?$/i.test(host) ? 0 : dns.ADDRCONFIG;
+  return new Promise((resolve, reject) => {
+    dns.lookup(host, { all: true, hints }, (error, found) => {
+      if (error) reject(error);
+      else resolve(found.map(({ address }) => address));
+    });
+  });
 }

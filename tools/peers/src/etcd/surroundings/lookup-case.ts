@@ -55,7 +55,8 @@ function withHostNames(cluster: LocalCluster, member: number): Environment {
   const { ETCD_INITIAL_ADVERTISE_PEER_URLS: own, ETCD_INITIAL_CLUSTER: all, ETCD_PD: pd } = cluster.environment(member);
   return {
     ETCD_INITIAL_ADVERTISE_PEER_URLS: named(own!),
-    ...(all !== undefined && { ETCD_INITIAL_CLUSTER: named(all) }),
+    // One lost name must not need more than Node's default threads. `etcd-tikv` loses two, and keeps the manifest's.
+    ...(all !== undefined && { ETCD_INITIAL_CLUSTER: named(all), UV_THREADPOOL_SIZE: '4' }),
     ...(pd !== undefined && {
       ETCD_PD: [lostPd, 'pd-1.platform.svc'].map((host) => pd.replace('127.0.0.1', host)).join(),
     }),
