@@ -16,6 +16,7 @@ import { Endpoints } from '@tikv-client/http2/building-blocks';
 import { MemberSearch } from './member-search.js';
 import type { SearchDeps } from './member-search.js';
 import type { EtcdClientSettings } from './options.js';
+import { ProxyHedging } from './proxy-hedging.js';
 import { judgeStatus, movedStatus } from './verdict.js';
 
 interface FailoverDeps extends SearchDeps {
@@ -25,12 +26,13 @@ interface FailoverDeps extends SearchDeps {
 }
 
 export interface FailoverRpcOptions extends RpcOptions {
-  /** Whether the caller repeats the call if it ends with `movedStatus`. @default false */
+  /** Whether the call may be hedged, and its caller repeats it if it ends with `movedStatus`. @default false */
   readonly movable?: boolean | undefined;
 }
 
 interface Connection {
   readonly channel: Channel;
+  readonly hedging: ProxyHedging;
   readonly calls: Set<Call>;
 }
 
@@ -73,7 +75,7 @@ export function createFailoverEndpoints(
  *
  * A call that fails or stalls starts a `MemberSearch`. If that finds a better connection, new calls use it, and watch
  * streams, lease streams and `movable` calls end with `movedStatus`. All other calls finish on the old connection, so
- * a move never changes the outcome of a write. The channel itself never sends a request twice.
+ * a move never changes the outcome of a write. Only a `movable` call is ever sent twice, by `ProxyHedging`.
  */
 class FailoverChannel implements Channel {
   readonly address: string;
@@ -87,7 +89,7 @@ class FailoverChannel implements Channel {
   constructor(address: string, deps: FailoverDeps) {
     this.address = address;
     this.#deps = deps;
-    this.#current = { channel: deps.open(), calls: new Set() };
+    this.#current = connectionOn(deps.open(), deps);
     this.#search = new MemberSearch(deps, {
       current: () => this.#current.channel,
       isWaiting: () => this.#waitingSince() !== Infinity,
@@ -115,7 +117,8 @@ class FailoverChannel implements Channel {
   unary(path: string, request: Uint8Array, options: FailoverRpcOptions, done: UnaryDone): () => void {
     const call = this.#begin(path);
     this.#noteRequest(call);
-    const cancel = call.connection.channel.unary(path, request, options, (failure, response) =>
+    const sender = options.movable === true ? call.connection.hedging : call.connection.channel;
+    const cancel = sender.unary(path, request, options, (failure, response) =>
       done(this.#end(call, failure), response),
     );
     if (options.movable === true) call.cancel = cancel;
@@ -146,7 +149,7 @@ class FailoverChannel implements Channel {
   close(): void {
     this.#search.close();
     this.#watchdog?.cancel();
-    for (const { channel } of [this.#current, ...this.#draining]) channel.close();
+    for (const connection of [this.#current, ...this.#draining]) close(connection);
   }
 
   #begin(path: string): Call {
@@ -206,15 +209,24 @@ class FailoverChannel implements Channel {
 
   #moveTo(channel: Channel): void {
     const old = this.#current;
-    this.#current = { channel, calls: new Set() };
+    this.#current = connectionOn(channel, this.#deps);
     this.#draining.add(old);
     for (const call of old.calls) move(call);
     this.#closeIfDrained(old);
   }
 
   #closeIfDrained(connection: Connection): void {
-    if (connection.calls.size === 0 && this.#draining.delete(connection)) connection.channel.close();
+    if (connection.calls.size === 0 && this.#draining.delete(connection)) close(connection);
   }
+}
+
+function connectionOn(channel: Channel, deps: FailoverDeps): Connection {
+  return { channel, hedging: new ProxyHedging(channel, deps), calls: new Set() };
+}
+
+function close({ channel, hedging }: Connection): void {
+  hedging.close();
+  channel.close();
 }
 
 /** Ends a call with `movedStatus`, if it may move. */

@@ -1,0 +1,132 @@
+// Scripted proxies on a simulated clock. `npm run peers etcd-proxies` runs the real ones.
+import { createEtcdClient } from '@tikv-client/etcd-client';
+import { kvMethods, maintenanceMethods, watchMethods } from '@tikv-client/etcd-proto';
+import type { DeepPartial, etcdserverpb } from '@tikv-client/etcd-proto';
+import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
+import { MemoryNetwork, StatusCode, StatusError } from '@tikv-client/transport';
+import type { Handlers, ServerCall } from '@tikv-client/transport';
+import { describe, expect, onTestFinished, test } from 'vitest';
+
+const { Put, Range } = kvMethods;
+const { Watch } = watchMethods;
+
+async function setUp(handlersOf: (clock: SimulatedClock) => Handlers) {
+  const clock = new SimulatedClock();
+  const network = new MemoryNetwork({ clock });
+  const run = <T>(work: Promise<T>) => clock.runUntil(work, { limitMs: 600_000 }) as Promise<T>;
+  await run(network.listen(handlersOf(clock), { address: 'proxy:2379' }));
+  const deps = { clock, transport: network.from('client'), random: new SeededRandom(1) };
+  const client = createEtcdClient({ endpoints: 'proxy:2379' }, deps);
+  onTestFinished(() => client.close());
+  return { client, clock, run };
+}
+
+/** A response that has only a header, which is the same for every method. */
+const responseOf = (member: number) =>
+  Put.response.encode(Put.response.fromPartial({ header: { memberId: BigInt(member + 1), revision: 5n } }));
+
+describe('a proxy that passes each call to the next member', () => {
+  /** `delays` has each member's time for a read or write. A member with `frozen` responds to nothing. */
+  const frozen = 100_000;
+  async function roundRobin(delays: readonly number[]) {
+    const calls: ServerCall[] = [];
+    let turn = 0;
+    const proxy = await setUp((clock) => {
+      const serve = async (call?: ServerCall) => {
+        const member = turn++ % delays.length;
+        if (call !== undefined) calls.push(call);
+        if (call !== undefined || delays[member] === frozen) await clock.sleep(delays[member]!);
+        return responseOf(member);
+      };
+      return {
+        unary: {
+          [Range.path]: (request, call) => serve(Range.request.decode(request).countOnly ? undefined : call),
+          [Put.path]: (_, call) => serve(call),
+          [maintenanceMethods.Status.path]: () => serve(),
+        },
+      };
+    });
+    return { ...proxy, calls };
+  }
+
+  test.each([
+    [[frozen, 0, 0], 10_000],
+    [[frozen, 0], 10_000],
+    [[frozen, 0, 0], 500],
+  ])('serves every read of members %j within %i ms, and leaves none running', async (delays, timeoutMs) => {
+    const { client, clock, run, calls } = await roundRobin(delays);
+    const ranges = await run(Promise.all(Array.from({ length: 30 }, () => client.range('a', { timeoutMs }))));
+    expect(new Set(ranges.map(({ revision }) => revision))).toEqual(new Set([5n]));
+    await run(clock.sleep(50));
+    expect(calls[0]!.signal.aborted).toBe(true);
+  });
+
+  test.each([
+    [[9_000], 1],
+    [[9_000, 9_000, 9_000], 5],
+  ])('a slow read of members %j finishes, and is sent %i times', async (delays, times) => {
+    const { client, run, calls } = await roundRobin(delays);
+    await run(client.range('a'));
+    expect(calls).toHaveLength(times);
+  });
+
+  test('a write is sent once', async () => {
+    const { client, run, calls } = await roundRobin([frozen, 0, 0]);
+    await expect(run(client.put('a', 'b'))).rejects.toMatchObject({ name: 'UndeterminedError' });
+    expect(calls).toHaveLength(1);
+  });
+});
+
+test("a proxy's errors for other calls do not fail a write", async () => {
+  const { client, run } = await setUp((clock) => ({
+    unary: {
+      [Put.path]: () => clock.sleep(1_000).then(() => responseOf(0)),
+      [Range.path]: () => Promise.reject(new StatusError(StatusCode.UNAVAILABLE, 'HTTP status 502')),
+    },
+  }));
+  const [write] = await run(Promise.allSettled([client.put('a', 'b'), client.get('a', { timeoutMs: 900 })]));
+  expect(write).toMatchObject({ value: { revision: 5n } });
+});
+
+describe('a proxy that assigns its own watch IDs', () => {
+  /** `treat` returns the delay of the acknowledgement and one event, or the reason for a rejection. */
+  const watchProxy = (treat: (key: string) => number | string) =>
+    setUp((clock) => ({
+      stream: {
+        [Watch.path]: (stream) => {
+          let nextId = 0n;
+          const send = (fields: DeepPartial<etcdserverpb.WatchResponse>) =>
+            void stream.send(Watch.response.encode(Watch.response.fromPartial(fields)));
+          return {
+            onMessage(bytes) {
+              const { requestUnion: request } = Watch.request.decode(bytes);
+              if (request?.$case !== 'createRequest') return;
+              const key = Uint8Array.from(request.createRequest.key);
+              const treatment = treat(Buffer.from(key).toString());
+              if (typeof treatment === 'string')
+                return send({ watchId: -1n, created: true, canceled: true, cancelReason: treatment });
+              const watchId = nextId++;
+              clock.setTimer(treatment, () => {
+                send({ watchId, created: true, header: { revision: 5n } });
+                send({ watchId, events: [{ kv: { key, modRevision: 6n } }] });
+              });
+            },
+          };
+        },
+      },
+    }));
+
+  test.each([
+    ['acknowledges a watch late', 'b', 50],
+    ['never acknowledges the first watch', 'a', 500_000],
+    ['never acknowledges a later watch', 'b', 500_000],
+    ['loses its member', 'b', 'rpc error: code = Unavailable desc = error reading from server: EOF'],
+    ['passes on a timeout', 'b', 'etcdserver: request timed out'],
+  ])('each watch gets its own events if it %s', async (_, victim, treatment) => {
+    const once = [treatment];
+    const { client, run } = await watchProxy((key) => (key === victim ? (once.pop() ?? 0) : 0));
+    const firstKey = async (key: string) =>
+      (await (await client.watch(key, { timeoutMs: 20_000 })).next()).value?.events[0]?.kv.keyText;
+    expect(await run(Promise.all(['a', 'b', 'c'].map(firstKey)))).toEqual(['a', 'b', 'c']);
+  });
+});
