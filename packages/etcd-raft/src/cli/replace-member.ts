@@ -25,6 +25,7 @@ import {
   removeIfEmpty,
   removeMember,
 } from './move-member-files.js';
+import type { SyncLogger } from './sync-warning.js';
 
 /** The directories of a member. `walDir` is undefined if the WAL is in the data directory. */
 export interface MemberFolders {
@@ -38,6 +39,7 @@ export interface ReplaceMemberDeps {
   readonly stamp: string;
   /** Keeps the old member in place, unless its files have begun to move. */
   readonly signal?: AbortSignal;
+  readonly logger?: SyncLogger;
 }
 
 /** The folder in which the new member is written, in each of the two directories. */
@@ -56,7 +58,7 @@ const outgoing = 'restore.old';
 export async function replaceMember(
   { dataDir, walDir }: MemberFolders,
   write: (folders: MemberFolders) => Promise<void>,
-  { openDisk, stamp, signal }: ReplaceMemberDeps,
+  { openDisk, stamp, signal, logger }: ReplaceMemberDeps,
 ): Promise<string[]> {
   const data = openDisk(dataDir);
   const wal = walDir === undefined ? undefined : openDisk(walDir);
@@ -99,7 +101,7 @@ export async function replaceMember(
           await removeIfEmpty(wal, outgoing);
         }
         for (const folder of memberFolders) await moveMemberFiles(data, dataDir, folder, { to: outgoing });
-        if ((await data.list('')).includes(outgoing)) kept.unshift(await keepOutgoing(data, dataDir, stamp));
+        if ((await data.list('')).includes(outgoing)) kept.unshift(await keepOutgoing(data, dataDir, stamp, logger));
         if (wal !== undefined) await moveMemberFiles(wal, walDir!, logFolder, { from: incoming });
         for (const folder of memberFolders) await moveMemberFiles(data, dataDir, folder, { from: incoming });
         await move(data, `${incoming}/${identityFile}`, identityFile);
@@ -131,7 +133,7 @@ async function ownsLog(data: Disk, wal: Disk): Promise<boolean> {
 }
 
 /** Moves the old member beside the data directory, and returns its path. */
-async function keepOutgoing(data: Disk, dataDir: string, stamp: string): Promise<string> {
+async function keepOutgoing(data: Disk, dataDir: string, stamp: string, logger?: SyncLogger): Promise<string> {
   const beside = `${resolve(dataDir)}.${stamp}`;
   const keepInside = async (): Promise<string> => join(dataDir, await move(data, outgoing, `replaced.${stamp}`));
   // On Windows, the rename would replace a file of that name.
@@ -142,6 +144,6 @@ async function keepOutgoing(data: Disk, dataDir: string, stamp: string): Promise
     // The data directory is a mount point, or its parent is not writable.
     return keepInside();
   }
-  await syncDirectory(dirname(beside));
+  await syncDirectory(dirname(beside), { logger });
   return beside;
 }

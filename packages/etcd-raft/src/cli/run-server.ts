@@ -32,6 +32,7 @@ import { measuredEngine } from './metrics/measured-engine.js';
 import { measuredPeers } from './metrics/measured-peers.js';
 import { serverConfig } from './server-config.js';
 import type { ServerConfig } from './server-config.js';
+import { warnOnce } from './sync-warning.js';
 import { usage, usageLine } from './usage.js';
 import { readFlags } from './member-flags.js';
 
@@ -57,8 +58,9 @@ async function serve(config: ServerConfig, log: ServerLogger, io: CommandProcess
   void io.stopped.then(() => stopping.abort());
   let member: EtcdMember;
   try {
-    await makeDataFolder(dataDir);
-    if (walDir !== undefined) await makeDataFolder(walDir);
+    const logger = warnOnce((message, fields) => log.warn(message, fields));
+    await makeDataFolder(dataDir, logger);
+    if (walDir !== undefined) await makeDataFolder(walDir, logger);
     await checkDirectories({
       disk: createSystemDisk(dataDir),
       logDisk: walDir === undefined ? undefined : createSystemDisk(walDir),
@@ -66,12 +68,12 @@ async function serve(config: ServerConfig, log: ServerLogger, io: CommandProcess
     const { clients, metrics, signedTokens, ...resources } = await serverResources(config, dataDir, log);
     addDiskSpaceMetrics(metrics, { data: dataDir, wal: walDir ?? dataDir }, systemClock);
     const peers = measuredPeers(resources.peers, systemClock, metrics);
-    const walDisk = createSystemDisk(walDir ?? dataDir, { inlineWrites: inlineWalWrites });
+    const walDisk = createSystemDisk(walDir ?? dataDir, { inlineWrites: inlineWalWrites, logger });
     const logDisk = measuredDisk(walDisk, systemClock, metrics);
     member = await EtcdMember.open(options, {
       clock: systemClock,
       logger: loggerWithFlagNames(log, peerTlsFlags),
-      ...(walDir === undefined ? { disk: logDisk } : { disk: createSystemDisk(dataDir), logDisk }),
+      ...(walDir === undefined ? { disk: logDisk } : { disk: createSystemDisk(dataDir, { logger }), logDisk }),
       engine: measuredEngine(await openEngine(engine, join(dataDir, engineFolder)), systemClock, metrics),
       metrics,
       random: systemRandom,

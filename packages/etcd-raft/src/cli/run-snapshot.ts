@@ -15,6 +15,7 @@ import {
 } from '@tikv-client/etcd-server/internal/snapshot';
 import { restoreMember } from '@tikv-client/raft-node/internal';
 import { createSystemDisk, silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
+import type { Disk } from '@tikv-client/runtime';
 import { callMethod, StatusCode } from '@tikv-client/transport';
 import type { Channel } from '@tikv-client/transport';
 import { openChannel } from './client-channel.js';
@@ -30,6 +31,8 @@ import { snapshotFlags } from './snapshot-flags.js';
 import type { SnapshotFlags } from './snapshot-flags.js';
 import { formatStatus } from './snapshot-status.js';
 import { snapshotUsage, snapshotUsageLine } from './snapshot-usage.js';
+import { warnOnce } from './sync-warning.js';
+import type { SyncLogger } from './sync-warning.js';
 import { walDirOf } from './wal-dir.js';
 
 const loginMs = 10_000;
@@ -63,7 +66,7 @@ export async function runSnapshot(io: CommandProcess): Promise<number> {
 
 async function save({ file, options }: SnapshotFlags, io: CommandProcess, signal: AbortSignal): Promise<void> {
   const channel = await openChannel(options.endpoints.split(',', 1)[0]!, 'endpoints', options);
-  await replaceFile(file, async (out, unfinished) => {
+  await replaceFile(file, syncLoggerOf(io), async (out, unfinished) => {
     const metadata = options.user === '' ? [] : [await tokenOf(options.user, channel)];
     let written = Promise.resolve();
     await new Promise<void>((resolve, reject) => {
@@ -115,11 +118,13 @@ async function restore(flags: SnapshotFlags, io: CommandProcess, signal: AbortSi
   }
   const dataDir = options['data-dir'] === '' ? `${options.name}.etcd` : options['data-dir'];
   const walDir = walDirOf(options['wal-dir'], dataDir);
-  await makeDataFolder(dataDir);
-  if (walDir !== undefined) await makeDataFolder(walDir);
+  const logger = syncLoggerOf(io);
+  const openDisk = (path: string): Disk => createSystemDisk(path, { logger });
+  await makeDataFolder(dataDir, logger);
+  if (walDir !== undefined) await makeDataFolder(walDir, logger);
   const write = (folders: MemberFolders): Promise<void> => {
-    const disk = createSystemDisk(folders.dataDir);
-    const logDisk = folders.walDir === undefined ? undefined : createSystemDisk(folders.walDir);
+    const disk = openDisk(folders.dataDir);
+    const logDisk = folders.walDir === undefined ? undefined : openDisk(folders.walDir);
     const addressOf = (host: string): Promise<string> => systemResolver.address(host);
     const assertNoState = (): Promise<void> => assertNoOrphanedEngine(folders.dataDir);
     const deps = { disk, logDisk, random: systemRandom, logger: silentLogger, addressOf, assertNoState };
@@ -128,13 +133,17 @@ async function restore(flags: SnapshotFlags, io: CommandProcess, signal: AbortSi
   };
   if (options.replace === 'true') {
     const stamp = String(Math.floor(systemClock.now() / 1000));
-    const kept = await replaceMember({ dataDir, walDir }, write, { openDisk: createSystemDisk, stamp, signal });
+    const kept = await replaceMember({ dataDir, walDir }, write, { openDisk, stamp, signal, logger });
     for (const path of kept) io.writeOut(`Kept the old data in ${path}\n`);
     if (kept.length === 0) io.writeOut(`There was no member to replace in ${dataDir}\n`);
   } else {
     await write({ dataDir, walDir });
   }
   io.writeOut(`Restored ${file} into ${dataDir}\n`);
+}
+
+function syncLoggerOf(io: CommandProcess): SyncLogger {
+  return warnOnce((message, fields) => io.writeError(`Warning: ${message} ${JSON.stringify(fields)}\n`));
 }
 
 async function* abortable(chunks: AsyncIterable<Uint8Array>, signal: AbortSignal): AsyncGenerator<Uint8Array> {
