@@ -16,6 +16,7 @@ import { feedScenario } from './tikv-feed/feed-scenario.js';
 import { keyspaceFeedFaults, keyspaceFeedScenario } from './tikv-feed/keyspace-scenario.js';
 import { rawFaults, rawScenario } from './tikv-raw/raw-scenario.js';
 import { clientBugs } from './tikv-txn/client-bugs.js';
+import { serializableBugs, serializableScenario } from './tikv-txn/serializable-scenario.js';
 import { txnFaults, txnScenario } from './tikv-txn/txn-scenario.js';
 import type { Counter } from './totals.js';
 
@@ -56,6 +57,22 @@ export const scenarios = {
       'onePhase',
       'flushes',
       'staleReads',
+    ],
+  },
+  serializable: {
+    make: serializableScenario,
+    bugs: serializableBugs,
+    faults: txnFaults.always,
+    felt: [
+      'failed',
+      'committed',
+      'undetermined',
+      'reads',
+      'dependencies',
+      'twoPhase',
+      'asyncCommit',
+      'onePhase',
+      'flushes',
     ],
   },
   feed: {

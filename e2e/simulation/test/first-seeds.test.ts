@@ -8,6 +8,7 @@ import { blockTimeoutMs } from './run-block.js';
 test.each([
   ['raw', 4],
   ['txn', 3],
+  ['serializable', 1],
   ['feed', 1],
   ['feed-v2', 1],
   ['etcd-balancer', 1],

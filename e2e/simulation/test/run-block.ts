@@ -21,7 +21,7 @@ const leastFaults = 5;
 const mostFailures = 3;
 
 /** How many seeds one file of each scenario runs. */
-const blockSizes = { raw: 25, txn: 30, feed: 5, 'feed-v2': 3 } as const;
+const blockSizes = { raw: 25, txn: 30, serializable: 10, feed: 5, 'feed-v2': 3 } as const;
 
 /**
  * Runs the seeds of a block and prints their totals. Returns the problems: failed seeds with their replay commands, and

@@ -30,6 +30,7 @@ const expected: ReadonlySet<TikvErrorCode> = new Set<TikvErrorCode>([
   // A stale read of a very recent time, on a client whose clock runs fast.
   'FUTURE_TIMESTAMP',
   'KEY_WRITE_CONFLICT',
+  'KEY_READ_CONFLICT',
   'KEY_DEADLOCK',
   'KEY_EXISTS',
   'KEY_LOCKED',

@@ -1,7 +1,6 @@
 import { InvariantViolation, TransactionSession } from '@tikv-client/workloads';
 import { Life } from './life.js';
 import { pipelinedTarget } from './pipelined-target.js';
-import { pipelinedWorkloads } from './txn-keys.js';
 import type { TxnSessionParts } from './txn-session.js';
 import { watchedTarget } from './watched-target.js';
 
@@ -15,6 +14,7 @@ const style = { mode: 'optimistic', ends: 'caller', locks: false } as const;
  */
 export async function runPipelinedSession(parts: TxnSessionParts, calls: number): Promise<void> {
   const { clock, random, host, name, recorder, order, onViolation } = parts;
+  const { pipelinedWorkloads } = parts.mix;
   const session = new TransactionSession({ name, recorder });
   const drafts = random.fork('drafts');
   let made = 0;

@@ -23,25 +23,25 @@ export const workloads: ReadonlyArray<readonly [workload: TransactionWorkload, s
 ];
 
 /** The workloads that pipelined transactions can run, which neither scan nor lock. */
-export const pipelinedWorkloads = [transfers, appends] as const;
+const pipelinedWorkloads = [transfers, appends] as const;
 
 /** The split keys before the sessions begin. */
-export const firstSplits: readonly string[] = ['a2', 'l1', 'qr'];
+const firstSplits: readonly string[] = ['a2', 'l1', 'qr'];
 
 /** The split keys of faults: at keys, right after keys, and between them. */
-export const laterSplits: readonly string[] = [
-  'a1',
-  'a2\0',
-  'a4',
-  'l0',
-  'l1\0',
-  'l2',
-  'qr1',
-  'qr1\0',
-  'qr3',
-  'x/',
-  'x/c1',
-];
+const laterSplits: readonly string[] = ['a1', 'a2\0', 'a4', 'l0', 'l1\0', 'l2', 'qr1', 'qr1\0', 'qr3', 'x/', 'x/c1'];
+
+/** The transactions of a scenario, and the keys at which its regions split. */
+export interface TxnMix {
+  readonly workloads: typeof workloads;
+  readonly pipelinedWorkloads: readonly [TransactionWorkload, ...TransactionWorkload[]];
+  readonly firstSplits: readonly string[];
+  readonly laterSplits: readonly string[];
+  /** The number of sessions that append to `lists` with hand-built commits. */
+  readonly shortCommitSessions: number;
+}
+
+export const snapshotMix: TxnMix = { workloads, pipelinedWorkloads, firstSplits, laterSplits, shortCommitSessions: 2 };
 
 /** Returns the boundary of a region that begins with a key. */
 export function borderOf(key: string): Uint8Array {

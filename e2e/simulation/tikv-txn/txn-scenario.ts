@@ -32,9 +32,11 @@ import { commitAfterRollback, lockAfterOnePhaseCommit } from './quiet-steps.js';
 import { ShortCommitSession } from './short-commit-session.js';
 import { StoreCaller } from './store-caller.js';
 import type { TxnCompanion } from './txn-companion.js';
-import { borderOf, firstSplits, laterSplits, workloads } from './txn-keys.js';
+import { borderOf, snapshotMix } from './txn-keys.js';
+import type { TxnMix } from './txn-keys.js';
 import { runTxnSession } from './txn-session.js';
 import type { TxnSessionParts } from './txn-session.js';
+import { validationBugs } from './validation-bugs.js';
 
 /** The lock TTLs of each client in milliseconds. `prewritten` locks have no heartbeat, and `pessimistic` ones do. */
 const lives = [
@@ -47,7 +49,6 @@ const sessionsPerClient = 3;
 const callsPerSession = 49;
 const callsPerPipelinedSession = 24;
 const versionsWithoutPipelining: readonly (string | undefined)[] = ['6.5', '7.1', '7.5'];
-const shortCommitSessions = 2;
 const callsPerShortCommitSession = 33;
 const stores = 3;
 const pds = 3;
@@ -121,6 +122,7 @@ export function hasPipelining(version: string | undefined): boolean {
 /** One seed of the transaction scenario. */
 export class TxnRun {
   readonly #companion: TxnCompanion | undefined;
+  readonly #mix: TxnMix;
   readonly #world: World;
   readonly #options: ScenarioOptions;
   readonly #recorder: TransactionRecorder;
@@ -130,7 +132,8 @@ export class TxnRun {
   #openedAt = 0n;
   #violation: InvariantViolation | undefined;
 
-  constructor(world: World, options: ScenarioOptions, companion?: TxnCompanion) {
+  constructor(world: World, options: ScenarioOptions, companion?: TxnCompanion, mix = snapshotMix) {
+    this.#mix = mix;
     this.#companion = companion;
     this.#world = world;
     this.#options = options;
@@ -166,7 +169,7 @@ export class TxnRun {
         seededBugs: bugOf('txn', this.#options.bug),
       },
     );
-    for (const at of firstSplits) await cluster.splitRegion(borderOf(at));
+    for (const at of this.#mix.firstSplits) await cluster.splitRegion(borderOf(at));
     const hosts = await this.#startHosts(cluster);
     await this.#openBank(hosts);
     await this.#companion?.start(cluster, hosts);
@@ -236,7 +239,7 @@ export class TxnRun {
   ): Promise<TikvClient> {
     const { random } = this.#world;
     const ways = random.fork(`${name}.${started}.ways`);
-    const bug = clientBugs[this.#options.bug ?? '']?.(clock);
+    const bug = { ...clientBugs, ...validationBugs }[this.#options.bug ?? '']?.(clock);
     return createTikvClient(
       {
         pd: cluster.pdEndpoints,
@@ -269,7 +272,7 @@ export class TxnRun {
   async #openBank(hosts: readonly ClientHost[]): Promise<void> {
     const client = await hosts[0]?.client();
     const opening = await client?.runTransaction(async (txn) => {
-      for (const [workload] of workloads) workload.open?.(txn);
+      for (const [workload] of this.#mix.workloads) workload.open?.(txn);
       return txn;
     });
     this.#openedAt = opening?.commitTs ?? 0n;
@@ -291,7 +294,7 @@ export class TxnRun {
   }
 
   #shortCommitSessions(host: ClientHost, caller: StoreCaller): Promise<void>[] {
-    return Array.from({ length: shortCommitSessions }, (_, at) =>
+    return Array.from({ length: this.#mix.shortCommitSessions }, (_, at) =>
       new ShortCommitSession({ ...this.#sessionParts(host, `short${at}`), caller }).run(callsPerShortCommitSession),
     );
   }
@@ -300,6 +303,7 @@ export class TxnRun {
     const { random } = this.#world;
     return {
       name,
+      mix: this.#mix,
       host,
       clock: host.machine.clock,
       random: random.fork(name),
@@ -322,7 +326,7 @@ export class TxnRun {
       clients: hosts.length,
       storeIds: cluster.stores.map(({ id }) => id),
       pds,
-      keys: laterSplits.map(borderOf),
+      keys: this.#mix.laterSplits.map(borderOf),
       methods,
     };
     const plan = planFaults(random.fork('faults'), { durationMs: faultsWithinMs, mix: txnFaults, limits });
@@ -368,7 +372,7 @@ export class TxnRun {
     this.#order.assertHeld();
     const { totals } = this.#options;
     const { invariants, outcomes, checked } = await checkTransactions(
-      workloads.map(([workload]) => workload),
+      this.#mix.workloads.map(([workload]) => workload),
       this.#recorder.transactions(),
       txnTargetOf(client, { timeoutMs: healedReadMs }),
       { truth: async (key) => truthOf(cluster, key) },

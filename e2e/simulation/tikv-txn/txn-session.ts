@@ -8,10 +8,11 @@ import type { CommitOrder } from './commit-order.js';
 import { commitInTurn } from './commit-order.js';
 import { Life } from './life.js';
 import type { LifeParts } from './life.js';
-import { workloads } from './txn-keys.js';
+import type { TxnMix } from './txn-keys.js';
 import { watchedTarget } from './watched-target.js';
 
 export interface TxnSessionParts extends LifeParts {
+  readonly mix: TxnMix;
   readonly random: SeededRandom;
   readonly recorder: TransactionRecorder;
   /** The commit order check, which all sessions share. */
@@ -42,7 +43,7 @@ export async function runTxnSession(parts: TxnSessionParts, calls: number): Prom
     const timeoutMs = pick(random, timeouts);
     const client = await host.client();
     const life = new Life(parts, timeoutMs, () => (made += 1));
-    const workload = randomWorkload(random);
+    const workload = randomWorkload(random, parts.mix);
     try {
       if (turns.below(inTurnOneOf) === 0) {
         await commitInTurn(watchedTarget(txnTargetOf(client, { timeoutMs }), life, order), name);
@@ -51,7 +52,7 @@ export async function runTxnSession(parts: TxnSessionParts, calls: number): Prom
         const reads = txnTargetOf(client, { timeoutMs, replicaRead: pick(random, replicas) });
         const past = turns.below(3) > 0 ? reads : staleReads(parts, client, timeoutMs, randomStaleness(turns));
         const target = watchedTarget(past, life, order);
-        const all = workloads.map(([one]) => one);
+        const all = parts.mix.workloads.map(([one]) => one);
         await session.observe(target, all, { byScan: random.below(2) === 0 });
       } else {
         const target = watchedTarget(txnTargetOf(client, { timeoutMs }), life, order);
@@ -108,7 +109,7 @@ function randomStyle(random: Random): SessionStyle {
 }
 
 /** Picks a workload, or `undefined` for a read of everything. */
-function randomWorkload(random: Random): TransactionWorkload | undefined {
+function randomWorkload(random: Random, { workloads }: TxnMix): TransactionWorkload | undefined {
   let rest = random.below(100);
   for (const [workload, share] of workloads) {
     rest -= share;

@@ -34,13 +34,13 @@ export function watchedTarget(target: TxnTarget, life: Life, order: CommitOrder)
     outcome: () => life.call(`outcome ${txn.startTs}`, async () => txn.outcome?.()),
   });
   return {
-    async begin(mode): Promise<TransactionHandle> {
-      const txn = await life.call(`begin ${mode}`, () => target.begin(mode));
+    async begin(mode, isolation): Promise<TransactionHandle> {
+      const txn = await life.call(`begin ${mode}`, () => target.begin(mode, isolation));
       const commit = (): Promise<void> => life.call(`commit ${txn.startTs}`, () => order.watch(txn));
       return Object.assign(body(txn, false), { commit });
     },
-    runTransaction: (mode, work) =>
-      life.call(`run ${mode}`, () => target.runTransaction(mode, (txn) => work(body(txn, true)))),
+    runTransaction: (mode, work, isolation) =>
+      life.call(`run ${mode}`, () => target.runTransaction(mode, (txn) => work(body(txn, true)), isolation)),
     async snapshot(timestamp) {
       const snapshot = await life.call('snapshot', () => target.snapshot(timestamp));
       return { timestamp: snapshot.timestamp, ...reads(snapshot, false) };

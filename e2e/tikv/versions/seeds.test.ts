@@ -12,6 +12,7 @@ const released = tikvVersions.filter((version) => version !== 'main');
 const soakSeeds = 2;
 const seedCount = isSoak ? soakSeeds : 1;
 const soakOnly = [
+  { name: 'serializable', count: 1, work: 'reads' },
   { name: 'feed', count: 1, work: 'feedChanges' },
   { name: 'feed-v2', count: 1, work: 'feedChanges' },
   { name: 'etcd-tikv', count: 1, work: 'changes' },

@@ -37,6 +37,8 @@ export type {
 } from './target/txn-target.js';
 export { bank } from './transactions/bank.js';
 export type { BankOptions } from './transactions/bank.js';
+export { bookings } from './transactions/bookings.js';
+export type { BookingsOptions } from './transactions/bookings.js';
 export { checkTransactions } from './transactions/check-transactions.js';
 export type { CheckTransactionsOptions, Outcomes, TransactionsVerdict } from './transactions/check-transactions.js';
 export { elementsOf, listAppend } from './transactions/list-append.js';

@@ -1,7 +1,7 @@
 import { TransactionRecorder } from '@tikv-client/checkers';
 import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
 import { describe, expect, test } from 'vitest';
-import { bank, checkTransactions, listAppend, registers, TransactionSession } from '../src/index.js';
+import { bank, bookings, checkTransactions, listAppend, registers, TransactionSession } from '../src/index.js';
 import type { TransactionWorkload } from '../src/index.js';
 import { MemoryTxnStore } from '../src/testing/memory-txn-target.js';
 import type { TxnBug } from '../src/testing/memory-txn-target.js';
@@ -63,4 +63,13 @@ describe.each<[string, TransactionWorkload, TxnBug, string]>([
   test(`detects a store that ${bug}`, async () => {
     expect(await violations(workload, bug)).toContain(invariant);
   });
+});
+
+test('the workloads for serializable transactions fail under snapshot isolation', async () => {
+  expect(await violations(bookings({ rooms: ['0/', '1/'] }), 'none')).toEqual([
+    'no room has more than three bookings',
+    'every scan matches a replay in commit order',
+  ]);
+  const appends = listAppend({ lists: keys, isolation: 'serializable' });
+  expect(await violations(appends, 'none')).toEqual(['appends and reads of lists are serializable']);
 });

@@ -31,12 +31,13 @@ export interface MinimalTarget extends Omit<Target, 'connect'>, Partial<DemoTarg
  * used.
  */
 export function toTarget(target: MinimalTarget): Target {
-  const { description, prefix, mostKeys, hasChangeFeed } = target;
+  const { description, prefix, mostKeys, hasChangeFeed, hasSerializable } = target;
   return {
     description,
     prefix,
     mostKeys,
     hasChangeFeed,
+    hasSerializable,
     connect: async (options) => completeClient(await target.connect(options)),
     async split(mode, borders) {
       const [first] = borders;

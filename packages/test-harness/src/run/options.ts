@@ -20,7 +20,7 @@ export const demoOptionsSchema = z
   .strictObject({
     /** The key spaces to use. @default 'both', or 'raw' with `data` or API version 1 */
     mode: z.enum(modeChoices).optional(),
-    /** The names of workloads in `registry`, or `feed`. @default a selection that fits in a minute */
+    /** The names of workloads in `registry`, `bookings`, `serializable-append` or `feed`. @default a selection that fits in a minute */
     workloads: z
       .array(z.string().refine((name) => workloadNames.includes(name), `must be one of ${workloadNames.join(', ')}`))
       .min(1)
@@ -92,6 +92,9 @@ export const demoOptionsSchema = z
         if (options[field] !== undefined) reject(field, 'applies only to TiKV, but the target is etcd');
       if (isExplicitSelection(options.workloads) && options.workloads?.includes('feed') === true)
         reject('workloads', "feed needs TiKV's change feed, but the target is etcd");
+      for (const { name, needsSerializable } of isExplicitSelection(options.workloads) ? builtInWorkloads : [])
+        if (needsSerializable === true && options.workloads?.includes(name) === true)
+          reject('workloads', `${name} needs the TiKV client's serializable transactions, but the target is etcd`);
       if (options.accounts > maxTxnOperations - 1 && options.accounts !== defaultAccounts)
         reject('accounts', `must be at most ${maxTxnOperations - 1} on etcd, which limits the size of a transaction`);
     }

@@ -1,4 +1,4 @@
-import { bank, listAppend, registers } from '@tikv-client/workloads';
+import { bank, bookings, listAppend, registers } from '@tikv-client/workloads';
 import type { Workload } from '@tikv-client/workloads';
 import {
   counter,
@@ -34,6 +34,18 @@ export const builtInWorkloads: readonly Workload[] = [
     }),
   ),
   transactionsOnTarget('appends to lists', () => listAppend({ lists: numbered('list/', 64) })),
+  {
+    ...transactionsOnTarget('a rule on ranges', () =>
+      bookings({ rooms: numbered('room/', 16).map((room) => `${room}/`) }),
+    ),
+    needsSerializable: true,
+  },
+  {
+    ...transactionsOnTarget('no write skew', () =>
+      listAppend({ lists: numbered('list/', 64), isolation: 'serializable' }),
+    ),
+    needsSerializable: true,
+  },
   feedWorkload,
   transactionsOnTarget('scans and writes', () => registers({ registers: numbered('register/', 64) })),
   transactionsOnTarget('reads and writes', () => readWriteRegister(numbered('register/', 32))),
@@ -45,11 +57,13 @@ export const builtInWorkloads: readonly Workload[] = [
   ...letters.map(txnYcsb),
 ];
 
-/** The built-in workloads that run on every `Target`. It omits `feed`, which needs a change feed: use `runDemo` for that. */
-export const registry: readonly Workload[] = builtInWorkloads.filter(({ needsChangeFeed }) => needsChangeFeed !== true);
+/** The built-in workloads that run on every `Target`. Use `runDemo` for those that need a change feed or serializable transactions. */
+export const registry: readonly Workload[] = builtInWorkloads.filter(
+  ({ needsChangeFeed, needsSerializable }) => needsChangeFeed !== true && needsSerializable !== true,
+);
 
 /** The workloads that the demo runs by default. */
-export const defaultWorkloadNames: readonly string[] = ['A', 'F', 'registers', 'bank', 'append', 'feed'];
+export const defaultWorkloadNames: readonly string[] = ['A', 'F', 'registers', 'bank', 'append', 'bookings', 'feed'];
 
 /** The distinct names that `--workloads` accepts. */
 export const workloadNames: readonly string[] = [...new Set(builtInWorkloads.map(({ name }) => name))];

@@ -58,7 +58,7 @@ export async function runDemo(options: DemoOptions, deps: DemoDeps): Promise<Dem
     target = await deps.openTarget(options);
     description = target.description;
     const faults = faultsOf(options);
-    const workloads = selectWorkloads(options, target.hasChangeFeed === true);
+    const workloads = selectWorkloads(options, target.hasChangeFeed === true, target.hasSerializable === true);
     const runEtcd = wantsEtcd(options) ? deps.runEtcd : undefined;
     const rows = workloads.length + (runEtcd === undefined ? 0 : 1);
     const next = (): RunLimits => {

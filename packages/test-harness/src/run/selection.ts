@@ -8,15 +8,20 @@ import { builtInWorkloads, defaultWorkloadNames } from './registry.js';
 export function selectWorkloads(
   options: Pick<DemoOptions, 'mode' | 'apiVersion' | 'pd' | 'etcd' | 'data' | 'workloads'>,
   hasChangeFeed = true,
+  hasSerializable = options.etcd === undefined,
 ): Workload[] {
   const modes = modesOf(options);
   const { data } = options;
   if (data !== undefined) return modes.map((mode) => fileWorkload(data, mode));
   const names = options.workloads ?? defaultWorkloadNames;
   const includesFeed = isExplicitSelection(options.workloads) || (hasChangeFeed && isFeedSafe(options));
+  const includesSerializable = isExplicitSelection(options.workloads) || hasSerializable;
   return builtInWorkloads.filter(
-    ({ mode, name, needsChangeFeed }) =>
-      modes.includes(mode) && names.includes(name) && (includesFeed || needsChangeFeed !== true),
+    ({ mode, name, needsChangeFeed, needsSerializable }) =>
+      modes.includes(mode) &&
+      names.includes(name) &&
+      (includesFeed || needsChangeFeed !== true) &&
+      (includesSerializable || needsSerializable !== true),
   );
 }
 

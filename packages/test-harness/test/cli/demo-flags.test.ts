@@ -141,20 +141,20 @@ describe('flags', () => {
   });
 
   test.each([
-    ['', 'raw A,raw F,raw registers,txn bank,txn append,txn feed,txn registers,txn A,txn F'],
-    ['--pd a:2379 --mode txn', 'txn bank,txn append,txn registers,txn A,txn F'],
+    ['', 'raw A,raw F,raw registers,txn bank,txn append,txn bookings,txn feed,txn registers,txn A,txn F'],
+    ['--pd a:2379 --mode txn', 'txn bank,txn append,txn bookings,txn registers,txn A,txn F'],
     ['--pd a:2379 --mode txn --workloads bank,feed', 'txn bank,txn feed'],
-    ['--pd a:2379 --mode txn --api-version 2', 'txn bank,txn append,txn feed,txn registers,txn A,txn F'],
+    ['--pd a:2379 --mode txn --api-version 2', 'txn bank,txn append,txn bookings,txn feed,txn registers,txn A,txn F'],
     ['--target etcd --mode txn', 'txn bank,txn append,txn registers,txn A,txn F'],
     ['--mode raw', 'raw A,raw F,raw registers'],
     ['--workloads append,ce', 'raw C,raw E,txn append,txn C,txn E'],
     [
       '--workloads all --mode txn',
-      'txn bank,txn append,txn feed,txn registers,txn rw-register,txn set,txn sequential,txn long-fork,txn monotonic,txn counter,txn A,txn B,txn C,txn D,txn E,txn F',
+      'txn bank,txn append,txn bookings,txn serializable-append,txn feed,txn registers,txn rw-register,txn set,txn sequential,txn long-fork,txn monotonic,txn counter,txn A,txn B,txn C,txn D,txn E,txn F',
     ],
     [
       '--workloads all --mode txn --pd a:2379',
-      'txn bank,txn append,txn registers,txn rw-register,txn set,txn sequential,txn long-fork,txn monotonic,txn counter,txn A,txn B,txn C,txn D,txn E,txn F',
+      'txn bank,txn append,txn bookings,txn serializable-append,txn registers,txn rw-register,txn set,txn sequential,txn long-fork,txn monotonic,txn counter,txn A,txn B,txn C,txn D,txn E,txn F',
     ],
   ])('demo %s runs %s', async (flags, names) => {
     const plan = await planDemo(flags);

@@ -30,11 +30,11 @@ export function confineTxnTo(target: TxnTarget, prefix: Uint8Array): TxnTarget {
     ...(txn.outcome === undefined ? {} : { outcome: () => txn.outcome?.() ?? Promise.resolve(undefined) }),
   });
   return {
-    async begin(mode): Promise<TransactionHandle> {
-      const txn = await target.begin(mode);
+    async begin(mode, isolation): Promise<TransactionHandle> {
+      const txn = await target.begin(mode, isolation);
       return Object.assign(body(txn), { commit: () => txn.commit() });
     },
-    runTransaction: (mode, work) => target.runTransaction(mode, (txn) => work(body(txn))),
+    runTransaction: (mode, work, isolation) => target.runTransaction(mode, (txn) => work(body(txn)), isolation),
     async snapshot(timestamp): Promise<SnapshotHandle> {
       const snapshot = await target.snapshot(timestamp);
       return { timestamp: snapshot.timestamp, ...reads(snapshot) };

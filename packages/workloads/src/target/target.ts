@@ -54,6 +54,8 @@ export interface Target {
   readonly prefix: Uint8Array;
   /** Whether the clients that `connect` returns have `feed`. @default false */
   readonly hasChangeFeed?: boolean | undefined;
+  /** Whether its transactions can be serializable. @default false */
+  readonly hasSerializable?: boolean | undefined;
   /** The maximum number of keys that one transaction may write. Absent if no workload could reach the limit. */
   readonly mostKeys?: number | undefined;
   /** Opens a client. `atomic` is set for workloads that use compare-and-swap. */

@@ -57,10 +57,14 @@ export interface TransactionHandle extends TransactionBody {
 
 /** The interface that a transactional store implements to run the workloads. */
 export interface TxnTarget {
-  /** Begins a transaction. */
-  begin(mode: TransactionMode): Promise<TransactionHandle>;
+  /** Begins a transaction. A store without serializable transactions can ignore `isolation`. */
+  begin(mode: TransactionMode, isolation?: 'serializable'): Promise<TransactionHandle>;
   /** Runs `work` in a transaction and commits. Retries the whole transaction when that is safe. */
-  runTransaction<T>(mode: TransactionMode, work: (txn: TransactionBody) => Promise<T>): Promise<T>;
+  runTransaction<T>(
+    mode: TransactionMode,
+    work: (txn: TransactionBody) => Promise<T>,
+    isolation?: 'serializable',
+  ): Promise<T>;
   /** Opens a snapshot at `timestamp`, or at the current time by default. */
   snapshot(timestamp?: bigint): Promise<SnapshotHandle>;
 }

@@ -8,19 +8,22 @@ import type { PlannedTransaction, TransactionWorkload } from './transaction-work
 export interface ListAppendOptions {
   /** The keys of the lists, sorted. */
   readonly lists: readonly string[];
+  /** Runs serializable transactions, and also reports write skew. The default is snapshot isolation. */
+  readonly isolation?: 'serializable' | undefined;
 }
 
 /**
  * Creates the list-append workload, which detects isolation anomalies. Each list is stored as a comma-separated value.
  */
-export function listAppend({ lists }: ListAppendOptions): TransactionWorkload {
+export function listAppend({ lists, isolation }: ListAppendOptions): TransactionWorkload {
   return {
-    name: 'append',
+    name: isolation === undefined ? 'append' : 'serializable-append',
     keys: lists,
     draw(random): PlannedTransaction {
       const { to, reads } = randomAppends(random, lists);
       return {
         plan: { append: to, reads },
+        isolation,
         writes: (id) => to.map((key) => ({ op: 'append', key, element: id })),
         async perform(txn, id, locks) {
           const steps: TransactionStep[] = [];
@@ -42,7 +45,7 @@ export function listAppend({ lists }: ListAppendOptions): TransactionWorkload {
       return lists.map((key) => listStep(key, found.get(key)));
     },
     writtenKeys: ({ steps }) => steps.flatMap((step) => (step.op === 'append' ? [step.key] : [])),
-    judge: (history) => Promise.resolve(checkAppends(history)),
+    judge: (history) => Promise.resolve(checkAppends(history, { level: isolation })),
   };
 }
 

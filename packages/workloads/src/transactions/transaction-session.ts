@@ -45,7 +45,9 @@ export class TransactionSession {
 
   /** Runs one transaction. If it fails, records the failure and then rejects with it. */
   async run(target: TxnTarget, planned: PlannedTransaction, style: SessionStyle): Promise<void> {
-    const { mode, ends, locks, rollsBack = false } = style;
+    const { ends, locks, rollsBack = false } = style;
+    const { isolation } = planned;
+    const mode = isolation === undefined ? style.mode : 'optimistic';
     let last: Attempt | undefined;
     const attempt = (): Attempt => (last = this.#begin(planned, mode));
     const work = async (one: Attempt, txn: TransactionBody): Promise<void> => {
@@ -56,16 +58,20 @@ export class TransactionSession {
     try {
       if (ends === 'caller') {
         const one = attempt();
-        const txn = await target.begin(mode);
+        const txn = await target.begin(mode, isolation);
         await work(one, txn);
         if (!rollsBack) await txn.commit();
       } else {
-        await target.runTransaction(mode, (txn) => {
-          // A retry implies that the previous attempt definitely failed.
-          last?.recorded.fail({ startTs: last.txn?.startTs });
-          if (last !== undefined) this.#parts.onRepeat?.();
-          return work(attempt(), txn);
-        });
+        await target.runTransaction(
+          mode,
+          (txn) => {
+            // A retry implies that the previous attempt definitely failed.
+            last?.recorded.fail({ startTs: last.txn?.startTs });
+            if (last !== undefined) this.#parts.onRepeat?.();
+            return work(attempt(), txn);
+          },
+          isolation,
+        );
       }
     } catch (error) {
       if (last !== undefined) await failed(last, error);

@@ -7,6 +7,8 @@ import type { CheckResult } from '../workload/invariant.js';
 export interface PlannedTransaction {
   /** A plain-data description, for traces. */
   readonly plan: object;
+  /** Set if the transaction must be serializable. It then runs in optimistic mode, whatever the session's style. */
+  readonly isolation?: 'serializable' | undefined;
   /**
    * Returns the intended writes as history steps. They are recorded before the transaction runs, so that the history
    * has them even if the client crashes.

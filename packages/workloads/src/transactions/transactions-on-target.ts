@@ -31,6 +31,7 @@ const styles: readonly SessionStyle[] = [
 /** Errors that a retry may overcome. Each proves that the transaction did not and will not commit. */
 const conflicts: ReadonlySet<string> = new Set([
   'KEY_WRITE_CONFLICT',
+  'KEY_READ_CONFLICT',
   'KEY_LATCH_CONFLICT',
   'KEY_DEADLOCK',
   'KEY_LOCKED',

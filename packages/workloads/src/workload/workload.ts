@@ -67,6 +67,8 @@ export interface Workload {
   readonly title: string;
   /** Whether the workload runs only on a target with `hasChangeFeed`. @default false */
   readonly needsChangeFeed?: boolean | undefined;
+  /** Whether the workload passes only on a target with `hasSerializable`. @default false */
+  readonly needsSerializable?: boolean | undefined;
   /** Prepares one run. */
   open(environment: WorkloadEnvironment): WorkloadJob;
 }

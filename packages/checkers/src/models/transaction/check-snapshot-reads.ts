@@ -12,6 +12,12 @@ export interface SnapshotReadsOptions {
    * whose clients did not learn whether they committed.
    */
   readonly truth?: ReadonlyMap<string, TransactionTruth> | undefined;
+  /**
+   * With `serializable`, the reads of a transaction that writes are checked at its commit, which replays the history in
+   * commit order. Other transactions with the same commit timestamp count as earlier.
+   * @default 'snapshot isolation'
+   */
+  readonly level?: 'snapshot isolation' | 'serializable' | undefined;
   /** The values before the first transaction. @default every key is absent */
   readonly initial?: ReadonlyMap<string, Value> | undefined;
   /** The maximum number of findings to return. All are counted. @default 20 */
@@ -64,7 +70,7 @@ export function checkSnapshotReads(
     }
   }
   table.settle();
-  const checker = new ReadChecker(table, maxFindings);
+  const checker = new ReadChecker(table, maxFindings, options.level === 'serializable');
   for (const transaction of transactions) {
     if (transaction.outcome === 'ok') checker.reads(transaction, truth?.get(transaction.id)?.commitTs);
   }
@@ -81,8 +87,10 @@ class ReadChecker {
   readonly findings: string[] = [];
   readonly #table: VersionTable;
   readonly #maxFindings: number;
+  readonly #isSerializable: boolean;
 
-  constructor(table: VersionTable, maxFindings: number) {
+  constructor(table: VersionTable, maxFindings: number, isSerializable: boolean) {
+    this.#isSerializable = isSerializable;
     this.#table = table;
     this.#maxFindings = maxFindings;
   }
@@ -92,21 +100,27 @@ class ReadChecker {
     const commitTs = committed ?? transaction.commitTs;
     const own = new Map<string, Value>();
     const written = lastWrites(steps);
-    for (const step of steps) {
-      if (step.op === 'put') own.set(step.key, step.value);
-      if (step.op === 'scan') this.#scan(transaction, step, own);
-      if (step.op !== 'get' || step.value === undefined) continue;
-      const { key, value, current = false } = step;
+    const isAtCommit = this.#isSerializable && written.size > 0;
+    const check = (key: string, value: Value, current = false): void => {
       // A locking read of a key that the transaction does not write cannot be checked, because the history does not
       // record when its lock was released.
-      const at = current ? (written.has(key) ? commitTs : undefined) : startTs;
+      const isBeforeCommit = (current || isAtCommit) && written.has(key);
+      const at = isAtCommit || isBeforeCommit ? commitTs : current ? undefined : startTs;
       if (own.has(key)) this.#own(transaction, key, value, own.get(key) ?? null);
-      else if (at !== undefined) this.#committed(transaction, key, value, at, current);
+      else if (at !== undefined) this.#committed(transaction, key, value, at, isBeforeCommit);
+    };
+    for (const step of steps) {
+      if (step.op === 'put') own.set(step.key, step.value);
+      if (step.op === 'scan') this.#scan(transaction, step, check);
+      if (step.op === 'get' && step.value !== undefined) check(step.key, step.value, step.current);
     }
   }
 
-  #scan(transaction: Transaction, { start, end, limit, pairs }: Scan, own: ReadonlyMap<string, Value>): void {
-    const { startTs } = transaction;
+  #scan(
+    transaction: Transaction,
+    { start, end, limit, pairs }: Scan,
+    check: (key: string, value: Value) => void,
+  ): void {
     if (pairs === undefined) return;
     const isInOrder = pairs.every(([key], at) => at === 0 || key > (pairs[at - 1]?.[0] ?? ''));
     const isWithin = pairs.every(([key]) => key >= start && (end === '' || key < end));
@@ -119,11 +133,7 @@ class ReadChecker {
     const found = new Map(pairs);
     const last = pairs.length === limit ? (pairs.at(-1)?.[0] ?? '') : undefined;
     const missing = [...this.#table.keysBetween(start, end, last)].filter((key) => !found.has(key));
-    for (const key of [...missing, ...found.keys()]) {
-      const value = found.get(key) ?? null;
-      if (own.has(key)) this.#own(transaction, key, value, own.get(key) ?? null);
-      else if (startTs !== undefined) this.#committed(transaction, key, value, startTs, false);
-    }
+    for (const key of [...missing, ...found.keys()]) check(key, found.get(key) ?? null);
   }
 
   #own(transaction: Transaction, key: string, found: Value, wanted: Value): void {

@@ -41,7 +41,7 @@ export const workloadCommand: CommandDefinition<typeof settings> = {
   summary: 'Run one workload on any target and check its invariants',
   description: 'Run one workload with concurrent clients and optional faults, then check its invariants.',
   args: {
-    '<name>': `On a SQL server: ${sqlNames.join(', ')}. On TiKV and etcd: ${workloadNames.join(', ')} (feed only on TiKV)`,
+    '<name>': `On a SQL server: ${sqlNames.join(', ')}. On TiKV and etcd: ${workloadNames.join(', ')} (bookings, serializable-append and feed only on TiKV)`,
   },
   examples: [
     'workload bank',

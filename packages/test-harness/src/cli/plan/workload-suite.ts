@@ -58,6 +58,7 @@ export function planWorkloadSuite(
   const selected = selectTests(
     builtInWorkloads
       .filter(({ mode, needsChangeFeed }) => modes.includes(mode) && (needsChangeFeed !== true || isFeedSafe(options)))
+      .filter(({ needsSerializable }) => needsSerializable !== true || target.kind === 'tikv')
       .map((row) => ({ id: idOfWorkload(row), suite: 'workloads', title: row.title, tags: [row.mode], row })),
     { tags: values['run.tags'], withoutTags: values['run.withoutTags'], texts: values['run.tests'], ids },
   );

@@ -21,6 +21,11 @@ export interface TxnTargetOptions extends CallTiming {
   readonly replicaRead?: 'leader' | 'follower' | 'mixed';
 }
 
+interface BeginOptions extends CallTiming {
+  readonly mode: TransactionMode;
+  readonly isolation?: 'serializable';
+}
+
 interface ClientReads {
   get(key: Uint8Array, timing: CallTiming): Promise<Uint8Array | undefined>;
   batchGet(keys: readonly Uint8Array[], timing: CallTiming): Promise<ReadonlyArray<Uint8Array | undefined>>;
@@ -48,12 +53,9 @@ interface ClientTransaction extends ClientReads {
 /** The part of `TikvClient` that `txnTargetOf` needs. It is structural, so that tests can pass a fake. */
 export interface TransactionalClient {
   /** Starts a transaction. */
-  begin(options: CallTiming & { readonly mode: TransactionMode }): Promise<ClientTransaction>;
+  begin(options: BeginOptions): Promise<ClientTransaction>;
   /** Runs `work` in a transaction and commits it, retrying after conflicts. */
-  runTransaction<T>(
-    work: (txn: ClientTransaction) => Promise<T>,
-    options: CallTiming & { readonly mode: TransactionMode },
-  ): Promise<T>;
+  runTransaction<T>(work: (txn: ClientTransaction) => Promise<T>, options: BeginOptions): Promise<T>;
   /** Opens a read-only snapshot. */
   snapshot(
     options: TxnTargetOptions & { readonly timestamp?: bigint },
@@ -89,11 +91,12 @@ export function txnTargetOf(client: TransactionalClient, options: TxnTargetOptio
     },
   });
   return {
-    async begin(mode): Promise<TransactionHandle> {
-      const txn = await client.begin({ mode, ...timing });
+    async begin(mode, isolation): Promise<TransactionHandle> {
+      const txn = await client.begin({ mode, ...(isolation && { isolation }), ...timing });
       return Object.assign(bodyOf(txn), { commit: async () => void (await txn.commit(timing)) });
     },
-    runTransaction: (mode, work) => client.runTransaction((txn) => work(bodyOf(txn)), { mode, ...timing }),
+    runTransaction: (mode, work, isolation) =>
+      client.runTransaction((txn) => work(bodyOf(txn)), { mode, ...(isolation && { isolation }), ...timing }),
     async snapshot(timestamp): Promise<SnapshotHandle> {
       const snapshot = await client.snapshot({ ...options, ...(timestamp === undefined ? {} : { timestamp }) });
       return { timestamp: snapshot.timestamp, ...readsOf(snapshot) };

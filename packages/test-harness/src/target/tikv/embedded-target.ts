@@ -66,6 +66,7 @@ export async function startEmbeddedTarget(
   const target: Target = {
     description: `embedded cluster, ${pds} PD, ${stores} stores${apiVersion === 2 ? ', API version 2' : ''}`,
     prefix: Buffer.from('demo/'),
+    hasSerializable: true,
     hasChangeFeed: true,
     connect: (options) =>
       openClient({ pd: cluster.pdEndpoints, apiVersion, keyspace }, options, {
