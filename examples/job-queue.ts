@@ -1,35 +1,59 @@
 // A job queue that survives worker crashes. One worker claims a job, and another takes over only if the claim expires.
+import { randomInt } from 'node:crypto';
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
-import { createTikvClient, json } from 'tikv-client';
-import type { TikvClient } from 'tikv-client';
+import { KeyLockedError, createTikvClient, text, tuple } from 'tikv-client';
+import type { TikvClient, Transaction } from 'tikv-client';
 
-interface Job {
+/** Jobs are ordered by the time at which they become available. A claim moves its job into the future. */
+const queueOf = (txn: Transaction) => txn.prefix('job/', { key: tuple('integer', 'string'), value: text() });
+
+/** A worker picks among this many of the oldest jobs. Make it a few times the number of workers. */
+const choices = 128;
+
+interface Claim {
+  readonly id: string;
   readonly task: string;
-  /** The worker that holds the job, and when its claim expires. Absent while the job is waiting. */
-  readonly claim?: { readonly worker: string; readonly until: number };
+  readonly until: number;
 }
 
-const jobs = json<Job>();
+export function enqueue(txn: Transaction, id: string, task: string, now: number): void {
+  queueOf(txn).put([now, id], task);
+}
 
-/** Claims the first available job for `forMs` and returns its ID, or `undefined` if there is none. */
-function claim(client: TikvClient, worker: string, now: number, forMs: number): Promise<string | undefined> {
-  return client.runTransaction(async (txn) => {
-    for await (const { key, value } of txn.prefix('job/', jobs).scanIterator()) {
-      if (value.claim !== undefined && value.claim.until > now) continue;
-      txn.prefix('job/', jobs).put(key, { ...value, claim: { worker, until: now + forMs } });
-      return key;
-    }
-    return undefined;
-  });
+/** Claims a job for `forMs`. After `undefined`, pause and try again. */
+export function claim(client: TikvClient, now: number, forMs: number): Promise<Claim | undefined> {
+  return client.runTransaction(
+    async (txn) => {
+      const queue = queueOf(txn);
+      const available = await queue.scan({ end: [now + 1], limit: choices });
+      while (available.length > 0) {
+        const [job] = available.splice(randomInt(available.length), 1);
+        // Like SQL's SKIP LOCKED: pass over a job that another worker is claiming, or has claimed since the scan.
+        const task = job && (await queue.getForUpdate(job.key, { noWait: true }).catch(skipLocked));
+        if (job === undefined || task === undefined) continue;
+        const [id, until] = [job.key[1], now + forMs];
+        queue.delete(job.key);
+        queue.put([until, id], task);
+        return { id, task, until };
+      }
+      return undefined;
+    },
+    { mode: 'pessimistic' },
+  );
+}
+
+function skipLocked(error: unknown): undefined {
+  if (error instanceof KeyLockedError) return undefined;
+  throw error;
 }
 
 /** Completes a job. Returns false if another worker has taken it over. */
-function finish(client: TikvClient, worker: string, id: string): Promise<boolean> {
+export function finish(client: TikvClient, { id, until }: Claim, result: string): Promise<boolean> {
   return client.runTransaction(async (txn) => {
-    const view = txn.prefix('job/', jobs);
-    if ((await view.get(id))?.claim?.worker !== worker) return false;
-    view.delete(id);
-    txn.put(`done/${id}`, worker);
+    const queue = queueOf(txn);
+    if ((await queue.get([until, id])) === undefined) return false;
+    queue.delete([until, id]);
+    txn.put(`done/${id}`, result);
     return true;
   });
 }
@@ -37,24 +61,22 @@ function finish(client: TikvClient, worker: string, id: string): Promise<boolean
 export async function main(print: (line: string) => void): Promise<void> {
   const cluster = await createEmbeddedCluster({ stores: 3 });
   const client = await createTikvClient({ pd: cluster.pdEndpoints });
+  const start = Date.now();
   await client.runTransaction(async (txn) => {
-    for (const [i, task] of ['mail', 'report', 'backup'].entries()) txn.prefix('job/', jobs).put(String(i), { task });
+    for (const [i, task] of ['mail', 'report'].entries()) enqueue(txn, String(i), task, start);
   });
 
-  const start = Date.now();
-  // Two workers claim concurrently. One gets a write conflict, retries, and receives a different job.
-  const taken = await Promise.all([claim(client, 'a', start, 30_000), claim(client, 'b', start, 30_000)]);
-  print(`taken: ${taken.sort((a = '', b = '') => a.localeCompare(b)).join(', ')}`);
-  const [first = ''] = taken;
-  const holder = (await client.snapshot().then((snapshot) => snapshot.prefix('job/', jobs).get(first)))?.claim?.worker;
-  print(`finished by its worker: ${await finish(client, holder ?? '', first)}`);
+  // Two workers claim concurrently, and receive different jobs.
+  const [quick, slow] = await Promise.all([claim(client, start, 30_000), claim(client, start, 30_000)]);
+  if (quick === undefined || slow === undefined) throw new Error('a worker got no job');
+  print(`taken: ${[quick.task, slow.task].sort().join(', ')}`);
+  print(`finished by its worker: ${await finish(client, quick, 'ok')}`);
 
   // The other worker stalls. A minute later its job is taken over, so it can no longer complete the job.
-  const [, second = ''] = taken;
-  const slow = holder === 'a' ? 'b' : 'a';
-  print(`taken over: ${await claim(client, 'c', start + 60_000, 30_000)}`);
+  const takeover = await claim(client, start + 60_000, 30_000);
+  if (takeover?.id !== slow.id) throw new Error('the job was not taken over');
   print(
-    `finished by the slow worker: ${await finish(client, slow, second)}, by the new worker: ${await finish(client, 'c', second)}`,
+    `finished by the slow worker: ${await finish(client, slow, 'ok')}, by the new worker: ${await finish(client, takeover, 'ok')}`,
   );
 
   await client.close();

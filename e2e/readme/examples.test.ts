@@ -32,11 +32,14 @@ const printed: Record<string, readonly string[]> = {
     'stock: plums 9',
   ],
   'from-ioredis': ['GET hello, TTL 60', 'MGET hello,', 'SET NX true, false', 'HGETALL ada 36', 'HGETALL grace 85'],
+  'expiring-keys': [
+    'expired: 12A undefined, 12B renewed, stored 3, indexed 4',
+    'swept: 12A undefined, 12B renewed, stored 1, indexed 1',
+  ],
   'import-file': ['imported 20000 lines', 'page 1: city 0, city 1, city 2', 'page 2: city 3, city 4, city 5'],
   'job-queue': [
-    'taken: 0, 1',
+    'taken: mail, report',
     'finished by its worker: true',
-    'taken over: 1',
     'finished by the slow worker: false, by the new worker: true',
   ],
   'keyv-adapter': ['cached: Ada', 'expires in TiKV: true', 'after clear: false'],

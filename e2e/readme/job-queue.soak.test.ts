@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { claim, enqueue, finish } from '../../examples/job-queue.js';
+import { withTxn } from '../tikv/txn/txn-setup.js';
+
+test('32 workers of the job queue finish each job once, with at most 1.5 attempts to claim it', async () =>
+  withTxn(
+    async ({ client, other, setup }) => {
+      const ids = Array.from({ length: 200 }, (_, id) => String(id));
+      await other.runTransaction(async (txn) => ids.forEach((id) => enqueue(txn, id, 'task', 0)));
+      const finished: string[] = [];
+      const work = async (): Promise<void> => {
+        for (let job = await claim(client, 0, 1000); job !== undefined; job = await claim(client, 0, 1000)) {
+          expect(await finish(client, job, 'ok')).toBe(true);
+          finished.push(job.id);
+        }
+      };
+      await Promise.all(Array.from({ length: 32 }, work));
+      expect(finished.sort()).toEqual(ids.sort());
+      const attempts = new Set(setup.requests<{ version: bigint }>('KvScan').map(({ version }) => version));
+      expect(attempts.size / ids.length).toBeLessThanOrEqual(1.5);
+    },
+    { txn: { onePhaseCommit: true, asyncCommit: true } },
+  ));
