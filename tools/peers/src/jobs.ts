@@ -31,6 +31,7 @@ import { runRestarts } from './etcd/run-restarts.js';
 import { runSurroundings } from './etcd/surroundings/run-surroundings.js';
 import { runMixed } from './tikv/raw/mixed.js';
 import { runMixedBank } from './tikv/txn/mixed-bank.js';
+import { runMixedBookings } from './tikv/txn/mixed-bookings.js';
 import { runGrpc } from './grpc/run-grpc.js';
 import { runH2spec } from './grpc/run-h2spec.js';
 import { runNodeVersions } from './grpc/run-node-versions.js';
@@ -89,6 +90,7 @@ export const jobs: readonly Job[] = [
   ...peers.map(caseList),
   { name: 'mixed', about: 'client-go and ours on the same keys', lane: 'tikv', run: runMixed },
   { name: 'mixed-bank', about: 'client-go and ours in one bank', lane: 'tikv', run: runMixedBank },
+  { name: 'mixed-bookings', about: 'serializable transactions beside client-go', lane: 'tikv', run: runMixedBookings },
   { name: 'abstract-level', about: 'its test suite on our example adapter', lane: 'tikv', run: runLevel },
   { name: 'keyv', about: 'its test suite on our example adapter', lane: 'tikv', run: runKeyv },
   { name: 'real-tikv-cases', about: 'the shared cases on a real TiKV', ...onRealTikv, run: runRealCases },

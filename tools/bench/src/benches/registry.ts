@@ -45,6 +45,11 @@ export const benches: Readonly<Record<string, Bench>> = {
     about: 'transactions and snapshot reads, compared with client-go',
     load: async () => (await import('./client-go.js')).transactionCalls,
   },
+  serializable: {
+    about: 'serializable transactions, compared with snapshot isolation; runs only by name',
+    load: async () => (await import('./serializable.js')).serializable,
+    isOptIn: true,
+  },
   regions: {
     about: 'raw gets over 4 regions and over 4,000',
     load: async () => ({ run: (await import('./regions.js')).regions }),

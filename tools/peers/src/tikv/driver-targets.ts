@@ -52,9 +52,14 @@ export function driverTxnTarget(send: Send, name: string): TxnTarget {
       }));
     },
   });
-  const begin: TxnTarget['begin'] = async (mode) => {
+  const begin: TxnTarget['begin'] = async (mode, isolation) => {
     const txn = `${name}/${count++}`;
-    const begun = await sure(send, { op: 'begin', txn, pessimistic: mode === 'pessimistic' });
+    const begun = await sure(send, {
+      op: 'begin',
+      txn,
+      pessimistic: mode === 'pessimistic',
+      ...(isolation && { serializable: true }),
+    });
     let commitTs: bigint | undefined;
     // Buffered writes are not awaited individually. The commit reports any that failed.
     const writes: Promise<unknown>[] = [];
@@ -99,8 +104,8 @@ export function driverTxnTarget(send: Send, name: string): TxnTarget {
   };
   return {
     begin,
-    async runTransaction(mode, work) {
-      const txn = await begin(mode);
+    async runTransaction(mode, work, isolation) {
+      const txn = await begin(mode, isolation);
       const result = await work(txn);
       await txn.commit();
       return result;

@@ -25,7 +25,7 @@ const workloads = [
 ] as const;
 
 /** The commit protocols, by the names that the drivers use. */
-const commitProtocols = ['1pc', 'async_commit', '2pc'] as const;
+export const commitProtocols = ['1pc', 'async_commit', '2pc'] as const;
 
 /**
  * A Go and a TypeScript client transfer money between the same accounts and append to the same lists while regions
@@ -119,7 +119,7 @@ async function runSession(
 }
 
 /** Picks the allowed commit protocols of each transaction at random, and counts the protocols that were used. */
-function withRandomProtocol(send: Send, random: SeededRandom, protocols: Map<string, number>): Send {
+export function withRandomProtocol(send: Send, random: SeededRandom, protocols: Map<string, number>): Send {
   return async (step) => {
     const drawn = step['op'] === 'begin' ? { asyncCommit: random.below(3) > 0, onePc: random.below(3) > 0 } : {};
     const reply = await send({ ...step, ...drawn });

@@ -21,6 +21,7 @@ interface SentStep {
   readonly pessimistic?: boolean;
   readonly asyncCommit?: boolean;
   readonly onePc?: boolean;
+  readonly serializable?: boolean;
   readonly after: Stage;
   readonly noWait?: boolean;
   readonly at?: string;
@@ -54,6 +55,7 @@ const operations = [
   'noWait',
   'asyncCommit',
   'onePc',
+  'serializable',
   'mode',
   'abandon',
   'command',
@@ -118,6 +120,7 @@ async function execute(step: SentStep): Promise<Record<string, unknown>> {
     const abandonment = new Abandonment();
     const txn = await client.begin({
       mode: step.pessimistic === true ? 'pessimistic' : 'optimistic',
+      isolation: step.serializable === true ? 'serializable' : undefined,
       startTs: at === undefined ? undefined : BigInt(at),
       interceptors: [abandonment],
       ...protocolOf(step),
