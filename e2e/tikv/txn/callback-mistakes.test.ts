@@ -100,10 +100,10 @@ describe('nested transactions', () => {
         { pd: cluster.pdEndpoints, txn: { localLatches: kind === 'latches' } },
         { clock, random, transport: network.from('nested'), ...telemetry },
       );
-      for (const [name, inner] of Object.entries(nestings)) {
+      for (const inner of Object.values(nestings)) {
         const before = (await count(client)) ?? 0n;
         const error = await failure(client.runTransaction((txn) => add(txn).then(() => inner(client))));
-        expect(error, name).toBeInstanceOf(NestedTransactionError);
+        expect(error).toBeInstanceOf(NestedTransactionError);
         expect(error).toMatchObject({ runs: 3, committedAt: [expect.any(BigInt), expect.any(BigInt)] });
         expect(await count(client)).toBe(before + 3n);
       }
