@@ -44,7 +44,7 @@ describe('serializable transactions', () => {
         // The history records a failure.
         await running.then(
           () => (run.commits += 1),
-          () => systemClock.sleep(10),
+          () => new Promise<void>((resolve) => systemClock.nextTurn(resolve)),
         );
       }
     });

@@ -30,6 +30,7 @@ export function confineTxnTo(target: TxnTarget, prefix: Uint8Array): TxnTarget {
     ...(txn.outcome === undefined ? {} : { outcome: () => txn.outcome?.() ?? Promise.resolve(undefined) }),
   });
   return {
+    hasSerializable: target.hasSerializable,
     async begin(mode, isolation): Promise<TransactionHandle> {
       const txn = await target.begin(mode, isolation);
       return Object.assign(body(txn), { commit: () => txn.commit() });

@@ -57,6 +57,8 @@ export interface TransactionHandle extends TransactionBody {
 
 /** The interface that a transactional store implements to run the workloads. */
 export interface TxnTarget {
+  /** Whether it honours `isolation`. @default false */
+  readonly hasSerializable?: boolean | undefined;
   /** Begins a transaction. A store without serializable transactions can ignore `isolation`. */
   begin(mode: TransactionMode, isolation?: 'serializable'): Promise<TransactionHandle>;
   /** Runs `work` in a transaction and commits. Retries the whole transaction when that is safe. */

@@ -91,6 +91,7 @@ export function txnTargetOf(client: TransactionalClient, options: TxnTargetOptio
     },
   });
   return {
+    hasSerializable: true,
     async begin(mode, isolation): Promise<TransactionHandle> {
       const txn = await client.begin({ mode, ...(isolation && { isolation }), ...timing });
       return Object.assign(bodyOf(txn), { commit: async () => void (await txn.commit(timing)) });

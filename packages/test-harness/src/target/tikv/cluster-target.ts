@@ -25,7 +25,7 @@ export async function openClusterTarget(
   return {
     description: `cluster at ${pd.join(', ')}${where}, prefix ${Buffer.from(prefix).toString()}`,
     prefix,
-    hasSerializable: true,
+    hasSerializable: opened.txn.hasSerializable,
     hasChangeFeed: opened.feed !== undefined,
     connect: async (options): Promise<OpenedClient> => connect(address, options),
     async close() {
