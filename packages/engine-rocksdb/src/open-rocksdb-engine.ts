@@ -1,4 +1,5 @@
-import { mkdir, realpath } from 'node:fs/promises';
+import { DamagedDataError } from '@tikv-client/engine';
+import { mkdir, readdir, realpath } from 'node:fs/promises';
 import { loadBinding } from './binding.js';
 import { throwEngineError } from './engine-error.js';
 import { checkRoom, freeBytesAt } from './free-space.js';
@@ -46,6 +47,11 @@ export async function openRocksDbEngine(
   await mkdir(path, { recursive: true });
   // Within a process, RocksDB's lock compares only the text of paths. An absolute path also survives `chdir`.
   const folder = await realpath(path);
+  const files = await readdir(folder);
+  // RocksDB would start a new database, in which the existing tables count as unused.
+  if (!files.includes('CURRENT') && files.some((name) => /^\d+\.sst$/.test(name))) {
+    throw new DamagedDataError(`${folder} holds tables of RocksDB, but its file CURRENT is missing`);
+  }
   const db = new RocksDb(folder, { writeBufferSize: writeBufferBytes, maxBackgroundJobs: 2 });
   await db.ready().catch(throwEngineError);
   try {

@@ -84,3 +84,16 @@ test('a truncated table is damage, and a locked directory is not', async () => {
   for (const name of await readdir(path)) if (name.endsWith('.sst')) await truncate(join(path, name), 100);
   await expect(openRocksDbEngine({ path })).rejects.toThrow(DamagedDataError);
 });
+
+test('a database that has lost its file CURRENT is refused, and keeps its files', async () => {
+  const path = await mkdtemp(join(tmpdir(), 'no-current-'));
+  onTestFinished(() => rm(path, { recursive: true }));
+  const engine = await openRocksDbEngine({ path });
+  await engine.write(new WriteBatch().put(key(0), value(0)));
+  await engine.reclaim();
+  await engine.close();
+  await rm(join(path, 'CURRENT'));
+  const files = await readdir(path);
+  await expect(openRocksDbEngine({ path })).rejects.toThrow(DamagedDataError);
+  expect(await readdir(path)).toEqual(files);
+});

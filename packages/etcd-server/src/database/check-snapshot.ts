@@ -23,6 +23,10 @@ export async function checkSnapshot(
     }
   }
   const store = await EtcdStore.open({ clock });
-  await store.restore(1n, smallTables()).finally(() => store.close());
+  try {
+    await store.restore(1n, smallTables());
+  } finally {
+    await store.close();
+  }
   return estimate;
 }

@@ -12,7 +12,7 @@ vi.mock('node:fs/promises', async (original) => ({
 }));
 
 test('a disk warns once when its file system cannot sync a directory', async () => {
-  const warn = vi.fn();
+  const warn = vi.fn<() => void>();
   const disk = createSystemDisk('data', { logger: { warn } });
   for (const folder of ['syncable', 'log', 'log', 'snapshots']) await disk.syncFolder(folder);
   expect(warn.mock.calls).toEqual([
