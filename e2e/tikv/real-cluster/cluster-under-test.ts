@@ -39,6 +39,7 @@ interface Servers {
   readonly embedded?: EmbeddedCluster;
   actOnStore(action: StoreAction, storeId: bigint): Promise<void>;
   transferLeader(regionId: bigint, storeId: bigint): Promise<void>;
+  merge(sourceId: bigint, targetId: bigint): Promise<void>;
   release(): Promise<void>;
 }
 
@@ -143,6 +144,13 @@ export class ClusterUnderTest {
     }
   }
 
+  /** Merges the region of one key into the adjacent region of another, and waits until PD reports that. */
+  async merge(client: TikvClient, sourceKey: string, targetKey: string): Promise<void> {
+    const [source, target] = [await this.#ledRegionOf(client, sourceKey), await this.#ledRegionOf(client, targetKey)];
+    await this.#servers.merge(source.id, target.id);
+    await until(`${sourceKey} is merged`, async () => (await this.#regionOf(client, sourceKey))?.id === target.id);
+  }
+
   /** The store that leads the key's region, according to PD. */
   async leaderOf(client: TikvClient, key: string): Promise<bigint> {
     return (await this.#ledRegionOf(client, key)).leaderStoreId;
@@ -215,6 +223,7 @@ async function startEmbedded(options: EmbeddedClusterOptions): Promise<Servers> 
       embedded.transferLeader(regionId, storeId);
       return Promise.resolve();
     },
+    merge: (sourceId, targetId) => embedded.mergeRegions(sourceId, targetId),
     release: () => embedded.close(),
   };
 }
@@ -234,6 +243,9 @@ async function borrowReal(url: string, kind: ClusterKind): Promise<Servers> {
     },
     async transferLeader(regionId, storeId) {
       await call('transfer-leader', { lease, regionId: Number(regionId), storeId: Number(storeId) });
+    },
+    async merge(sourceId, targetId) {
+      await call('merge', { lease, regionId: Number(sourceId), targetId: Number(targetId) });
     },
     async release() {
       await call('release', { lease });

@@ -42,6 +42,8 @@ import { runPipelinedImport } from './tikv/txn/pipelined-import.js';
 import { runRealCases, runRealDemo, runRealScenarios } from './tikv/real/real-lane.js';
 import { runDifferential } from './tikv/differential/run-differential.js';
 import { runRealEtcd, runRealEtcdLarge } from './etcd/real-tikv/run-real-etcd.js';
+import { runRealFullDisks } from './real-operations/full-disks.js';
+import { runRealTls } from './real-operations/mutual-tls.js';
 import { runSoak } from './tikv/txn/soak.js';
 import { runSql } from './sql/run-sql.js';
 import { runSuites, runSuitesOnTidb } from './sql/run-suites.js';
@@ -102,6 +104,8 @@ export const jobs: readonly Job[] = [
     ...onRealTikv,
     run: runDifferential,
   },
+  { name: 'real-tikv-tls', about: 'mutual TLS on a real TiKV', ...onRealTikv, run: runRealTls },
+  { name: 'real-tikv-disks', about: 'full disks on a real TiKV', ...onRealTikv, run: runRealFullDisks },
   { name: 'real-tikv-etcd', about: 'etcd-tikv on a real TiKV', ...onRealTikv, run: runRealEtcd },
   {
     name: 'real-tikv-etcd-large',

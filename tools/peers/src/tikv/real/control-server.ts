@@ -19,6 +19,7 @@ interface LeaseRequest {
   readonly lease: number;
   readonly storeId: number;
   readonly regionId: number;
+  readonly targetId: number;
 }
 
 interface PooledCluster {
@@ -75,7 +76,7 @@ export class ControlServer {
   async #handle(request: IncomingMessage): Promise<object> {
     const body = await json(request);
     if (request.url === '/borrow') return this.#borrow(body as ClusterKind);
-    const { lease, storeId, regionId } = body as LeaseRequest;
+    const { lease, storeId, regionId, targetId } = body as LeaseRequest;
     const pooled = this.#leases.get(lease);
     if (pooled === undefined) throw new Error(`lease ${lease} does not exist`);
     const { cluster } = pooled;
@@ -85,6 +86,7 @@ export class ControlServer {
     else if (request.url === '/pause-store') cluster.pauseStore(storeId);
     else if (request.url === '/resume-store') cluster.resumeStore(storeId);
     else if (request.url === '/transfer-leader') await cluster.transferLeader(regionId, storeId);
+    else if (request.url === '/merge') await cluster.merge(regionId, targetId);
     else throw new Error(`unknown action ${request.url}`);
     return {};
   }

@@ -1,3 +1,6 @@
+import type { ServerTls } from './server-config.js';
+import { callServer } from './server-http.js';
+
 /** A region as PD's HTTP API reports it. Keys are upper-case hex. */
 interface PdRegion {
   readonly id: number;
@@ -19,8 +22,10 @@ const requestTimeoutMs = 30_000;
 /** The calls of PD's HTTP API that set up and disturb a real cluster. */
 export class PdApi {
   readonly #address: string;
+  readonly #tls: ServerTls | undefined;
 
-  constructor(address: string) {
+  constructor(address: string, tls?: ServerTls) {
+    this.#tls = tls;
     this.#address = address;
   }
 
@@ -72,18 +77,21 @@ export class PdApi {
     return false;
   }
 
+  /** Returns true if PD no longer reports the source. Otherwise requests a merge into its neighbour and returns false. */
+  async tryMerge(sourceId: number, targetId: number): Promise<boolean> {
+    if ((await this.regions()).every(({ id }) => id !== sourceId)) return true;
+    await this.#call('operators', { name: 'merge-region', source_region_id: sourceId, target_region_id: targetId });
+    return false;
+  }
+
   /** Lifts the default limit of 15 new replicas per store and minute. */
   async liftStoreLimit(): Promise<void> {
     await this.#call('stores/limit', { rate: 6000 });
   }
 
   async #call(path: string, body?: object): Promise<unknown> {
-    const response = await fetch(`http://${this.#address}/pd/api/v1/${path}`, {
-      ...(body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }),
-      signal: AbortSignal.timeout(requestTimeoutMs),
-    });
-    if (!response.ok) throw new Error(`PD ${path}: ${response.status} ${await response.text()}`);
-    return response.json();
+    const options = { body, tls: this.#tls, timeoutMs: requestTimeoutMs };
+    return JSON.parse(await callServer(`${this.#address}/pd/api/v1/${path}`, options));
   }
 }
 

@@ -10,6 +10,8 @@ import type { ApiVersion } from '../peers.js';
 import { launchRealServer } from './launch-real-server.js';
 import { PdApi } from './pd-api.js';
 import { pdConfig, storeConfig } from './server-config.js';
+import type { ClusterSetup } from './server-config.js';
+import { callServer } from './server-http.js';
 
 interface Store {
   readonly address: string;
@@ -21,6 +23,7 @@ interface Store {
 export class RealCluster implements CaseCluster {
   readonly pd: readonly string[];
   readonly #api: ApiVersion;
+  readonly #setup: ClusterSetup;
   readonly #folder = mkdtempSync(join(tmpdir(), 'peers-real-tikv-'));
   readonly #pdApi: PdApi;
   readonly #processes: ServerProcess[] = [];
@@ -28,16 +31,22 @@ export class RealCluster implements CaseCluster {
   readonly #storesById = new Map<number, Store>();
   #crash: string | undefined;
 
-  private constructor(api: ApiVersion, pd: string) {
+  private constructor(api: ApiVersion, pd: string, setup: ClusterSetup) {
     this.pd = [pd];
     this.#api = api;
-    this.#pdApi = new PdApi(pd);
+    this.#setup = setup;
+    this.#pdApi = new PdApi(pd, setup.tls);
   }
 
   /** Resolves when every region has a leader and a replica on every store. `binaries` is the servers' folder. */
-  static async start(binaries: string, api: ApiVersion, storeCount: number): Promise<RealCluster> {
+  static async start(
+    binaries: string,
+    api: ApiVersion,
+    storeCount: number,
+    setup: ClusterSetup = {},
+  ): Promise<RealCluster> {
     const addresses = (await freePorts(2 + 2 * storeCount)).map((port) => `127.0.0.1:${port}`);
-    const cluster = new RealCluster(api, addresses[0]!);
+    const cluster = new RealCluster(api, addresses[0]!, setup);
     try {
       await cluster.#boot(binaries, storeCount, addresses);
       return cluster;
@@ -47,8 +56,10 @@ export class RealCluster implements CaseCluster {
     }
   }
 
+  /** In the order of `storeFolders`. */
   get storeIds(): number[] {
-    return [...this.#storesById.keys()];
+    const indexOf = (id: number): number => this.#stores.indexOf(this.#store(id));
+    return [...this.#storesById.keys()].toSorted((a, b) => indexOf(a) - indexOf(b));
   }
 
   /** Describes the first server that exited by itself, if there is one. */
@@ -58,6 +69,10 @@ export class RealCluster implements CaseCluster {
 
   split(key: Uint8Array): Promise<void> {
     return this.#until('the region splits', () => this.#pdApi.trySplit(key));
+  }
+
+  merge(sourceId: number, targetId: number): Promise<void> {
+    return this.#until(`region ${sourceId} is merged`, () => this.#pdApi.tryMerge(sourceId, targetId));
   }
 
   async moveLeader(key: Uint8Array): Promise<void> {
@@ -116,19 +131,21 @@ export class RealCluster implements CaseCluster {
   }
 
   async #boot(binaries: string, storeCount: number, [pd, peer, ...others]: readonly string[]): Promise<void> {
-    const start = (program: string, name: string, config: string, flags: readonly string[]): ServerProcess => {
+    const start = (program: string, base: string, config: string, flags: readonly string[]): ServerProcess => {
       const onCrash = (crash: string): void => void (this.#crash ??= crash);
-      const server = launchRealServer([join(binaries, program), ...flags], join(this.#folder, name), config, onCrash);
+      const server = launchRealServer([join(binaries, program), ...flags], base, config, onCrash);
       this.#processes.push(server);
       return server;
     };
-    const urls = [`--client-urls=http://${pd}`, `--peer-urls=http://${peer}`];
-    start('pd-server', 'pd', pdConfig(storeCount), ['--name=pd', ...urls]);
+    const scheme = this.#setup.tls === undefined ? 'http' : 'https';
+    const urls = [`--client-urls=${scheme}://${pd}`, `--peer-urls=${scheme}://${peer}`];
+    start('pd-server', join(this.#folder, 'pd'), pdConfig(storeCount, this.#setup), ['--name=pd', ...urls]);
     await this.#until('PD has a leader', () => this.#pdApi.hasLeader());
     for (let index = 0; index < storeCount; index += 1) {
       const [address = '', statusAddress = ''] = others.slice(2 * index);
       const flags = [`--pd-endpoints=${pd}`, `--addr=${address}`, `--status-addr=${statusAddress}`];
-      const process = start('tikv-server', `store-${index}`, storeConfig(this.#api), flags);
+      const base = join(this.#setup.storeFolders?.[index] ?? this.#folder, `store-${index}`);
+      const process = start('tikv-server', base, storeConfig(this.#api, this.#setup), flags);
       this.#stores.push({ address, statusAddress, process });
     }
     await Promise.all(this.#stores.map((store) => this.#untilServing(store)));
@@ -145,9 +162,8 @@ export class RealCluster implements CaseCluster {
 
   #untilServing({ address, statusAddress }: Store): Promise<void> {
     return this.#until(`the store at ${address} is serving`, async () => {
-      const response = await fetch(`http://${statusAddress}/status`, { signal: AbortSignal.timeout(5000) });
-      await response.body?.cancel();
-      return response.ok;
+      await callServer(`${statusAddress}/status`, { tls: this.#setup.tls, timeoutMs: 5000 });
+      return true;
     });
   }
 

@@ -19,6 +19,8 @@ const demoWorkloads = [
   { mode: 'txn', workload: 'bank' },
   { mode: 'txn', workload: 'append' },
   { mode: 'txn', workload: 'feed' },
+  { mode: 'txn', workload: 'bookings' },
+  { mode: 'txn', workload: 'serializable-append' },
 ] as const;
 
 /** The result of a job, before it is summed up. */
