@@ -1,7 +1,14 @@
 import type { ChangeFeed, FeedSource, WatchOptions } from '@tikv-client/change-feed';
 import { bytesAsTheyAre, copyBytes } from '@tikv-client/codec';
-import type { TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
-import { ConfigError, InvalidArgumentError, checkNames, checkOptions } from '@tikv-client/errors';
+import type { OwnedBytes, TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
+import {
+  ConfigError,
+  DeletionBounds,
+  InvalidArgumentError,
+  checkNames,
+  checkOptions,
+  withCallerStack,
+} from '@tikv-client/errors';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import { commands } from '@tikv-client/kvproto';
 import type { RegionRequester } from '@tikv-client/region-request';
@@ -56,6 +63,8 @@ export interface RawClientDeps {
   readonly clock: Clock;
   /** Opens change feeds. Without it, `watch` rejects with `ConfigError`. */
   readonly feeds?: FeedSource | undefined;
+  /** Checks the ranges of deletions. @default a warning for a bound that is `undefined` */
+  readonly deletionBounds?: DeletionBounds | undefined;
 }
 
 const nothing = new Uint8Array(0);
@@ -82,6 +91,7 @@ export class RawClient {
   readonly #batches: RawBatches;
   readonly #updates: MergedUpdates;
   readonly #ttls: TtlReader;
+  readonly #deletionBounds: DeletionBounds;
   readonly #watch: FeedSource['watch'];
 
   constructor(options: RawClientOptions, deps: RawClientDeps) {
@@ -91,9 +101,10 @@ export class RawClient {
     this.#batches = new RawBatches(deps.requester, this.#options);
     this.#updates = new MergedUpdates(deps.clock);
     this.#ttls = new TtlReader(deps.requester);
+    this.#deletionBounds = deps.deletionBounds ?? new DeletionBounds(false, 'TIKV_UNDEFINED_BOUND');
     this.#watch = async (request, watchOptions) => {
       if (deps.feeds === undefined) throw new ConfigError('feeds', 'is needed for watch; use createTikvClient');
-      return deps.feeds.watch(request, watchOptions);
+      return withCallerStack(deps.feeds.watch(request, watchOptions), watchOptions);
     };
   }
 
@@ -106,8 +117,8 @@ export class RawClient {
    * if (value !== undefined) console.log(new TextDecoder().decode(value));
    * ```
    */
-  get(key: Bytes, options?: RawReadOptions): Promise<Uint8Array | undefined> {
-    return new Promise((resolve, reject) => {
+  get(key: Bytes, options?: RawReadOptions): Promise<OwnedBytes | undefined> {
+    return startCall(options, (resolve, reject) => {
       const bytes = toKey(key, 'key', this.#options.maxKeyBytes);
       const { deadline, signal } = this.#limits(options, readOptionNames);
       const { replicaRead, matchLabels } = toRoute(options);
@@ -130,10 +141,11 @@ export class RawClient {
    * const [alice, bob] = await client.raw.batchGet(['user/alice', 'user/bob']);
    * ```
    */
-  async batchGet(keys: readonly Bytes[], options?: RawReadOptions): Promise<(Uint8Array | undefined)[]> {
+  async batchGet(keys: readonly Bytes[], options?: RawReadOptions): Promise<(OwnedBytes | undefined)[]> {
     const wanted = packKeys(keys, this.#options.maxKeyBytes);
     const route = toRoute(options);
-    return this.#batches.get(wanted, this.#family(options), route, this.#limits(options, readOptionNames));
+    const call = this.#batches.get(wanted, this.#family(options), route, this.#limits(options, readOptionNames));
+    return withCallerStack(call, options);
   }
 
   /**
@@ -146,7 +158,7 @@ export class RawClient {
    * ```
    */
   put(key: Bytes, value: Bytes, options?: RawPutOptions): Promise<void> {
-    return new Promise((resolve, reject) => {
+    return startCall(options, (resolve, reject) => {
       const { maxKeyBytes, maxEntryBytes, ttl, atomic } = this.#options;
       const bytes = toKey(key, 'key', maxKeyBytes);
       const request: kvrpcpb.RawPutRequest = {
@@ -179,7 +191,7 @@ export class RawClient {
     const ttl = toTtl(options?.ttlSeconds, 'ttlSeconds', this.#options.ttl);
     const cf = this.#family(options, 'put');
     const packed = packPairs(pairs, ttl, this.#options);
-    await this.#batches.put(packed, cf, this.#limits(options, putOptionNames));
+    await withCallerStack(this.#batches.put(packed, cf, this.#limits(options, putOptionNames)), options);
   }
 
   /**
@@ -191,7 +203,7 @@ export class RawClient {
    * ```
    */
   delete(key: Bytes, options?: RawCallOptions): Promise<void> {
-    return new Promise((resolve, reject) => {
+    return startCall(options, (resolve, reject) => {
       const bytes = toKey(key, 'key', this.#options.maxKeyBytes);
       const cf = this.#family(options, 'delete');
       const request = { context: undefined, key: bytes, cf, forCas: this.#options.atomic };
@@ -204,22 +216,27 @@ export class RawClient {
   /** Deletes several keys. Only the keys of one request are deleted atomically. */
   async batchDelete(keys: readonly Bytes[], options?: RawCallOptions): Promise<void> {
     const doomed = packKeys(keys, this.#options.maxKeyBytes);
-    await this.#batches.delete(doomed, this.#family(options, 'delete'), this.#limits(options, callOptionNames));
+    const call = this.#batches.delete(doomed, this.#family(options, 'delete'), this.#limits(options, callOptionNames));
+    await withCallerStack(call, options);
   }
 
   /**
    * Deletes all keys of the range, region by region in ascending order, and stops at the first failure. Change feeds do
    * not report the deletion. If the range is watched, scan it and use `batchDelete`.
+   *
+   * An omitted bound is open. So is one that is `undefined`, which is deprecated: see the option `strictDeleteBounds`.
    */
   async deleteRange(range: RawRange, options?: RawCallOptions): Promise<void> {
     const cf = this.#family(options);
     const bounds = toRange(range);
-    await sweep(this.#requester, bounds, this.#limits(options, callOptionNames), {
+    this.#deletionBounds.check('raw.deleteRange', range);
+    const call = sweep(this.#requester, bounds, this.#limits(options, callOptionNames), {
       command: commands.RawDeleteRange,
       operation: 'raw deleteRange',
       request: ({ start, end }) => ({ context: undefined, startKey: start, endKey: end, cf }),
       read: (response) => throwIfFailed('RawDeleteRange', response),
     });
+    await withCallerStack(call, options);
   }
 
   /**
@@ -231,22 +248,24 @@ export class RawClient {
    * ```
    */
   async scan(range: RawRange, options?: RawScanOptions): Promise<RawPair[]> {
-    return scanAll(
+    const call = scanAll(
       this.#requester,
       this.#plan(range, options, false),
       toScanLimit(options, this.#options.maxScanLimit),
       this.#limits(options, scanOptionNames),
     );
+    return withCallerStack(call, options);
   }
 
   /** Reads the last `limit` pairs of the range, in descending key order. */
   async reverseScan(range: RawRange, options?: RawScanOptions): Promise<RawPair[]> {
-    return scanAll(
+    const call = scanAll(
       this.#requester,
       this.#plan(range, options, true),
       toScanLimit(options, this.#options.maxScanLimit),
       this.#limits(options, scanOptionNames),
     );
+    return withCallerStack(call, options);
   }
 
   /**
@@ -260,7 +279,8 @@ export class RawClient {
     );
     const { maxScanLimit, batchConcurrency: concurrency } = this.#options;
     const limit = toScanLimit(options, maxScanLimit);
-    return scanEach(this.#requester, plans, { limit, concurrency }, this.#limits(options, scanOptionNames));
+    const call = scanEach(this.#requester, plans, { limit, concurrency }, this.#limits(options, scanOptionNames));
+    return withCallerStack(call, options);
   }
 
   /**
@@ -292,7 +312,7 @@ export class RawClient {
     const bytes = toKey(key, 'key', this.#options.maxKeyBytes);
     if (!this.#options.ttl) throw new InvalidArgumentError('getKeyTtl', 'used with API v1ttl or v2');
     const limits = this.#limits(options, callOptionNames);
-    return this.#ttls.read(bytes, this.#family(options), limits);
+    return withCallerStack(this.#ttls.read(bytes, this.#family(options), limits), options);
   }
 
   /**
@@ -306,7 +326,7 @@ export class RawClient {
    * ```
    */
   compareAndSwap(key: Bytes, swap: RawCompareAndSwap, options?: RawPutOptions): Promise<RawCompareAndSwapResult> {
-    return new Promise((resolve, reject) => {
+    return startCall(options, (resolve, reject) => {
       const { maxKeyBytes, maxEntryBytes, ttl } = this.#options;
       this.#assertAtomic('compareAndSwap');
       const bytes = toKey(key, 'key', maxKeyBytes);
@@ -354,7 +374,7 @@ export class RawClient {
     key: Bytes,
     change: (value: Uint8Array | undefined) => Bytes | undefined,
     options?: RawPutOptions,
-  ): Promise<Uint8Array | undefined> {
+  ): Promise<OwnedBytes | undefined> {
     const { maxKeyBytes, maxEntryBytes, ttl } = this.#options;
     this.#assertAtomic('update');
     if (typeof change !== 'function') throw InvalidArgumentError.of('change', 'a function', change);
@@ -365,7 +385,7 @@ export class RawClient {
     const within = ({ deadline }: CallLimits): RawCallOptions => {
       return { timeoutMs: Math.max(1, deadline - this.#clock.monotonic()), columnFamily };
     };
-    return this.#updates.update(
+    const call = this.#updates.update(
       {
         // Only updates with the same TTL and column family are merged.
         name: `${ttlSeconds}/${columnFamily}/${Buffer.from(bytes).toString('latin1')}`,
@@ -381,6 +401,7 @@ export class RawClient {
       },
       limits,
     );
+    return withCallerStack(call, options);
   }
 
   /**
@@ -403,9 +424,9 @@ export class RawClient {
    * Returns a typed view of the data under a prefix: `raw.prefix('user/', json<User>())`. Without a codec, values are bytes. Keys are
    * text, or tuples with `{ key: tuple('string', 'integer'), value: json<Order>() }`.
    */
-  prefix(prefix: Bytes): RawPrefix<Uint8Array>;
+  prefix(prefix: Bytes): RawPrefix<OwnedBytes>;
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): RawPrefix<V>;
-  prefix<K extends TupleKey, V = Uint8Array>(prefix: Bytes | TuplePrefix, layout: TupleLayout<K, V>): RawPrefix<V, K>;
+  prefix<K extends TupleKey, V = OwnedBytes>(prefix: Bytes | TuplePrefix, layout: TupleLayout<K, V>): RawPrefix<V, K>;
   // Repeated, because a call takes the first overload that fits, and `Parameters` and `ReturnType` take the last.
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): RawPrefix<V>;
   prefix(prefix: Bytes | TuplePrefix, codec: ViewCodec<unknown> = bytesAsTheyAre): unknown {
@@ -427,7 +448,7 @@ export class RawClient {
   async checksum(range: RawRange, options?: CallOptions): Promise<RawChecksum> {
     const bounds = toRange(range);
     const sum = { crc64Xor: 0n, totalKvs: 0n, totalBytes: 0n };
-    await sweep(this.#requester, bounds, this.#limits(options, rangeOptionNames), {
+    const call = sweep(this.#requester, bounds, this.#limits(options, rangeOptionNames), {
       command: commands.RawChecksum,
       operation: 'raw checksum',
       request: ({ start, end }) => ({
@@ -442,6 +463,7 @@ export class RawClient {
         sum.totalBytes += response.totalBytes;
       },
     });
+    await withCallerStack(call, options);
     return jsonReady(sum);
   }
 
@@ -482,6 +504,13 @@ export class RawClient {
  */
 export function createRawClient(options: RawClientOptions, deps: RawClientDeps): RawClient {
   return new RawClient(options, deps);
+}
+
+function startCall<T>(
+  options: CallOptions | undefined,
+  start: (resolve: (value: T) => void, reject: (reason: unknown) => void) => void,
+): Promise<T> {
+  return withCallerStack(new Promise(start), options);
 }
 
 const swapNames: ReadonlySet<string> = new Set(['previous', 'value'] satisfies (keyof RawCompareAndSwap)[]);

@@ -9,6 +9,7 @@ import type {
 import { PrefixView } from '@tikv-client/codec';
 import type {
   KeyBounds,
+  OwnedBytes,
   PairSource,
   TupleHead,
   TupleKey,
@@ -112,7 +113,7 @@ export class RawPrefix<V, K extends string | TupleKey = string> extends PrefixVi
   prefix<W>(prefix: K & string, codec: ValueCodec<W>): RawPrefix<W>;
   prefix<const Head extends TupleHead<K>>(prefix: Head): RawPrefix<V, TupleTail<K, Head>>;
   prefix<const Head extends TupleHead<K>, W>(prefix: Head, codec: ValueCodec<W>): RawPrefix<W, TupleTail<K, Head>>;
-  prefix<L extends TupleKey, W = Uint8Array>(prefix: K & string, layout: TupleLayout<L, W>): RawPrefix<W, L>;
+  prefix<L extends TupleKey, W = OwnedBytes>(prefix: K & string, layout: TupleLayout<L, W>): RawPrefix<W, L>;
   // Repeated, because a call takes the first overload that fits, and `Parameters` and `ReturnType` take the last.
   prefix<W>(prefix: K & string, codec: ValueCodec<W>): RawPrefix<W>;
   prefix(prefix: string | TupleKey, codec?: ViewCodec<unknown>): unknown {

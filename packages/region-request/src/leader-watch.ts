@@ -1,5 +1,5 @@
 import type { Region } from '@tikv-client/region-cache';
-import { PlainAbortSignal, shareSignal } from '@tikv-client/runtime';
+import { PlainAbortSignal, addAbortListener, removeAbortListener } from '@tikv-client/runtime';
 import type { Timer } from '@tikv-client/runtime';
 import type { RequesterParts } from './requester-parts.js';
 
@@ -36,7 +36,7 @@ export class LeaderWatch {
   constructor(parts: RequesterParts, attempt: WatchedAttempt) {
     this.#parts = parts;
     this.#attempt = attempt;
-    if (attempt.signal !== undefined) shareSignal(attempt.signal).addEventListener('abort', this);
+    addAbortListener(attempt.signal, this);
     this.#timer = this.#scheduleCheck(attempt.isRetry ? 0 : parts.options.attemptTimeoutMs);
   }
 
@@ -55,7 +55,7 @@ export class LeaderWatch {
     if (this.#isOver) return false;
     this.#isOver = true;
     this.#timer.cancel();
-    this.#attempt.signal?.removeEventListener('abort', this);
+    removeAbortListener(this.#attempt.signal, this);
     return this.#successor !== undefined && this.#attempt.signal?.aborted !== true;
   }
 

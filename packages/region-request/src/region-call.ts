@@ -100,6 +100,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
 
   start(): void {
     this.#parts.running.calls += 1;
+    this.#parts.onRequest?.(this.#command.name);
     const { region } = this.#options;
     const { cache, clock } = this.#parts;
     const now = clock.monotonic();
@@ -274,7 +275,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
       why === 'closed'
         ? new ClosedError('client')
         : deadlineError(`${this.#operation}: waiting for interceptors (${names.join(', ')})`, this.#backoffer);
-    this.#fail(outcomeUnknown && !this.#repeatable ? new UndeterminedError(this.#operation, { cause: error }) : error);
+    this.#fail(error);
   }
 
   #done(error: unknown, answer: Res | undefined): void {
@@ -324,7 +325,8 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
 
   #fail(reason: unknown): void {
     this.#reportOutcomeUnknown();
-    const open = this.#outcomeUnknown && this.#options.decisive === true && !(reason instanceof UndeterminedError);
+    const mustKnow = this.#options.decisive === true || !this.#repeatable;
+    const open = this.#outcomeUnknown && mustKnow && !(reason instanceof UndeterminedError);
     this.#end(undefined, { reason: open ? new UndeterminedError(this.#operation, { cause: reason }) : reason });
   }
 

@@ -41,6 +41,8 @@ export interface RegionRequesterDeps {
   readonly meter?: Meter | undefined;
   /** Maps requests and responses to a keyspace. */
   readonly codec?: RequestCodec | undefined;
+  /** Called with the name of each request's command, before its first attempt. */
+  readonly onRequest?: ((command: string) => void) | undefined;
   /** Called for each region error, before it is handled. */
   readonly onRegionError?: ((kind: RegionErrorKind, storeId: bigint) => void) | undefined;
   /** Called after each backoff. */
@@ -233,6 +235,7 @@ function createParts(options: RegionRequesterOptions, deps: RegionRequesterDeps)
     clock,
     random,
     codec,
+    onRequest: deps.onRequest,
     onRegionError: both(deps.onRegionError, metrics?.onRegionError),
     onBackoff: both(deps.onBackoff, metrics?.onBackoff),
     onRetried: metrics?.onRetried,

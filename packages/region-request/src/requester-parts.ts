@@ -27,6 +27,7 @@ export interface RequesterParts {
   readonly admission?: Admission | undefined;
   readonly waits: InterceptorWaits;
   readonly codec: RequestCodec | undefined;
+  readonly onRequest?: ((command: string) => void) | undefined;
   readonly onRegionError: ((kind: RegionErrorKind, storeId: bigint) => void) | undefined;
   readonly onBackoff: ((kind: BackoffKind, sleptMs: number, reason: Error) => void) | undefined;
   readonly onRetried: ((retries: number) => void) | undefined;

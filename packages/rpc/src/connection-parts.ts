@@ -1,7 +1,6 @@
 import type { AsyncResource } from 'node:async_hooks';
 import type { Clock, DeadlineWheel, Logger } from '@tikv-client/runtime';
 import type { MappedTransport, Metadata, StatusCode } from '@tikv-client/transport';
-import type { AbortGroups } from './abort-groups.js';
 import type { StoreRpcSettings } from './options.js';
 import type { Watched } from './pending-request.js';
 import { RpcError } from './rpc-error.js';
@@ -15,7 +14,6 @@ export interface ConnectionDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly wheel: DeadlineWheel<Watched>;
-  readonly aborts: AbortGroups;
   readonly settings: StoreRpcSettings;
 }
 

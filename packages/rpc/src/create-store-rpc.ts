@@ -7,7 +7,6 @@ import type { Logger, Timer } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
 import { createGrpcTransport, MappedTransport, resolveAddressMap, StatusCode } from '@tikv-client/transport';
 import type { MinimalTransport } from '@tikv-client/transport';
-import { AbortGroups } from './abort-groups.js';
 import { LivenessProber } from './liveness-prober.js';
 import { resolveStoreRpcOptions } from './options.js';
 import type { StoreRpcOptions, StoreRpcSettings } from './options.js';
@@ -62,7 +61,6 @@ class StoreRpcClient implements StoreRpc {
       logger,
       context: new AsyncResource('StoreRpc'),
       wheel: new DeadlineWheel<Watched>({ clock, onExpired: (watched) => watched.expire() }),
-      aborts: new AbortGroups(),
       settings,
     };
     this.#prober = new LivenessProber({

@@ -2,7 +2,6 @@ import { AsyncResource } from 'node:async_hooks';
 import type { TikvError } from '@tikv-client/errors';
 import type { AnyCommand } from '@tikv-client/kvproto';
 import type { DeadlineHandle } from '@tikv-client/runtime';
-import type { Abortable } from './abort-groups.js';
 import type { Identified } from './pending-table.js';
 import type { MessageBytes, SendDone, SendOptions } from './store-rpc.js';
 
@@ -26,7 +25,7 @@ export type RequestState = 'queued' | 'expired' | 'inFlight' | 'done';
  * batch, the timer wheel and the list of requests that share its abort signal, so that a request costs one object and
  * no closure. It also carries its caller's async context, which the shared stream does not have.
  */
-export class PendingRequest extends AsyncResource implements Identified, Abortable, Watched {
+export class PendingRequest extends AsyncResource implements Identified, Watched {
   id = 0;
   state: RequestState = 'queued';
   /** `undefined` while it is not in the deadline wheel. */
@@ -68,7 +67,7 @@ export class PendingRequest extends AsyncResource implements Identified, Abortab
   }
 
   /** The caller's signal was aborted. */
-  abandon(): void {
+  handleEvent(): void {
     this.holder.abandon(this);
   }
 

@@ -2,6 +2,7 @@ import { BodyMissingError, StoreLimitError } from '@tikv-client/errors';
 import type { TikvError } from '@tikv-client/errors';
 import { decodeBatchResponse, encodeBatchRequest } from '@tikv-client/kvproto';
 import type { AnyCommand, BatchId } from '@tikv-client/kvproto';
+import { addAbortListener, removeAbortListener } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
 import type { ChannelOptions, ClientStream, Status } from '@tikv-client/transport';
 import { BatchQueue } from './batch-queue.js';
@@ -84,7 +85,7 @@ export class StoreConnection implements RequestHolder {
     const pending = new PendingRequest(this, command, request, options, done);
     if (signal !== undefined) {
       if (signal.aborted) return this.#reject(done, this.#error(StatusCode.CANCELLED, 'cancelled', false));
-      this.#deps.aborts.add(signal, pending);
+      addAbortListener(signal, pending);
     }
     const until =
       options.silenceMs === undefined
@@ -169,6 +170,7 @@ export class StoreConnection implements RequestHolder {
     const { clock, settings } = this.#deps;
     const { maxBatchSize: maxSize, maxBatchBytes: maxBytes } = settings;
     const maxInFlight = settings.maxInFlightPerConnection || Infinity;
+    if (this.#pending.size === 0 && this.#stream?.keepaliveOverdue === true) this.#dropStream();
     const now = clock.monotonic();
     while (!this.#blocked && !this.#closed && this.#queue.size > 0) {
       const capacity = maxInFlight - this.#pending.size;
@@ -242,7 +244,7 @@ export class StoreConnection implements RequestHolder {
     this.#blocked = false;
     const stream = this.#unary.open().stream(
       batchCommandsPath,
-      { deadline: Infinity, metadata: this.#place.metadata },
+      { deadline: Infinity, metadata: this.#place.metadata, checkConnection: true },
       {
         onMessage: (message) => {
           if (epoch === this.#epoch) this.#onMessage(message);
@@ -259,6 +261,15 @@ export class StoreConnection implements RequestHolder {
     );
     this.#stream = stream;
     return stream;
+  }
+
+  /** Cancels an idle stream whose connection may be dead. The channel checks the connection before it opens the next. */
+  #dropStream(): void {
+    const stream = this.#stream;
+    this.#epoch++;
+    this.#stream = undefined;
+    this.#blocked = false;
+    stream?.cancel('the keepalive is overdue');
   }
 
   #onMessage(message: Uint8Array): void {
@@ -328,7 +339,7 @@ export class StoreConnection implements RequestHolder {
       this.#deps.wheel.remove(request.wheelHandle);
       request.wheelHandle = undefined;
     }
-    if (request.signal !== undefined) this.#deps.aborts.remove(request.signal, request);
+    removeAbortListener(request.signal, request);
     try {
       request.complete(error, response);
     } catch (thrown) {

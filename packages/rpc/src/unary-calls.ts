@@ -70,7 +70,12 @@ export class UnaryCalls {
     const cancel = channel.unary(
       command.path,
       bytes,
-      { deadline: watch === undefined ? quietAt : options.deadline, signal, metadata: this.#place.metadata },
+      {
+        deadline: watch === undefined ? quietAt : options.deadline,
+        signal,
+        metadata: this.#place.metadata,
+        checkConnection: command.access === 'write',
+      },
       (failure, response) => {
         this.#inFlight--;
         if (watch?.handle !== undefined) wheel.remove(watch.handle);

@@ -1,5 +1,5 @@
 import { keyspacePrefixLength } from '@tikv-client/codec';
-import { ConfigError } from '@tikv-client/errors';
+import { ConfigError, DeletionBounds } from '@tikv-client/errors';
 import type { Keyspace, PdClient, ResourceGroups } from '@tikv-client/pd-client';
 import type { RawClient } from '@tikv-client/rawkv';
 import { ResourceControl } from '@tikv-client/resource-control';
@@ -15,12 +15,15 @@ import type { TikvClientDeps } from './deps.js';
 import { ClientFeeds } from './feed/client-feeds.js';
 import { OpenReads } from './gc/open-reads.js';
 import { healthFeedbackQuery } from './health/health-feedback-query.js';
+import { mixedDataWarning } from './mode/mixed-data-warning.js';
 import { createModeRequester } from './mode/mode-requester.js';
 import type { ModeParts, ModeRequester } from './mode/mode-requester.js';
 import { connectionOptions } from './options.js';
 import type { ApiVersion, ResolvedTikvClientOptions } from './options.js';
 import { scatterRegions, splitRegionsAt } from './regions/split-regions.js';
 import { safeTsSource } from './safe-ts/safe-ts-source.js';
+import { createApiV1Guard } from './server-config/api-v1-guard.js';
+import type { ApiV1Guard } from './server-config/api-v1-guard.js';
 import { Telemetry } from './telemetry/telemetry.js';
 import { broadcastStatus } from './txn/broadcast-status.js';
 import { gcSafePoint } from './txn/gc-safe-point.js';
@@ -46,6 +49,8 @@ export interface ClientParts extends Environment {
   readonly feeds: ClientFeeds;
   readonly retries: RetryCounts;
   readonly openReads: OpenReads;
+  readonly apiGuard: ApiV1Guard | undefined;
+  readonly deletionBounds: DeletionBounds;
 }
 
 /** The transactional API and its requester, which a client creates on first use. */
@@ -62,9 +67,9 @@ export function createClientParts(
   apiVersion: ApiVersion,
   keyspace: Keyspace | undefined,
   options: ResolvedTikvClientOptions,
-  deps: TikvClientDeps & Environment & { readonly transport: MinimalTransport },
+  deps: TikvClientDeps & Environment & { readonly transport: MinimalTransport; readonly isUnconfirmedV1?: boolean },
 ): ClientParts {
-  const { clock, random, logger, transport, meter, interceptors } = deps;
+  const { clock, random, logger, transport, meter, interceptors = [] } = deps;
   const { attemptTimeoutMs, maxBackoffMs, backoffWeight, forwarding, redactKeys, timeoutMs } = options;
   const { requestSource, resourceGroup, zone } = options;
   const environment = { clock, random, logger };
@@ -76,8 +81,11 @@ export function createClientParts(
       ? new ResourceControl({ groups: groupSource(pd.resourceGroups, keyspace?.id), ...environment })
       : undefined;
   const retries = { regionErrors: {}, backoffs: {} };
+  const apiGuard = deps.isUnconfirmedV1 === true ? createApiV1Guard({ pd, rpc, clock }) : undefined;
   const modeParts: ModeParts = {
     apiVersion,
+    confirmApiVersion: apiGuard?.confirm,
+    onRequest: apiVersion === 'v1' ? mixedDataWarning() : undefined,
     keyspaceId: keyspace?.id,
     regionCache: options.regionCache ?? {},
     requester: {
@@ -103,20 +111,22 @@ export function createClientParts(
       tracer: telemetry.requestTracer,
       meter,
       // Resource control is the outermost interceptor, so that the others see the priority and penalty that it adds.
-      interceptors: resourceControl === undefined ? interceptors : [resourceControl, ...(interceptors ?? [])],
+      interceptors: [resourceControl, ...interceptors, apiGuard?.interceptor].filter((layer) => layer !== undefined),
       admission: resourceControl,
       onRegionError: (kind) => count(retries.regionErrors, kind),
       onBackoff: (kind) => count(retries.backoffs, kind.name),
     },
   };
   const rawMode = createModeRequester('raw', modeParts);
-  const feedDeps = { ...environment, transport, meter, closing: rawMode.cache.closing };
+  const feedDeps = { ...environment, transport, meter, apiGuard, closing: rawMode.cache.closing };
   const feeds = new ClientFeeds({ pd, keyspace, timeoutMs, ...connectionOptions(options), ...feedDeps });
-  const created = { rpc, modeParts, rawMode, safeTs, resourceControl, telemetry, feeds, retries };
-  return { ...environment, pd, keyspace, options, http: deps.http, ...created, openReads: new OpenReads() };
+  const created = { rpc, modeParts, rawMode, safeTs, resourceControl, telemetry, feeds, retries, apiGuard };
+  const deletionBounds = new DeletionBounds(options.strictDeleteBounds === true, 'TIKV_UNDEFINED_BOUND');
+  return { ...environment, pd, keyspace, options, http: deps.http, ...created, deletionBounds, openReads: new OpenReads() };
 }
 
-export function openRaw({ options, modeParts, rawMode, telemetry, feeds, clock }: ClientParts): RawClient {
+export function openRaw(parts: ClientParts): RawClient {
+  const { options, modeParts, rawMode, telemetry, feeds, deletionBounds, clock } = parts;
   const { apiVersion } = modeParts;
   return telemetry.rawClient(
     {
@@ -126,7 +136,7 @@ export function openRaw({ options, modeParts, rawMode, telemetry, feeds, clock }
       // The keyspace prefix counts towards TiKV's limit.
       maxKeyBytes: options.raw?.maxKeyBytes ?? (apiVersion === 'v2' ? v2MaxRawKeyBytes : undefined),
     },
-    { requester: rawMode.requester, clock, feeds: feeds.sourceOf('raw', rawMode.requester) },
+    { requester: rawMode.requester, clock, deletionBounds, feeds: feeds.sourceOf('raw', rawMode.requester) },
   );
 }
 
@@ -161,6 +171,8 @@ export function openTxn(parts: ClientParts): OpenedTxn {
       safePoint: gcSafePoint(pd, keyspace?.id),
       holdRead: (timestamp) => openReads.hold(timestamp),
       keyspace,
+      deletionBounds: parts.deletionBounds,
+      confirmApiVersion: modeParts.confirmApiVersion,
       feeds: feeds.sourceOf('txn', mode.requester),
       broadcastStatus: broadcastStatus(pd, rpc, mode.requester.features),
       splitRegions: async (keys, limits) =>

@@ -11,7 +11,7 @@ import { useKeyspace } from './keyspace/use-keyspace.js';
 import type { ApiVersion, TikvClientOptions } from './options.js';
 import { callOptionNames, connectionOptions, resolveTikvClientOptions } from './options.js';
 import { fetchApiVersion, resolveApiVersion } from './server-config/api-version.js';
-import { apiV1Guard, probeApiVersion } from './server-config/api-version-probe.js';
+import { probeApiVersion } from './server-config/api-version-probe.js';
 import { mappedHttpGet, systemHttpGet } from './server-config/http-get.js';
 import { TikvClient } from './tikv-client.js';
 
@@ -52,13 +52,13 @@ export async function createTikvClient(
   );
   try {
     let running: ApiVersion | undefined;
-    let { interceptors } = deps;
+    let isUnconfirmedV1 = false;
     if (versionCheckTimeoutMs > 0 && (http !== undefined || resolved.apiVersion === undefined)) {
       const checkLimits = (): { deadline: number; signal: typeof signal } => ({
         deadline: Math.min(deadline, clock.monotonic() + versionCheckTimeoutMs),
         signal,
       });
-      // With a custom transport, a client connects even if PD's leader is unreachable. `apiV1Guard` then checks the
+      // With a custom transport, a client connects even if PD's leader is unreachable. `ApiV1Guard` then checks the
       // version later.
       const stores = await (http === undefined
         ? pd.getAllStores(checkLimits()).catch(noStoresIfLate)
@@ -74,16 +74,14 @@ export async function createTikvClient(
         running = await probeApiVersion(stores, rpc, limits, logger).finally(() => rpc.close());
       }
       // Only a wrong 'v1' needs a guard. The stores reject the requests that another wrong version would change.
-      if (running === undefined && (resolved.apiVersion ?? 'v1') === 'v1') {
-        interceptors = [...(interceptors ?? []), apiV1Guard()];
-      }
+      isUnconfirmedV1 = running === undefined && (resolved.apiVersion ?? 'v1') === 'v1';
     }
     const apiVersion = resolveApiVersion(resolved, running);
     const keyspace =
       apiVersion === 'v2'
         ? await useKeyspace(pd, resolved.keyspace ?? defaultKeyspaceName, { deadline, signal })
         : undefined;
-    const allDeps = { ...deps, interceptors, http, clock, random, logger, transport };
+    const allDeps = { ...deps, isUnconfirmedV1, http, clock, random, logger, transport };
     return new TikvClient(pd, apiVersion, keyspace, resolved, allDeps);
   } catch (error) {
     pd.close();

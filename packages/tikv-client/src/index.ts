@@ -208,6 +208,7 @@ export type {
   Transport,
 } from '@tikv-client/transport';
 export { bigint, DecodeError, decodeTuple, encodeTuple, json, text, tuple } from '@tikv-client/codec';
+export type { OwnedBytes } from '@tikv-client/codec';
 export type {
   EntryRange,
   KeyBounds,

@@ -70,6 +70,12 @@ export interface TikvClientOptions {
   readonly backoffWeight?: number | undefined;
   /** Sends requests through another store while the leader's store is unreachable. @default false */
   readonly forwarding?: boolean | undefined;
+  /**
+   * Rejects a `deleteRange` whose `start` or `end` is present but `undefined`. Without it, such a bound is open and causes
+   * one deprecation warning. An omitted bound is always open.
+   * @default false
+   */
+  readonly strictDeleteBounds?: boolean | undefined;
   /** Labels the client in the stores' metrics, such as `external_shop`. @default none */
   readonly requestSource?: string | undefined;
   /** The client's zone, which traffic metrics compare with the stores' `zone` label. @default none */
@@ -124,6 +130,7 @@ const known = new Set([
   'addressMap',
   'channel',
   'forwarding',
+  'strictDeleteBounds',
   'requestSource',
   'zone',
   'resourceGroup',
@@ -175,7 +182,7 @@ export function resolveTikvClientOptions(given: TikvClientOptions | string | URL
     options.startTimeoutMs ?? Math.min(numbers.startTimeoutMs[0], options.timeoutMs ?? Infinity);
   if (!apiVersions.includes(options.apiVersion)) throw new ConfigError('apiVersion', "must be 'v1', 'v1ttl' or 'v2'");
   checkKeyspace(options);
-  for (const name of ['forwarding', 'resourceControl'] as const) {
+  for (const name of ['forwarding', 'resourceControl', 'strictDeleteBounds'] as const) {
     if (!['boolean', 'undefined'].includes(typeof options[name])) throw new ConfigError(name, 'must be a boolean');
   }
   for (const name of ['requestSource', 'resourceGroup', 'zone'] as const) {

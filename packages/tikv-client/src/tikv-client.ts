@@ -73,6 +73,7 @@ export class TikvClient {
       readonly random: Random;
       readonly logger: Logger;
       readonly transport: MinimalTransport;
+      readonly isUnconfirmedV1?: boolean;
     },
   ) {
     this.pd = pd;
@@ -94,6 +95,7 @@ export class TikvClient {
       logger,
       txn: () => this.txn,
       modeParts: () => modeParts,
+      apiGuard: this.#parts.apiGuard,
     });
     if (meter !== undefined) {
       const caches = () => [rawMode, ...(this.#txn === undefined ? [] : [this.#txn.mode])].map(({ cache }) => cache);

@@ -202,6 +202,7 @@ export class Attempts<Req, Res> {
       deadline: this.deadline,
       metadata: caller.metadata(manner.leaderless),
       onMetadata,
+      checkConnection: !manner.repeatable,
       // A call that names its endpoint, such as a defragmentation, is meant for the member that has received it.
       movable: manner.repeatable && manner.endpoint === undefined,
     };

@@ -15,6 +15,13 @@ export interface RpcOptions {
   readonly signal?: AbortSignal | undefined;
   /** The request metadata. */
   readonly metadata?: Metadata | undefined;
+  /**
+   * Holds the call back if the connection's keepalive is overdue, until the peer has acknowledged a ping or another
+   * connection is ready. The keepalive is overdue after `keepaliveTimeMs` plus `keepaliveTimeoutMs` without data from the
+   * peer. Set it for a request that must not be repeated. It has no effect with grpc-js or the in-memory network.
+   * @default false
+   */
+  readonly checkConnection?: boolean | undefined;
   /** Called at most once, before the first message, with the server's initial metadata. */
   readonly onMetadata?: ((metadata: Metadata) => void) | undefined;
 }
@@ -37,6 +44,8 @@ export interface StreamHandlers {
 
 /** The sending half of an open streaming call. */
 export interface ClientStream {
+  /** Whether the stream's connection may have died while the process was frozen. See `RpcOptions.checkConnection`. */
+  readonly keepaliveOverdue?: boolean;
   /** Queues a message. Returns false if the caller should wait for `onDrain` before sending more. */
   send(message: Uint8Array): boolean;
   /** Half-closes the call: this side sends no more messages. */

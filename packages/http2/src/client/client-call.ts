@@ -20,6 +20,7 @@ import type { Runnable } from './reconnecting-channel.js';
 /** The interface of a connection that its calls use. */
 export interface CallHost {
   readonly session: ClientSession;
+  readonly keepaliveOverdue?: boolean;
   now(): number;
   bytesReceived(): number;
   /**
@@ -60,6 +61,10 @@ abstract class ClientCall implements Runnable<CallHost>, SessionCall, CallStream
   /** Reports the final status to the caller. It is called once. */
   protected abstract report(status: Status): void;
   abstract onMessage(message: Buffer): void;
+
+  get keepaliveOverdue(): boolean {
+    return this.#host?.keepaliveOverdue === true;
+  }
 
   run(host: CallHost): void {
     const { metadata, deadline } = this.options;

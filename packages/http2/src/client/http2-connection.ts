@@ -55,6 +55,8 @@ export class Http2Connection implements Dialed, CallHost {
   #probes = 0;
   #bytesAtAck = 0;
   #calls = 0;
+  /** When the peer was last known to be alive. It is wall-clock time, because the monotonic clock can stop in a freeze. */
+  #aliveAt = 0;
   #stopDialing = (): void => {};
   #link: SocketLink | undefined;
 
@@ -98,7 +100,7 @@ export class Http2Connection implements Dialed, CallHost {
       clock,
       pingMs: target.pingMs,
       answerMs: options.keepaliveTimeoutMs,
-      ping: (onAnswer) => this.session.connection.ping(onAnswer),
+      ping: (onAnswer) => this.#ping(onAnswer),
       traffic: () => {
         const socket = this.#link?.socket;
         return {
@@ -123,6 +125,10 @@ export class Http2Connection implements Dialed, CallHost {
 
   get busy(): boolean {
     return this.#calls > 0;
+  }
+
+  get keepaliveOverdue(): boolean {
+    return this.#isOverdue(this.#clock.now());
   }
 
   now(): number {
@@ -179,12 +185,41 @@ export class Http2Connection implements Dialed, CallHost {
       this.#lose('the peer is not responding');
       return;
     }
+    this.#probe();
+  }
+
+  checkIfOverdue(): void {
+    if (this.#phase !== 'ready' || !this.keepaliveOverdue) return;
+    // Restart the idle period, so that the call does not begin with a second ping.
+    if (this.#calls === 0) this.#silence.end();
+    this.#probe();
+  }
+
+  #probe(): void {
     this.#phase = 'doubted';
     this.#bytesSeen = this.#link?.socket.bytesRead ?? 0;
     this.#progressAt = this.#clock.monotonic();
     this.#timer = this.#clock.setTimer(this.#pingTimeoutMs, () => this.#lose('the peer is not responding'));
     this.#events.onDoubted(this);
-    this.session.connection.ping(() => this.#regain());
+    this.#ping(() => this.#regain());
+  }
+
+  #ping(onAck: () => void): void {
+    const sentAt = this.#clock.now();
+    this.session.connection.ping(() => {
+      this.#aliveAt = sentAt;
+      onAck();
+    });
+  }
+
+  #isOverdue(now: number): boolean {
+    return now - this.#aliveAt > this.#target.pingMs + this.#pingTimeoutMs;
+  }
+
+  /** Once the keepalive is overdue, only a ping ack counts. Other data may have waited in the socket during a freeze. */
+  #onReceived(): void {
+    const now = this.#clock.now();
+    if (!this.#isOverdue(now)) this.#aliveAt = now;
   }
 
   retry(call: Runnable<CallHost>, options: RpcOptions): void {
@@ -248,7 +283,7 @@ export class Http2Connection implements Dialed, CallHost {
     this.#link = new SocketLink(socket, this.#clock, memory);
     this.#link.start(
       this.session.connection,
-      () => {},
+      () => this.#onReceived(),
       () => this.#onClosed(socket),
     );
   }
@@ -264,6 +299,7 @@ export class Http2Connection implements Dialed, CallHost {
   #becomeReady(): void {
     if (this.#phase !== 'dialing') return;
     this.#phase = 'ready';
+    this.#aliveAt = this.#clock.now();
     this.#timer.cancel();
     if (this.#allowExitOnIdle) this.#link?.socket.unref();
     this.#events.onReady(this);

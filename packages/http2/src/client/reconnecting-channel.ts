@@ -1,7 +1,7 @@
 import { types } from 'node:util';
 import { InvalidArgumentError } from '@tikv-client/errors';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
-import { shareSignal } from '@tikv-client/runtime';
+import { addAbortListener, removeAbortListener } from '@tikv-client/runtime';
 import { CallerContext } from './caller-context.js';
 import type { Channel, ChannelState, ClientStream, RpcOptions, StreamHandlers, UnaryDone } from './channel.js';
 import { StatusCode } from '../protocol/status.js';
@@ -56,6 +56,8 @@ export interface Dialed {
   bytesSent(): number;
   /** Returns the monotonic time at which the attempt last made progress. */
   progressAt(): number;
+  /** Probes the connection, and reports `onDoubted`, if its keepalive is overdue. */
+  checkIfOverdue?(): void;
   /** Records that a call has started on the connection. */
   callStarted(): void;
   /** Records that a call on the connection has ended. */
@@ -227,6 +229,7 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
 
   /** Runs the call now, or once there is a connection. */
   #start(call: Runnable<C>, options: RpcOptions): void {
+    if (options.checkConnection === true) this.#ready?.checkIfOverdue?.();
     if (this.#ready?.ready === true) {
       this.#run(call, this.#ready);
       return;
@@ -271,8 +274,8 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
 
   #listen(call: Runnable<C>, signal: AbortSignal): void {
     const onAbort = () => this.#cancel(call, 'aborted by the caller');
-    shareSignal(signal).addEventListener('abort', onAbort, { once: true });
-    this.#signals.set(call, () => signal.removeEventListener('abort', onAbort));
+    addAbortListener(signal, onAbort);
+    this.#signals.set(call, () => removeAbortListener(signal, onAbort));
   }
 
   #cancel(call: Runnable<C>, message: string): void {

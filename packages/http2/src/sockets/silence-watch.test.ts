@@ -36,6 +36,29 @@ describe('a silent peer', () => {
     expect(silent).toHaveLength(1);
   });
 
+  test('gets the full time for an ack after this process was frozen', async () => {
+    const clock = new SimulatedClock();
+    let frozenMs = 0;
+    const events: string[] = [];
+    new SilenceWatch({
+      clock: {
+        monotonic: () => clock.monotonic() + frozenMs,
+        setTimer: (ms, fn) => clock.setTimer(ms, fn),
+        nextTurn: (fn) => clock.nextTurn(fn),
+      },
+      pingMs: 10_000,
+      answerMs: 3000,
+      traffic: () => ({ read: 0, written: 0, queued: 0 }),
+      ping: () => events.push('ping'),
+      onSilent: () => events.push('silent'),
+    }).begin();
+    frozenMs = 60_000;
+    await clock.advance(5999);
+    expect(events).toEqual(['ping']);
+    await clock.advance(2);
+    expect(events).toEqual(['ping', 'silent']);
+  });
+
   test('is not reported while data arrives or a long upload advances', async () => {
     const { clock, traffic, silent, watch } = setUp();
     watch.begin();

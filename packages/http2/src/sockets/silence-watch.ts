@@ -103,7 +103,7 @@ export class SilenceWatch {
   #check(): void {
     this.#timer = undefined;
     if (this.#over || !this.#busy) return;
-    const { clock, pingMs, answerMs, traffic, onSilent } = this.#options;
+    const { clock, pingMs, answerMs, traffic, ping, onSilent } = this.#options;
     const now = clock.monotonic();
     const seen = traffic();
     if (hasMoved(this.#last, seen)) {
@@ -112,7 +112,11 @@ export class SilenceWatch {
       this.#hasPinged = false;
     }
     this.#last = seen;
-    if (now - this.#quietSince >= pingMs && !this.#hasPinged) this.#ping();
+    if (now - this.#quietSince >= pingMs && !this.#hasPinged) {
+      // A ping that is late, because this process was frozen or busy, still gets its full time.
+      if (ping !== undefined) this.#limitMs = now - this.#quietSince + answerMs;
+      this.#ping();
+    }
     if (now - this.#quietSince < this.#limitMs) this.#arm();
     else {
       this.#over = true;

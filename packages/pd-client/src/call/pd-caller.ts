@@ -8,7 +8,7 @@ import {
 } from '@tikv-client/errors';
 import { pdpb } from '@tikv-client/kvproto';
 import type { DeepPartial, Method } from '@tikv-client/kvproto';
-import { shareSignal, waitWithin } from '@tikv-client/runtime';
+import { addAbortListener, removeAbortListener, waitWithin } from '@tikv-client/runtime';
 import type { CallLimits, Clock, Random } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
 import type { Channel, Metadata, RpcOptions, Status } from '@tikv-client/transport';
@@ -102,14 +102,13 @@ export class PdCaller {
     const deadline = this.deadline(options);
     const controller = new AbortController();
     const abort = (): void => controller.abort(signal?.reason);
-    if (signal !== undefined) shareSignal(signal);
-    signal?.addEventListener('abort', abort, { once: true });
+    addAbortListener(signal, abort);
     this.#running.add(controller);
     try {
       return await work({ deadline, signal: controller.signal });
     } finally {
       this.#running.delete(controller);
-      signal?.removeEventListener('abort', abort);
+      removeAbortListener(signal, abort);
     }
   }
 

@@ -1,5 +1,5 @@
 import { PdError } from '@tikv-client/errors';
-import { DeadlineWheel, shareSignal } from '@tikv-client/runtime';
+import { DeadlineWheel, addAbortListener, removeAbortListener } from '@tikv-client/runtime';
 import type { CallLimits, Clock, DeadlineHandle } from '@tikv-client/runtime';
 import { TsoQueue } from './tso-queue.js';
 import type { TsoBatch, TsoRequest } from './tso-queue.js';
@@ -87,7 +87,7 @@ export class WaitingCalls {
     };
     if (signal !== undefined) {
       call.abort = () => this.#reject(call, signal.reason);
-      shareSignal(signal).addEventListener('abort', call.abort);
+      addAbortListener(signal, call.abort);
     }
     if (deadline !== Infinity) call.wheelHandle = this.#wheel.add(deadline, call);
     this.#size += 1;
@@ -146,6 +146,6 @@ export class WaitingCalls {
     call.done = true;
     this.#size -= 1;
     if (call.wheelHandle !== undefined) this.#wheel.remove(call.wheelHandle);
-    if (call.abort !== undefined) call.signal?.removeEventListener('abort', call.abort);
+    if (call.abort !== undefined) removeAbortListener(call.signal, call.abort);
   }
 }

@@ -1,3 +1,4 @@
+import type { OwnedBytes } from '@tikv-client/codec';
 import type { SendOptions } from '@tikv-client/region-request';
 import type { CallOptions } from '@tikv-client/runtime';
 import type { Bytes } from './bytes.js';
@@ -40,9 +41,9 @@ export interface RawPutPair {
 
 /** A key and its value, as scans return them. */
 export interface RawPair {
-  readonly key: Uint8Array;
+  readonly key: OwnedBytes;
   /** Empty for key-only scans. */
-  readonly value: Uint8Array;
+  readonly value: OwnedBytes;
 }
 
 /** Options of the raw scan iterators. */
@@ -70,7 +71,7 @@ export interface RawCompareAndSwap {
 export interface RawCompareAndSwapResult {
   readonly swapped: boolean;
   /** The value before the call, whether or not it was swapped. `undefined` if the key was absent. */
-  readonly previous: Uint8Array | undefined;
+  readonly previous: OwnedBytes | undefined;
 }
 
 /** Checksum and totals of the live pairs in a range. */

@@ -54,50 +54,63 @@ export class MergedUpdates {
       this.#queues.set(key.name, fresh);
       void this.#run(key, fresh);
     } else queue.push(one);
-    const late = (): Error => {
-      const error = new DeadlineExceededError({ what: operation, attempts: [] });
-      return one.state === 'sent' ? new UndeterminedError(operation, { cause: error }) : error;
-    };
-    return waitWithin(promise, this.#clock, limits, late).finally(() => (one.state = 'over'));
+    return waitWithin(promise, this.#clock, limits, late).catch((error: unknown) => {
+      // A deadline or an abort ends only this caller's wait. A swap in flight continues for the others.
+      const isSent = one.state === 'sent';
+      one.state = 'over';
+      throw isSent ? new UndeterminedError(operation, { cause: error }) : error;
+    });
   }
 
   async #run(key: UpdatedKey, queue: Update[]): Promise<void> {
     let value: Uint8Array | undefined;
     /** `old` means that the last swap wrote the value, and another process may have changed it since. */
     let known: 'no' | 'old' | 'fresh' = 'no';
+    /** The updates of the last round that must run again. */
+    let again: Update[] = [];
     for (;;) {
-      const batch = queue.splice(0).filter(isLive);
+      let batch = [...again, ...queue.splice(0)].filter(isLive);
       if (batch.length === 0) break;
-      // Use the latest deadline of the batch. A caller with an earlier deadline is timed out by its own timer.
-      const limits = { deadline: Math.max(...batch.map(({ deadline }) => deadline)), signal: undefined };
+      again = [];
       try {
         if (known === 'no') {
-          value = await key.read(limits);
+          value = await key.read(limitsOf(batch));
           known = 'fresh';
-          batch.push(...queue.splice(0));
+          batch = [...batch, ...queue.splice(0)].filter(isLive);
         }
-        const { next, results } = apply(batch.filter(isLive), value);
+        const { next, results } = apply(batch, value);
         if (next === value) {
           if (known === 'fresh') for (const [one, result] of results) one.resolve(result);
-          else queue.unshift(...results.keys());
+          else again = [...results.keys()];
           known = 'no';
           continue;
         }
         for (const one of results.keys()) one.state = 'sent';
-        const { swapped, previous } = await key.swap(value, next as Uint8Array, limits);
+        const { swapped, previous } = await key.swap(value, next as Uint8Array, limitsOf(batch));
         if (swapped) for (const [one, result] of results) one.resolve(result);
-        else queue.unshift(...[...results.keys()].filter(isLive).map(waitAgain));
+        else again = [...results.keys()].filter(isLive).map(waitAgain);
         value = swapped ? next : previous;
         known = swapped ? 'old' : 'fresh';
       } catch (error) {
         known = 'no';
-        const undetermined = error instanceof UndeterminedError;
-        // Each caller gets a separate `UndeterminedError`.
-        for (const one of batch) one.reject(undetermined ? new UndeterminedError(operation, { cause: error }) : error);
+        for (const one of batch) {
+          // An update that stays `sent` wraps the error in its own `UndeterminedError`.
+          if (!(error instanceof UndeterminedError)) one.state = 'over';
+          one.reject(error);
+        }
       }
     }
     this.#queues.delete(key.name);
   }
+}
+
+function late(): Error {
+  return new DeadlineExceededError({ what: operation, attempts: [] });
+}
+
+/** The latest deadline of a batch. A caller with an earlier deadline is timed out by its own timer. */
+function limitsOf(batch: readonly Update[]): CallLimits {
+  return { deadline: batch.reduce((latest, { deadline }) => Math.max(latest, deadline), -Infinity), signal: undefined };
 }
 
 /** Applies the changes in order. An exception fails only its own update. */

@@ -1,4 +1,4 @@
-import { DeadlineWheel, shareSignal } from '@tikv-client/runtime';
+import { DeadlineWheel, addAbortListener, removeAbortListener } from '@tikv-client/runtime';
 import type { Clock, DeadlineHandle } from '@tikv-client/runtime';
 
 /** The reason why a call stopped waiting for its interceptors. */
@@ -33,7 +33,7 @@ export class InterceptorWaits {
     const wait = new InterceptorWait(this, signal, onAbandoned);
     wait.handle = wheel.add(deadline + slackMs, wait);
     this.#open.add(wait);
-    if (signal !== undefined) shareSignal(signal).addEventListener('abort', wait);
+    addAbortListener(signal, wait);
     return wait;
   }
 
@@ -112,7 +112,7 @@ export class InterceptorWait {
 
   #end(state: 'settled' | 'abandoned'): void {
     this.#state = state;
-    this.#signal?.removeEventListener('abort', this);
+    removeAbortListener(this.#signal, this);
     this.#waits.forget(this);
   }
 }

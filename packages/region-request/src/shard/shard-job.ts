@@ -3,7 +3,7 @@ import { backoffKinds } from '@tikv-client/backoff';
 import type { Region } from '@tikv-client/region-cache';
 import { itemsAtOnce } from '../decide/response-size.js';
 import type { Regroup } from '../region-message.js';
-import { PlainAbortSignal, shareSignal } from '@tikv-client/runtime';
+import { PlainAbortSignal, addAbortListener, removeAbortListener } from '@tikv-client/runtime';
 import { newBackoffer } from '../backoff.js';
 import { regroup } from '../region-message.js';
 import type { RequesterParts } from '../requester-parts.js';
@@ -78,11 +78,11 @@ export async function runShards(job: ShardJob, parts: RequesterParts): Promise<v
   if (signal === undefined || independent === true) return run.run();
   // A listener is several times cheaper than `AbortSignal.any`. Even a small transaction with keys in two regions takes
   // this path.
-  shareSignal(signal).addEventListener('abort', run);
+  addAbortListener(signal, run);
   try {
     await run.run();
   } finally {
-    signal.removeEventListener('abort', run);
+    removeAbortListener(signal, run);
   }
 }
 

@@ -9,6 +9,7 @@ import {
   ServerError,
   checkOptions,
   checkTimestamp,
+  withCallerStack,
 } from '@tikv-client/errors';
 import { commands, debugCommands } from '@tikv-client/kvproto';
 import type { Keyspace, PdClient } from '@tikv-client/pd-client';
@@ -20,6 +21,7 @@ import type { Bytes, TxnClient, TxnRange } from '@tikv-client/txnkv';
 import type { ModeParts, ModeRequester } from '../mode/mode-requester.js';
 import { callOptionNames } from '../options.js';
 import type { ApiVersion } from '../options.js';
+import type { ApiV1Guard } from '../server-config/api-v1-guard.js';
 import { resolveApiVersion } from '../server-config/api-version.js';
 import { probeStore, waitForApiVersion } from '../server-config/api-version-probe.js';
 import { listRegions } from '../regions/list-regions.js';
@@ -92,6 +94,8 @@ export interface AdminParts extends StoreAccess {
   readonly apiVersion: ApiVersion;
   readonly keyspaceId: number | undefined;
   readonly keyspace?: Keyspace | undefined;
+  /** Set if no store confirmed the API version when the client connected. */
+  readonly apiGuard?: ApiV1Guard | undefined;
 }
 
 /** Destroying a large range is slow (client-go: `unsafeDestroyRangeTimeout`). */
@@ -132,7 +136,7 @@ export class AdminClient {
    */
   async detectApiVersion(options: CallOptions = {}): Promise<ApiVersion> {
     checkOptions(options, callOptionNames);
-    return this.#counted(async () => waitForApiVersion(this.#parts, this.#limits(options, queryTimeoutMs)));
+    return this.#counted(options, async () => waitForApiVersion(this.#parts, this.#limits(options, queryTimeoutMs)));
   }
 
   /**
@@ -167,7 +171,7 @@ export class AdminClient {
     const command = commands.UnsafeDestroyRange;
     const encoded = codec.encodeRange({ startKey, endKey });
     const limits = this.#limits(options, destroyTimeoutMs);
-    await this.#counted(async () => {
+    await this.#counted(options, async () => {
       if (codec.mode === 'txn') await this.#finishOwnCommits({ start: startKey, end: endKey }, limits);
       const { apiVersion, rpc } = this.#parts;
       const versions = await callEveryStore(this.#parts, command.name, limits, async (store) => {
@@ -214,7 +218,7 @@ export class AdminClient {
       await runWithin((signal) => clock.sleep(graceMs, signal), clock, limits, late);
     };
     const call = { allKeyspaces, ...this.#remaining(limits) };
-    return this.#counted(async () =>
+    return this.#counted(options, async () =>
       collectClusterGarbage({ pd, modeParts: modeParts(), afterTxnSafePoint }, target, call),
     );
   }
@@ -233,7 +237,11 @@ export class AdminClient {
     checkProtection(protection);
     this.#warnings.check('admin.protectHistory', protection, ['id', 'timestamp', 'ttlSeconds']);
     const { pd, keyspace } = this.#parts;
-    return this.#counted(async () => protectHistory(pd, keyspace, protection, this.#limits(options, queryTimeoutMs)));
+    return this.#counted(options, async () => {
+      const limits = this.#limits(options, queryTimeoutMs);
+      await this.#parts.apiGuard?.confirmIfReachable(limits);
+      return protectHistory(pd, keyspace, protection, limits);
+    });
   }
 
   /** Removes a protection that `protectHistory` set, if it exists. @default timeoutMs 30000 */
@@ -241,7 +249,11 @@ export class AdminClient {
     checkOptions(options, callOptionNames);
     checkProtectionId(id);
     const { pd, keyspace } = this.#parts;
-    return this.#counted(async () => unprotectHistory(pd, keyspace, id, this.#limits(options, queryTimeoutMs)));
+    return this.#counted(options, async () => {
+      const limits = this.#limits(options, queryTimeoutMs);
+      await this.#parts.apiGuard?.confirmIfReachable(limits);
+      return unprotectHistory(pd, keyspace, id, limits);
+    });
   }
 
   /**
@@ -252,7 +264,11 @@ export class AdminClient {
     checkOptions(options, callOptionNames);
     checkTimestamp('timestamp', timestamp);
     const source = gcSafePoint(this.#parts.pd, this.#parts.keyspaceId);
-    return this.#counted(async () => checkHistory(source, timestamp, this.#limits(options, queryTimeoutMs)));
+    return this.#counted(options, async () => {
+      const limits = this.#limits(options, queryTimeoutMs);
+      await this.#parts.apiGuard?.confirmIfReachable(limits);
+      return checkHistory(source, timestamp, limits);
+    });
   }
 
   /**
@@ -261,7 +277,7 @@ export class AdminClient {
    */
   async holds(options: CallOptions = {}): Promise<GcHold[]> {
     checkOptions(options, callOptionNames);
-    return this.#counted(async () => listHolds(this.#parts.pd, this.#limits(options, queryTimeoutMs)));
+    return this.#counted(options, async () => listHolds(this.#parts.pd, this.#limits(options, queryTimeoutMs)));
   }
 
   /**
@@ -271,7 +287,7 @@ export class AdminClient {
   async removeHold(id: string, options: CallOptions = {}): Promise<GcHold[]> {
     checkOptions(options, callOptionNames);
     checkHoldId(id);
-    return this.#counted(async () => removeHold(this.#parts.pd, id, this.#limits(options, queryTimeoutMs)));
+    return this.#counted(options, async () => removeHold(this.#parts.pd, id, this.#limits(options, queryTimeoutMs)));
   }
 
   /**
@@ -285,7 +301,7 @@ export class AdminClient {
       throw InvalidArgumentError.of('options.allKeyspaces', 'a boolean', allKeyspaces);
     const { pd, keyspaceId } = this.#parts;
     const limits = this.#limits(options, queryTimeoutMs);
-    return this.#counted(async () => findTidb(pd, (id) => allKeyspaces || id === keyspaceId, limits));
+    return this.#counted(options, async () => findTidb(pd, (id) => allKeyspaces || id === keyspaceId, limits));
   }
 
   /**
@@ -313,7 +329,8 @@ export class AdminClient {
     const { pd, logger, apiVersion } = this.#parts;
     // Raw data has versions only under API v2.
     const hasVersions = plan.codec.mode === 'txn' || apiVersion === 'v2';
-    await this.#counted(async () => {
+    await this.#counted(options, async () => {
+      await this.#parts.apiGuard?.confirm(limits);
       const safePoint = hasVersions
         ? await pd.getGcSafePoint({ deadline: limits.deadline, signal: limits.signal })
         : 0n;
@@ -346,7 +363,7 @@ export class AdminClient {
     }
     const { mode } = this.#codec(options);
     const { modeOf, pd, clock } = this.#parts;
-    return this.#counted(async () => {
+    return this.#counted(options, async () => {
       const limits = this.#limits(options, splitTimeoutMs);
       const { made, there } = await splitRegionsAt(modeOf(mode), splitKeys, mode === 'raw', limits);
       await waitUntilReported(pd, clock, made, limits);
@@ -365,16 +382,11 @@ export class AdminClient {
     checkOptions(options, ['data', ...callOptionNames]);
     const keys = toKeyRange(range);
     const { mode } = this.#codec(options);
-    return this.#counted(async () =>
-      jsonReady(
-        await listRegions(
-          this.#parts.modeOf(mode).loader,
-          this.#parts.clock,
-          keys,
-          this.#limits(options, queryTimeoutMs),
-        ),
-      ),
-    );
+    return this.#counted(options, async () => {
+      const limits = this.#limits(options, queryTimeoutMs);
+      await this.#parts.apiGuard?.confirmIfReachable(limits);
+      return jsonReady(await listRegions(this.#parts.modeOf(mode).loader, this.#parts.clock, keys, limits));
+    });
   }
 
   /**
@@ -393,7 +405,7 @@ export class AdminClient {
     if (typeof regionId !== 'bigint' || regionId < 1n) {
       throw InvalidArgumentError.of('regionId', 'a bigint of at least 1', regionId);
     }
-    return this.#counted(async () => {
+    return this.#counted(options, async () => {
       const limits = this.#limits(options, queryTimeoutMs);
       const { deadline, signal } = limits;
       const region = await this.#parts.pd.getRegionById(regionId, { deadline, signal });
@@ -422,7 +434,8 @@ export class AdminClient {
     const codec = this.#codec({ data: 'txn' });
     const command = commands.GetLockWaitInfo;
     const limits = this.#limits(options, queryTimeoutMs);
-    return this.#counted(async () => {
+    return this.#counted(options, async () => {
+      await this.#parts.apiGuard?.confirmIfReachable(limits);
       const found = await callEveryStore(this.#parts, command.name, limits, async (store) => {
         const { error, entries } = await callStore(this.#parts, store, command, { context: undefined }, limits);
         if (error !== '') throw new ServerError({ command: command.name, message: error, address: store.address });
@@ -449,7 +462,7 @@ export class AdminClient {
     checkOptions(options, callOptionNames);
     checkTimestamp('startTs', startTs);
     const keys = toKeyRange(range);
-    return this.#counted(async () => {
+    return this.#counted(options, async () => {
       const limits = this.#limits(options, findTimeoutMs);
       const found = await findTransaction(this.#parts.modeOf('txn'), startTs, keys, limits);
       if (found?.lock === undefined) return found;
@@ -477,10 +490,10 @@ export class AdminClient {
     return { signal, timeoutMs: Math.max(1, deadline - this.#parts.clock.monotonic()) };
   }
 
-  async #counted<T>(work: () => Promise<T>): Promise<T> {
+  async #counted<T>(options: CallOptions, work: () => Promise<T>): Promise<T> {
     this.#inFlight += 1;
     try {
-      return await work();
+      return await withCallerStack(work(), options);
     } finally {
       this.#inFlight -= 1;
     }

@@ -50,7 +50,7 @@ export async function collectClusterGarbage(
   const { redactKeys, backoffWeight } = modeParts.requester;
   const everyKeyspace = createTxnClient(
     { redactKeys, backoffWeight },
-    { requester, oracle: pd, clock, random, logger },
+    { requester, oracle: pd, clock, random, logger, confirmApiVersion: modeParts.confirmApiVersion },
   );
   try {
     const gc = new ClusterGc(

@@ -11,6 +11,7 @@ import { rateLimitedLogger } from '@tikv-client/runtime';
 import type { MinimalTransport } from '@tikv-client/transport';
 import { MappedTransport, resolveAddressMap } from '@tikv-client/transport';
 import { protectHistory, unprotectHistory } from '../admin/history-protection.js';
+import type { ApiV1Guard } from '../server-config/api-v1-guard.js';
 import { feedMetrics } from '../telemetry/feed-metrics.js';
 import { gcSafePoint } from '../txn/gc-safe-point.js';
 
@@ -24,6 +25,7 @@ export interface ClientFeedsParts extends Pick<StoreRpcOptions, 'channel' | 'add
   readonly random: Random;
   readonly logger: Logger;
   readonly meter: Meter | undefined;
+  readonly apiGuard: ApiV1Guard | undefined;
   /** Aborted when the client closes. */
   readonly closing: AbortSignal;
 }
@@ -45,7 +47,7 @@ export class ClientFeeds {
 
   /** The feeds of one kind of data. They end when the requester's cache is closed. */
   sourceOf(mode: KeyMode, { cache, features }: RegionRequester): FeedSource {
-    const { pd, keyspace, channel, timeoutMs, clock, random, logger } = this.#parts;
+    const { pd, keyspace, channel, timeoutMs, apiGuard, clock, random, logger } = this.#parts;
     const codec = createKeyspaceCodec(
       keyspace === undefined ? { apiVersion: 'v1', mode } : { apiVersion: 'v2', mode, keyspaceId: keyspace.id },
     );
@@ -62,11 +64,14 @@ export class ClientFeeds {
           protectHistory(pd, keyspace, { id: `change-feed-${id}`, timestamp, ttlSeconds }, limits),
         unprotect: async (id, limits) => unprotectHistory(pd, keyspace, `change-feed-${id}`, limits),
       },
-      // Raw data has no locks, and only the tracking of locks crashes a store.
+      // Raw data has no locks, and only the tracking of locks crashes a store. An API v1 client has no raw feeds.
       assertSupported:
         mode === 'raw'
           ? undefined
-          : async (limits) => features.assertSupported('transactionalFeeds', 'a change feed', limits),
+          : async (limits) => {
+              if (apiGuard !== undefined) await apiGuard.confirm(limits);
+              return features.assertSupported('transactionalFeeds', 'a change feed', limits);
+            },
       observer: this.#observer,
       timeoutMs,
       clock,

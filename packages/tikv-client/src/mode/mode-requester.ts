@@ -5,6 +5,7 @@ import type { RegionCache, RegionCacheDeps, RegionCacheOptions, RegionLoader } f
 import { createRegionCache } from '@tikv-client/region-cache';
 import type { RegionRequester, RegionRequesterDeps, RegionRequesterOptions } from '@tikv-client/region-request';
 import { codecLoader, createRegionRequester, createRequestCodec } from '@tikv-client/region-request';
+import type { CallLimits } from '@tikv-client/runtime';
 import type { ApiVersion } from '../options.js';
 
 /** The requester and region cache for raw or for transactional data. */
@@ -24,6 +25,10 @@ export interface ModeParts {
   readonly requester: Omit<RegionRequesterOptions, 'apiVersion'>;
   readonly cacheDeps: RegionCacheDeps;
   readonly requesterDeps: Omit<RegionRequesterDeps, 'cache' | 'codec'>;
+  /** Called with the name of each request's command. */
+  readonly onRequest?: ((mode: KeyMode, command: string) => void) | undefined;
+  /** Set if no store confirmed the API version when the client connected. It rejects for a wrong version. */
+  readonly confirmApiVersion?: ((limits: CallLimits) => Promise<void>) | undefined;
 }
 
 /**
@@ -32,6 +37,7 @@ export interface ModeParts {
  */
 export function createModeRequester(mode: KeyMode, parts: ModeParts): ModeRequester {
   const { apiVersion, keyspaceId, cacheDeps, requesterDeps } = parts;
+  const onRequest = parts.onRequest?.bind(undefined, mode);
   const v2 = apiVersion === 'v2';
   const codec = v2
     ? createKeyspaceCodec({ apiVersion, mode, keyspaceId })
@@ -42,7 +48,7 @@ export function createModeRequester(mode: KeyMode, parts: ModeParts): ModeReques
   const cache = createRegionCache(parts.regionCache, { ...cacheDeps, loader });
   const requester = createRegionRequester(
     { ...parts.requester, apiVersion: v2 ? kvrpcpb.APIVersion.V2 : kvrpcpb.APIVersion.V1 },
-    { ...requesterDeps, cache, codec: codec === undefined ? undefined : createRequestCodec(codec) },
+    { ...requesterDeps, cache, onRequest, codec: codec === undefined ? undefined : createRequestCodec(codec) },
   );
   return { cache, requester, loader };
 }

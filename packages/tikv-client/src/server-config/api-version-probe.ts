@@ -1,8 +1,7 @@
-import { ClosedError, ConfigError, DeadlineExceededError, ServerError } from '@tikv-client/errors';
+import { ClosedError, DeadlineExceededError, ServerError } from '@tikv-client/errors';
 import { commands, kvrpcpb } from '@tikv-client/kvproto';
 import type { metapb } from '@tikv-client/kvproto';
 import { storeEngine } from '@tikv-client/region-cache';
-import type { RpcInterceptor } from '@tikv-client/region-request';
 import type { StoreRpc } from '@tikv-client/rpc';
 import type { CallLimits, Logger } from '@tikv-client/runtime';
 import type { ApiVersion } from '../options.js';
@@ -19,11 +18,11 @@ const pauseMs = 200;
  * Builds a request with the API version `V1TTL`, which no store accepts in a request. A store rejects it before it
  * looks for the region, and names its own API version in the error.
  */
-function probeRequest(): kvrpcpb.RawChecksumRequest {
+export function probeRequest(): kvrpcpb.RawChecksumRequest {
   return command.request.fromPartial({ context: { apiVersion: kvrpcpb.APIVersion.V1TTL } });
 }
 
-function versionIn({ error, regionError }: kvrpcpb.RawChecksumResponse): ApiVersion | undefined {
+export function versionIn({ error, regionError }: kvrpcpb.RawChecksumResponse): ApiVersion | undefined {
   // A store that looked for the region has skipped the version check, so it predates API versions.
   if (regionError?.regionNotFound !== undefined) return 'v1';
   return /\bstorage: (v1|v1ttl|v2),/.exec(error.toLowerCase())?.[1] as ApiVersion | undefined;
@@ -78,32 +77,4 @@ export async function probeApiVersion(
     logger.info('no store reported the API version of the cluster', { error });
     return undefined;
   }
-}
-
-/**
- * Holds back the requests of an API v1 client that could not detect the version when it connected,
- * until a store has confirmed that version. This is needed because an API v2 store accepts v1 transactions on keys that
- * begin with `m` or `t`, and stores them outside every keyspace.
- */
-export function apiV1Guard(): RpcInterceptor {
-  let running: ApiVersion | undefined;
-  return {
-    name: 'api-v1-guard',
-    async intercept(call, next) {
-      if (running === undefined) {
-        const probe = { ...call, command: command as typeof call.command, request: probeRequest() };
-        const response = (await next(probe)) as kvrpcpb.RawChecksumResponse;
-        const { regionError } = response;
-        running ??= versionIn(response);
-        if (running === undefined && regionError !== undefined)
-          return call.command.response.fromPartial({ regionError });
-      }
-      if (running === 'v1' || running === 'v1ttl') return next(call);
-      const found = running === undefined ? 'the stores do not report theirs' : "the cluster runs 'v2'";
-      throw new ConfigError(
-        'apiVersion',
-        `is 'v1', which no store confirmed when the client connected, and ${found}; set the right version, and connect again`,
-      );
-    },
-  };
 }

@@ -1,4 +1,5 @@
 import type { FeedSource } from '@tikv-client/change-feed';
+import type { DeletionBounds } from '@tikv-client/errors';
 import type { CallLimits, Clock, Logger, Random } from '@tikv-client/runtime';
 import type { SplitRegions } from '../commit/split-first.js';
 import type { TxnKeyspace } from '../gc/collect-garbage.js';
@@ -46,4 +47,8 @@ export interface TxnClientDeps {
   readonly observe?: ObserveWork | undefined;
   /** Opens change feeds. Without it, `watch` rejects with `ConfigError`. */
   readonly feeds?: FeedSource | undefined;
+  /** Checks the ranges of deletions. @default a warning for a bound that is `undefined` */
+  readonly deletionBounds?: DeletionBounds | undefined;
+  /** Rejects unless the stores run the requester's API version. It is called before a safe point is moved. */
+  readonly confirmApiVersion?: ((limits: CallLimits) => Promise<void>) | undefined;
 }

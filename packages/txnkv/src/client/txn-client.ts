@@ -1,6 +1,6 @@
 import type { Change, ChangeFeed, FollowOptions, UndecodableChange, WatchOptions } from '@tikv-client/change-feed';
 import type { TupleKey } from '@tikv-client/codec';
-import { ClosedError, InvalidArgumentError, checkOptions, checkTimestamp } from '@tikv-client/errors';
+import { ClosedError, DeletionBounds, InvalidArgumentError, checkOptions, checkTimestamp } from '@tikv-client/errors';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
@@ -67,6 +67,8 @@ export class TxnClient {
   readonly #options: ResolvedTxnClientOptions;
   readonly #components: ClientComponents;
   readonly #keyspace: TxnKeyspace | undefined;
+  readonly #deletionBounds: DeletionBounds;
+  readonly #confirmApiVersion: TxnClientDeps['confirmApiVersion'];
   readonly #host: TransactionHost;
   readonly #nested = new NestedOptions();
   /** The `runTransaction` calls in progress. */
@@ -76,6 +78,8 @@ export class TxnClient {
   constructor(options: TxnClientOptions, deps: TxnClientDeps) {
     this.#options = resolveTxnClientOptions(options);
     this.#keyspace = deps.keyspace;
+    this.#deletionBounds = deps.deletionBounds ?? new DeletionBounds(false, 'TIKV_UNDEFINED_BOUND');
+    this.#confirmApiVersion = deps.confirmApiVersion;
     this.#components = createComponents(this.#options, deps);
     this.#host = {
       components: this.#components,
@@ -284,13 +288,10 @@ export class TxnClient {
     if (typeof given.advanceTxnSafePoint !== 'function' || typeof given.advanceGcSafePoint !== 'function') {
       throw InvalidArgumentError.of('control', 'a PdClient', control);
     }
-    return collectGarbage(
-      this.#components,
-      control,
-      checkTimestamp('target', target),
-      this.#limits(options, everyRegionMs),
-      this.#keyspace,
-    );
+    checkTimestamp('target', target);
+    const limits = this.#limits(options, everyRegionMs);
+    if (this.#confirmApiVersion !== undefined) await this.#confirmApiVersion(limits);
+    return collectGarbage(this.#components, control, target, limits, this.#keyspace);
   }
 
   /**
@@ -299,11 +300,15 @@ export class TxnClient {
    *
    * Change feeds do not report the deletion, so a copy that `follow` maintains keeps the keys. Delete a watched range
    * in transactions instead.
+   *
+   * An omitted bound is open. So is one that is `undefined`, which is deprecated: see the option `strictDeleteBounds`.
    */
   async deleteRange(range: TxnRange, options?: CallOptions): Promise<number> {
     checkOptions(options, callOptionNames);
     this.#assertOpen();
-    return deleteRange(this.#components, toRange(range), this.#limits(options));
+    const bounds = toRange(range);
+    this.#deletionBounds.check('txn.deleteRange', range);
+    return deleteRange(this.#components, bounds, this.#limits(options));
   }
 
   /**
