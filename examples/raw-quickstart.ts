@@ -4,7 +4,7 @@ import { createTikvClient } from 'tikv-client';
 
 export async function main(print: (line: string) => void): Promise<void> {
   await using cluster = await createEmbeddedCluster({ stores: 3, regions: 4 });
-  await using client = await createTikvClient({ pd: cluster.pdEndpoints });
+  await using client = await createTikvClient({ pd: cluster.pdEndpoints, strictDeleteBounds: true });
   const text = new TextDecoder();
 
   await client.raw.put('user/1', 'Ada');
@@ -20,6 +20,6 @@ export async function main(print: (line: string) => void): Promise<void> {
   for await (const pair of client.raw.scanIterator({ start: 'user/', end: 'user0' })) {
     print(`${text.decode(pair.key)} = ${text.decode(pair.value)}`);
   }
-  await client.raw.deleteRange({ start: 'user/', end: 'user0' });
+  await client.raw.prefix('user/').deleteAll();
   print(`left: ${(await client.raw.scan({ start: 'user/', end: 'user0' }, { limit: 10 })).length}`);
 }

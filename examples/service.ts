@@ -15,7 +15,8 @@ async function startService(pd: readonly string[]): Promise<Service> {
   const client = await createTikvClient({ pd });
   let stopping = false;
   const server = createServer((request, response) => {
-    const respond = (status: number, body: string): void => void response.writeHead(status).end(body);
+    const respond = (status: number, body: string): void =>
+      void response.writeHead(status, stopping ? { connection: 'close' } : {}).end(body);
     if (request.url === '/livez') return respond(200, 'alive');
     if (request.url === '/readyz') {
       // Readiness fails during shutdown, so that the load balancer stops sending requests.
@@ -34,8 +35,10 @@ async function startService(pd: readonly string[]): Promise<Service> {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     async stop() {
       stopping = true;
-      server.close();
-      server.closeIdleConnections();
+      // Finish the requests first. A handler that is between two calls would find the client closed.
+      const cutOff = setTimeout(() => server.closeAllConnections(), 10_000);
+      await once(server.close(), 'close');
+      clearTimeout(cutOff);
       await client.close({ drainMs: 5_000 });
     },
   };

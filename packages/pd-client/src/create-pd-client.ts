@@ -1,5 +1,12 @@
 import { Backoffer, backoffKinds } from '@tikv-client/backoff';
-import { ClosedError, InvalidArgumentError, PdError, checkDeps, checkTimestamp } from '@tikv-client/errors';
+import {
+  ClosedError,
+  InvalidArgumentError,
+  PdError,
+  checkDeps,
+  checkTimestamp,
+  withCallerStack,
+} from '@tikv-client/errors';
 import type { ClusterMismatchError } from '@tikv-client/errors';
 import { metapb, pdMethods } from '@tikv-client/kvproto';
 import type { pdpb } from '@tikv-client/kvproto';
@@ -159,7 +166,7 @@ class DirectPdClient implements PdClient {
 
   getTimestamp(options?: PdCallOptions): Promise<bigint> {
     try {
-      return this.#tso.getOne(this.#limits(options));
+      return withCallerStack(this.#tso.getOne(this.#limits(options)), options);
     } catch (error) {
       return Promise.reject(error as Error);
     }
@@ -169,7 +176,7 @@ class DirectPdClient implements PdClient {
     if (!Number.isInteger(count) || count < 1 || count > maxTimestampsPerCall) {
       throw InvalidArgumentError.of('count', `an integer from 1 to ${maxTimestampsPerCall}`, count);
     }
-    return this.#tso.get(count, this.#limits(options));
+    return withCallerStack(this.#tso.get(count, this.#limits(options)), options);
   }
 
   async getMinTimestamp(options?: PdCallOptions): Promise<bigint> {

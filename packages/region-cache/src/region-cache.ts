@@ -325,8 +325,9 @@ export class RegionCache {
 
   async #afterFailure(error: unknown, options: LocateOptions): Promise<void> {
     options.signal?.throwIfAborted();
+    this.closing.throwIfAborted();
     const reason = error instanceof Error ? error : new Error(String(error));
-    if (options.retry === undefined || this.#closed || isFinal(reason)) throw reason;
+    if (options.retry === undefined || isFinal(reason)) throw reason;
     if (this.#clock.monotonic() >= options.deadline) throw reason;
     await options.retry(reason);
   }

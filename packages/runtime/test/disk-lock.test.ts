@@ -59,3 +59,12 @@ test("Node still follows a package's symbolic link after a killed owner's lock i
   await lock.release();
   expect(resolve('./link/c.js')).toBe(join(top, 'real/c.js'));
 });
+
+test("another program's file whose name starts like a lock's is kept and listed", async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'lock-'));
+  onTestFinished(() => rm(folder, { recursive: true, force: true }));
+  await writeFile(join(folder, '.lock-backup'), '');
+  const disk = createSystemDisk(folder);
+  await (await disk.lock()).release();
+  expect(await disk.list('')).toEqual(['.lock-backup']);
+});

@@ -287,7 +287,7 @@ export class TikvClient {
 
   #isBusy(): boolean {
     const txn = this.#txn;
-    const open = txn === undefined ? 0 : txn.mode.requester.inFlight + txn.client.debugSnapshot().openTransactions;
+    const open = txn === undefined ? 0 : txn.mode.requester.inFlight + txn.client.inFlight;
     const { rawMode } = this.#parts;
     return rawMode.requester.inFlight + this.admin.inFlight + open + this.pd.debugSnapshot().callsInFlight > 0;
   }

@@ -1,7 +1,8 @@
+import type { OwnedBytes } from '@tikv-client/codec';
 import type { CallOptions } from '@tikv-client/runtime';
 
 /** One committed write of one key. */
-export type Change<K = Uint8Array, V = Uint8Array> = {
+export type Change<K = OwnedBytes, V = OwnedBytes> = {
   readonly key: K;
   /** The timestamp at which the write became visible. */
   readonly commitTs: bigint;
@@ -28,7 +29,7 @@ export type Change<K = Uint8Array, V = Uint8Array> = {
  * A change whose key or new value was rejected by the codec of a typed prefix view. It is delivered only with
  * `decodeErrors: 'deliver'`.
  */
-export interface UndecodableChange<K = Uint8Array, V = Uint8Array> extends Omit<
+export interface UndecodableChange<K = OwnedBytes, V = OwnedBytes> extends Omit<
   Change<K, V>,
   'type' | 'key' | 'value'
 > {
@@ -39,13 +40,13 @@ export interface UndecodableChange<K = Uint8Array, V = Uint8Array> extends Omit<
   readonly key: K | undefined;
   readonly value?: undefined;
   /** The whole key as it is stored, with the view's prefix. */
-  readonly storedKey: Uint8Array;
+  readonly storedKey: OwnedBytes;
   /** The new value as it is stored. Undefined for a deletion. */
-  readonly storedValue: Uint8Array | undefined;
+  readonly storedValue: OwnedBytes | undefined;
 }
 
 /** The changes between the previous batch's timestamp and this one's. A transaction is never split between batches. */
-export interface ChangeBatch<K = Uint8Array, V = Uint8Array, C = Change<K, V>> {
+export interface ChangeBatch<K = OwnedBytes, V = OwnedBytes, C = Change<K, V>> {
   /** The changes, ordered by `commitTs`, `startTs` and key. Empty only with the option `progress`. */
   readonly changes: readonly C[];
   /** All changes up to this timestamp have been delivered. */
@@ -86,7 +87,7 @@ export interface ChangeFeedSnapshot {
  * - `ServerError` or `ClusterMismatchError` if a store rejects the feed or violates the protocol
  * - `ClosedError` if the client is closed, and `signal.reason` if the signal is aborted
  */
-export interface ChangeFeed<K = Uint8Array, V = Uint8Array, C = Change<K, V>>
+export interface ChangeFeed<K = OwnedBytes, V = OwnedBytes, C = Change<K, V>>
   extends AsyncIterable<ChangeBatch<K, V, C>>, AsyncDisposable {
   /** The timestamp of the last batch. Before the first batch it is the timestamp that the feed started after. */
   readonly timestamp: bigint;

@@ -5,6 +5,7 @@ import {
   DeadlineExceededError,
   InvalidArgumentError,
   PdError,
+  withCallerStack,
 } from '@tikv-client/errors';
 import { pdpb } from '@tikv-client/kvproto';
 import type { DeepPartial, Method } from '@tikv-client/kvproto';
@@ -105,7 +106,7 @@ export class PdCaller {
     addAbortListener(signal, abort);
     this.#running.add(controller);
     try {
-      return await work({ deadline, signal: controller.signal });
+      return await withCallerStack(work({ deadline, signal: controller.signal }), options);
     } finally {
       this.#running.delete(controller);
       removeAbortListener(signal, abort);

@@ -1,4 +1,5 @@
 import { copyBytes } from '@tikv-client/codec';
+import { withCallerStack } from '@tikv-client/errors';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import { commands } from '@tikv-client/kvproto';
 import type { RegionRequester, SendOptions } from '@tikv-client/region-request';
@@ -131,9 +132,11 @@ async function* pages(
   { abort, end }: { readonly abort: AbortController; readonly end: () => void },
 ): AsyncGenerator<RawPair, void, undefined> {
   let left = maxPairs;
+  let pageLimits: PageLimits | undefined;
   const fetch = (cursor: Uint8Array | undefined): Promise<Page> | undefined => {
     if (cursor === undefined || left <= 0) return undefined;
-    const { deadline, signal } = limits();
+    pageLimits = limits();
+    const { deadline, signal } = pageLimits;
     const either = followSignals(signal, abort.signal);
     const page = fetchPage(requester, plan, cursor, Math.min(pagePairs, left), { deadline, signal: either.signal });
     // This also prevents an unhandled rejection. The consumer sees a failure only if it reaches this page.
@@ -143,7 +146,7 @@ async function* pages(
   try {
     let ahead = fetch(firstCursor(plan));
     while (ahead !== undefined) {
-      const page = await ahead;
+      const page: Page = await withCallerStack(ahead, pageLimits);
       left -= page.pairs.length;
       ahead = fetch(page.next);
       yield* page.pairs;

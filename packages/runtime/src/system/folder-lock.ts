@@ -23,7 +23,7 @@ const pauseMs = 5;
 const probeTimeoutMs = 1000;
 
 export function isLockName(name: string): boolean {
-  return name.startsWith(prefix);
+  return /^\.lock-(?:file|(?:new-)?[0-9a-f]{16})$/.test(name);
 }
 
 /** Locks a directory. Rejects with the code `ELOCKED` while another owner holds it. */

@@ -1,6 +1,14 @@
 import type { Change, ChangeFeed, FollowOptions, UndecodableChange, WatchOptions } from '@tikv-client/change-feed';
 import type { TupleKey } from '@tikv-client/codec';
-import { ClosedError, DeletionBounds, InvalidArgumentError, checkOptions, checkTimestamp } from '@tikv-client/errors';
+import {
+  ClosedError,
+  DeletionBounds,
+  InvalidArgumentError,
+  checkOptions,
+  checkTimestamp,
+  withCallerStack,
+  withOuterCallerStack,
+} from '@tikv-client/errors';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
@@ -110,7 +118,8 @@ export class TxnClient {
       const startTs = options?.startTs === undefined ? undefined : checkTimestamp('startTs', options.startTs);
       // For snapshots, this value means "the latest version". No commit timestamp could exceed it.
       if (startTs === maxTs) throw new InvalidArgumentError('startTs', 'a timestamp', String(startTs));
-      return beginTransaction(this.#host, settings, startTs, this.#limits(options)).then(({ txn }) => txn);
+      const begun = beginTransaction(this.#host, settings, startTs, this.#limits(options));
+      return withCallerStack(begun, options).then(({ txn }) => txn);
     } catch (error) {
       return Promise.reject(error as Error);
     }
@@ -145,12 +154,13 @@ export class TxnClient {
     const retryCause = new RetryCause(this.#components.clock, limits.deadline);
     this.#runs += 1;
     try {
-      return await runTransaction({ ...this.#components, retryCause }, fn, {
+      const run = runTransaction({ ...this.#components, retryCause }, fn, {
         begin: (calls) => beginTransaction(this.#host, settings, undefined, limits, retryCause, calls),
         nestedCommits: this.#host.nestedCommits,
         maxRetries,
         limits,
       });
+      return await withOuterCallerStack(run);
     } finally {
       this.#runs -= 1;
     }
@@ -167,14 +177,14 @@ export class TxnClient {
       throw InvalidArgumentError.of('isolation', "'snapshot' in a pipelined transaction", isolation);
     const flushing = resolvePipelinedOptions(options);
     this.#nested.check(options);
-    return beginPipelined(this.#host, options ?? {}, flushing, this.#limits(options));
+    return withCallerStack(beginPipelined(this.#host, options ?? {}, flushing, this.#limits(options)), options);
   }
 
   /** Opens a read-only snapshot at a timestamp, by default the current one. */
   async snapshot(options?: OpenSnapshotOptions): Promise<Snapshot> {
     this.#assertOpen();
     this.#nested.check(options);
-    return openSnapshot(this.#components, options);
+    return withCallerStack(openSnapshot(this.#components, options), options);
   }
 
   /**
@@ -193,7 +203,7 @@ export class TxnClient {
    */
   async watch(range: TxnRange, options?: WatchOptions): Promise<ChangeFeed> {
     this.#assertOpen();
-    return watchRange(this.#components, toRange(range), options);
+    return withCallerStack(watchRange(this.#components, toRange(range), options), options);
   }
 
   /**
@@ -223,7 +233,7 @@ export class TxnClient {
   follow(range: TxnRange, options: FollowOptions): Promise<never>;
   async follow(range: unknown, options: FollowOptions<never>): Promise<never> {
     this.#assertOpen();
-    return followRange(this.#components, range, options);
+    return withOuterCallerStack(followRange(this.#components, range, options));
   }
 
   /**
@@ -243,7 +253,7 @@ export class TxnClient {
     const startTs = checkTimestamp('transaction.startTs', transaction.startTs);
     const limits = this.#limits(options);
     await this.#components.timestamps.assertIssued(startTs, limits);
-    return getOutcome(this.#components, { primary, startTs }, limits);
+    return withCallerStack(getOutcome(this.#components, { primary, startTs }, limits), options);
   }
 
   /** @deprecated Use `getOutcome`. */
@@ -263,11 +273,14 @@ export class TxnClient {
   async resolveLocks(range: TxnRange, maxTs: bigint, options?: CallOptions): Promise<ResolvedLocks> {
     checkOptions(options, callOptionNames);
     this.#assertOpen();
-    return resolveLocks(
-      this.#components,
-      toRange(range),
-      checkTimestamp('maxTs', maxTs),
-      this.#limits(options, everyRegionMs),
+    return withCallerStack(
+      resolveLocks(
+        this.#components,
+        toRange(range),
+        checkTimestamp('maxTs', maxTs),
+        this.#limits(options, everyRegionMs),
+      ),
+      options,
     );
   }
 
@@ -291,7 +304,7 @@ export class TxnClient {
     checkTimestamp('target', target);
     const limits = this.#limits(options, everyRegionMs);
     if (this.#confirmApiVersion !== undefined) await this.#confirmApiVersion(limits);
-    return collectGarbage(this.#components, control, target, limits, this.#keyspace);
+    return withCallerStack(collectGarbage(this.#components, control, target, limits, this.#keyspace), options);
   }
 
   /**
@@ -308,7 +321,7 @@ export class TxnClient {
     this.#assertOpen();
     const bounds = toRange(range);
     this.#deletionBounds.check('txn.deleteRange', range);
-    return deleteRange(this.#components, bounds, this.#limits(options));
+    return withCallerStack(deleteRange(this.#components, bounds, this.#limits(options)), options);
   }
 
   /**
@@ -321,13 +334,16 @@ export class TxnClient {
     const limits = this.#limits(options);
     const { timestamps } = this.#components;
     const maxTs = await (given === undefined ? timestamps.fresh(limits) : timestamps.notAhead(given, limits));
-    return heldLocks(this.#components, bounds, { maxTs, limit }, limits);
+    return withCallerStack(heldLocks(this.#components, bounds, { maxTs, limit }, limits), options);
   }
 
   /** Reads all versions, rollback records and the lock of a key, for debugging. */
   async history(key: Bytes, options?: CallOptions): Promise<KeyHistory> {
     checkOptions(options, callOptionNames);
-    return describeKey(this.#components, toKey(key, 'key', this.#options.maxKeyBytes), this.#limits(options));
+    return withCallerStack(
+      describeKey(this.#components, toKey(key, 'key', this.#options.maxKeyBytes), this.#limits(options)),
+      options,
+    );
   }
 
   /**
@@ -339,7 +355,7 @@ export class TxnClient {
     checkOptions(options, callOptionNames);
     const { background, clock } = this.#components;
     const limits = resolveCall(clock, options, this.#options.timeoutMs, InvalidArgumentError.of);
-    await until(background.settled(), 'background work', clock, limits);
+    await withCallerStack(until(background.settled(), 'background work', clock, limits), options);
   }
 
   /**
@@ -350,7 +366,7 @@ export class TxnClient {
     checkOptions(options, callOptionNames);
     const { background, clock } = this.#components;
     const limits = resolveCall(clock, options, Infinity, InvalidArgumentError.of);
-    await until(background.idle(), 'background work', clock, limits);
+    await withCallerStack(until(background.idle(), 'background work', clock, limits), options);
   }
 
   /**

@@ -1,12 +1,15 @@
-import { InvalidArgumentError, checkOptions } from '@tikv-client/errors';
+import type { OwnedBytes } from '@tikv-client/codec';
+import { InvalidArgumentError, UndeterminedError, checkOptions, withCallerStack } from '@tikv-client/errors';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { jsonReady, resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { copyOf, textOf, toBytes, toKey, toKeys } from '../arguments/bytes.js';
 import { callOptionNames } from '../arguments/call-options.js';
+import type { CommitConstraints } from '../commit/commit-constraints.js';
 import type { CommitOptions } from '../commit/commit-options.js';
 import { commitOptionNames, resolveCommitConstraints } from '../commit/commit-options.js';
 import type { TransactionOutcome } from '../commit/outcome.js';
+import { nameTransaction } from '../commit/outcome.js';
 import type { ReadComponents } from '../snapshot/components.js';
 import { SnapshotReader } from '../snapshot/snapshot-reader.js';
 import { tombstone } from '../state/membuffer/mem-buffer.js';
@@ -94,13 +97,13 @@ export class PipelinedTransaction {
    * Reads a key, seeing the transaction's own writes whether or not they are flushed. Resolves to `undefined` if it is
    * absent.
    */
-  async get(key: Bytes, options?: CallOptions): Promise<Uint8Array | undefined> {
+  async get(key: Bytes, options?: CallOptions): Promise<OwnedBytes | undefined> {
     const [value] = await this.batchGet([key], options);
     return value;
   }
 
   /** Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones. */
-  async batchGet(keys: readonly Bytes[], options?: CallOptions): Promise<(Uint8Array | undefined)[]> {
+  async batchGet(keys: readonly Bytes[], options?: CallOptions): Promise<(OwnedBytes | undefined)[]> {
     this.#writes.assertActive();
     const wanted = toKeys(keys, 'keys', this.#components.settings.maxKeyBytes);
     const limits = this.#limits(options);
@@ -116,7 +119,7 @@ export class PipelinedTransaction {
       for (const [name, value] of await this.#writes.flushed.read(away, limits)) own.set(name, value);
     }
     const stored = wanted.filter((key) => !own.has(textOf(key)));
-    const values = stored.length === 0 ? [] : await this.#reader.batchGet(stored, limits);
+    const values = stored.length === 0 ? [] : await withCallerStack(this.#reader.batchGet(stored, limits), options);
     this.#writes.assertActive();
     return wanted.map((key) => {
       const value = own.get(textOf(key));
@@ -133,10 +136,10 @@ export class PipelinedTransaction {
   async commit(options?: CommitOptions): Promise<{ readonly commitTs: bigint | undefined }> {
     const limits = this.#limits(options, commitOptionNames);
     const constraints = resolveCommitConstraints(options);
-    const commit = async () => ({ commitTs: await this.#writes.commit(constraints, limits), mode: '2pc' });
+    const commit = async () => ({ commitTs: await this.#commit(constraints, limits), mode: '2pc' });
     const { observe } = this.#components;
     const about = { name: 'commit', startTs: this.startTs, ...this.written } as const;
-    const { commitTs } = await (observe === undefined ? commit() : observe(about, commit));
+    const { commitTs } = await withCallerStack(observe === undefined ? commit() : observe(about, commit), options);
     return jsonReady({ commitTs });
   }
 
@@ -148,7 +151,7 @@ export class PipelinedTransaction {
 
   /** Determines the outcome of a finished transaction. See `Transaction.outcome`. */
   async outcome(options?: CallOptions): Promise<TransactionOutcome> {
-    return this.#writes.outcome(this.#limits(options));
+    return withCallerStack(this.#writes.outcome(this.#limits(options)), options);
   }
 
   /** Rolls the transaction back if it is still open. */
@@ -164,9 +167,22 @@ export class PipelinedTransaction {
     try {
       const limits = this.#limits(options);
       this.#writes.assertActive();
-      return work(toKey(key, 'key', this.#components.settings.maxKeyBytes), limits);
+      return withCallerStack(work(toKey(key, 'key', this.#components.settings.maxKeyBytes), limits), options);
     } catch (error) {
       return Promise.reject(error as Error);
+    }
+  }
+
+  async #commit(constraints: CommitConstraints, limits: CallLimits): Promise<bigint | undefined> {
+    try {
+      return await this.#writes.commit(constraints, limits);
+    } catch (error) {
+      const { startTs, primaryKey: primary } = this;
+      if (error instanceof UndeterminedError && primary !== undefined) {
+        const transaction = { startTs, primary, outcome: this.outcome.bind(this) };
+        nameTransaction(error, transaction, this.#components.settings.redactKeys);
+      }
+      throw error;
     }
   }
 

@@ -1,4 +1,4 @@
-import { InvalidArgumentError, checkOptions } from '@tikv-client/errors';
+import { InvalidArgumentError, checkOptions, withCallerStack } from '@tikv-client/errors';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { EndableIterator, followSignals, resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
@@ -196,7 +196,7 @@ export class ReadView {
       let ahead = cursor === undefined ? undefined : fetch(cursor);
       while (cursor !== undefined) {
         const fetching: Promise<ScanPage> = ahead ?? fetch(cursor);
-        const page: ScanPage = await (waits?.track(fetching) ?? fetching);
+        const page: ScanPage = await withCallerStack(waits?.track(fetching) ?? fetching, options);
         // A page that seems to reach the limit may not, because the transaction's deletes can hide pairs.
         ahead = page.next === undefined || page.pairs.length >= left ? undefined : fetch(page.next);
         const part = partOf(plan, cursor, page);

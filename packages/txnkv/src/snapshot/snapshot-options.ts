@@ -1,3 +1,4 @@
+import type { OwnedBytes } from '@tikv-client/codec';
 import type { SendOptions } from '@tikv-client/region-request';
 import type { CallOptions } from '@tikv-client/runtime';
 import type { RequestSettings } from '../request/request-settings.js';
@@ -87,13 +88,13 @@ export interface SnapshotScanOptions extends SnapshotIterateOptions {
 
 /** A key and its value, as scans return them. */
 export interface TxnPair {
-  readonly key: Uint8Array;
+  readonly key: OwnedBytes;
   /** Empty for key-only scans. */
-  readonly value: Uint8Array;
+  readonly value: OwnedBytes;
 }
 
 /** A value and its commit timestamp. */
 export interface ValueEntry {
-  readonly value: Uint8Array;
+  readonly value: OwnedBytes;
   readonly commitTs: bigint;
 }

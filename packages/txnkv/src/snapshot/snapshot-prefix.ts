@@ -9,6 +9,7 @@ import type {
 import { PrefixView } from '@tikv-client/codec';
 import type {
   KeyBounds,
+  OwnedBytes,
   PairSource,
   TupleHead,
   TupleKey,
@@ -65,7 +66,7 @@ export class SnapshotPrefix<V, K extends string | TupleKey = string> extends Pre
   prefix<W>(prefix: K & string, codec: ValueCodec<W>): SnapshotPrefix<W>;
   prefix<const Head extends TupleHead<K>>(prefix: Head): SnapshotPrefix<V, TupleTail<K, Head>>;
   prefix<const Head extends TupleHead<K>, W>(prefix: Head, codec: ValueCodec<W>): SnapshotPrefix<W, TupleTail<K, Head>>;
-  prefix<L extends TupleKey, W = Uint8Array>(prefix: K & string, layout: TupleLayout<L, W>): SnapshotPrefix<W, L>;
+  prefix<L extends TupleKey, W = OwnedBytes>(prefix: K & string, layout: TupleLayout<L, W>): SnapshotPrefix<W, L>;
   // Repeated, because a call takes the first overload that fits, and `Parameters` and `ReturnType` take the last.
   prefix<W>(prefix: K & string, codec: ValueCodec<W>): SnapshotPrefix<W>;
   prefix(prefix: string | TupleKey, codec?: ViewCodec<unknown>): unknown {

@@ -1,5 +1,6 @@
 import { bytesAsTheyAre } from '@tikv-client/codec';
-import type { TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
+import type { OwnedBytes, TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
+import { withCallerStack } from '@tikv-client/errors';
 import type { CallOptions } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { toBytes } from '../arguments/bytes.js';
@@ -58,9 +59,9 @@ export class Snapshot {
    * Returns a typed view of the data under a prefix: `snapshot.prefix('user/', json<User>())`. Without a codec, values are bytes. Keys are
    * text, or tuples with `{ key: tuple('string', 'integer'), value: json<Order>() }`.
    */
-  prefix(prefix: Bytes): SnapshotPrefix<Uint8Array>;
+  prefix(prefix: Bytes): SnapshotPrefix<OwnedBytes>;
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): SnapshotPrefix<V>;
-  prefix<K extends TupleKey, V = Uint8Array>(
+  prefix<K extends TupleKey, V = OwnedBytes>(
     prefix: Bytes | TuplePrefix,
     layout: TupleLayout<K, V>,
   ): SnapshotPrefix<V, K>;
@@ -74,8 +75,8 @@ export class Snapshot {
   }
 
   /** Reads a key. Resolves to `undefined` if it is absent. */
-  get(key: Bytes, options?: CallOptions): Promise<Uint8Array | undefined> {
-    return this.#view.get(key, options);
+  get(key: Bytes, options?: CallOptions): Promise<OwnedBytes | undefined> {
+    return withCallerStack(this.#view.get(key, options), options);
   }
 
   /**
@@ -87,8 +88,8 @@ export class Snapshot {
    * const [alice, bob] = await snapshot.batchGet(['user/alice', 'user/bob']);
    * ```
    */
-  batchGet(keys: readonly Bytes[], options?: CallOptions): Promise<(Uint8Array | undefined)[]> {
-    return this.#view.batchGet(keys, options);
+  batchGet(keys: readonly Bytes[], options?: CallOptions): Promise<(OwnedBytes | undefined)[]> {
+    return withCallerStack(this.#view.batchGet(keys, options), options);
   }
 
   /**
@@ -97,23 +98,23 @@ export class Snapshot {
    * timestamp.
    */
   async getWithCommitTs(key: Bytes, options?: CallOptions): Promise<ValueEntry | undefined> {
-    const [entry] = await this.#view.batchGetWithCommitTs([key], options);
+    const [entry] = await withCallerStack(this.#view.batchGetWithCommitTs([key], options), options);
     return entry;
   }
 
   /** Like `getWithCommitTs` for several keys, in the order of `keys`. */
   async batchGetWithCommitTs(keys: readonly Bytes[], options?: CallOptions): Promise<(ValueEntry | undefined)[]> {
-    return this.#view.batchGetWithCommitTs(keys, options);
+    return withCallerStack(this.#view.batchGetWithCommitTs(keys, options), options);
   }
 
   /** Reads the first `limit` pairs of the range, in ascending key order. */
   async scan(range: TxnRange, options?: SnapshotScanOptions): Promise<TxnPair[]> {
-    return this.#view.scan(range, options, false);
+    return withCallerStack(this.#view.scan(range, options, false), options);
   }
 
   /** Reads the last `limit` pairs of the range, in descending key order. */
   async reverseScan(range: TxnRange, options?: SnapshotScanOptions): Promise<TxnPair[]> {
-    return this.#view.scan(range, options, true);
+    return withCallerStack(this.#view.scan(range, options, true), options);
   }
 
   /**

@@ -1,4 +1,5 @@
 import type {
+  OwnedBytes,
   PrefixView,
   TupleHead,
   TupleKey,
@@ -19,9 +20,9 @@ type Reads = 'get' | 'batchGet' | 'scan' | 'reverseScan' | 'scanIterator' | 'rev
  * codec because TypeScript does not merge the overloads of a union.
  */
 export interface TxnReader extends Pick<Snapshot, Reads> {
-  prefix(prefix: Bytes): PrefixReader<Uint8Array>;
+  prefix(prefix: Bytes): PrefixReader<OwnedBytes>;
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): PrefixReader<V>;
-  prefix<K extends TupleKey, V = Uint8Array>(
+  prefix<K extends TupleKey, V = OwnedBytes>(
     prefix: Bytes | TuplePrefix,
     layout: TupleLayout<K, V>,
   ): PrefixReader<V, K>;
@@ -39,7 +40,7 @@ export interface PrefixReader<V, K extends string | TupleKey = string> extends P
   prefix<W>(prefix: K & string, codec: ValueCodec<W>): PrefixReader<W>;
   prefix<const Head extends TupleHead<K>>(prefix: Head): PrefixReader<V, TupleTail<K, Head>>;
   prefix<const Head extends TupleHead<K>, W>(prefix: Head, codec: ValueCodec<W>): PrefixReader<W, TupleTail<K, Head>>;
-  prefix<L extends TupleKey, W = Uint8Array>(prefix: K & string, layout: TupleLayout<L, W>): PrefixReader<W, L>;
+  prefix<L extends TupleKey, W = OwnedBytes>(prefix: K & string, layout: TupleLayout<L, W>): PrefixReader<W, L>;
   // Repeated, because a call takes the first overload that fits, and `Parameters` and `ReturnType` take the last.
   prefix<W>(prefix: K & string, codec: ValueCodec<W>): PrefixReader<W>;
 }

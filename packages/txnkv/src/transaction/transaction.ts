@@ -1,6 +1,12 @@
 import { bytesAsTheyAre } from '@tikv-client/codec';
-import type { TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
-import { InvalidArgumentError, KeyExistsError, UndeterminedError, checkOptions } from '@tikv-client/errors';
+import type { OwnedBytes, TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
+import {
+  InvalidArgumentError,
+  KeyExistsError,
+  UndeterminedError,
+  checkOptions,
+  withCallerStack,
+} from '@tikv-client/errors';
 import type { CallLimits, CallOptions, CallbackCalls } from '@tikv-client/runtime';
 import { followSignals, resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
@@ -133,19 +139,19 @@ export class Transaction {
    * if (value !== undefined) console.log(new TextDecoder().decode(value));
    * ```
    */
-  get(key: Bytes, options?: TxnReadOptions): Promise<Uint8Array | undefined> {
+  get(key: Bytes, options?: TxnReadOptions): Promise<OwnedBytes | undefined> {
     try {
       this.#own.core.assertActive();
-      return this.#track(this.#view.get(key, options));
+      return this.#track(this.#view.get(key, options), options);
     } catch (error) {
       return Promise.reject(error as Error);
     }
   }
 
   /** Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones. */
-  async batchGet(keys: readonly Bytes[], options?: TxnReadOptions): Promise<(Uint8Array | undefined)[]> {
+  async batchGet(keys: readonly Bytes[], options?: TxnReadOptions): Promise<(OwnedBytes | undefined)[]> {
     this.#own.core.assertActive();
-    return this.#track(this.#view.batchGet(keys, options));
+    return this.#track(this.#view.batchGet(keys, options), options);
   }
 
   /** Reads the first `limit` pairs of the range, in ascending key order. */
@@ -184,9 +190,9 @@ export class Transaction {
    * const user = await users.get('1');
    * ```
    */
-  prefix(prefix: Bytes): TxnPrefix<Uint8Array>;
+  prefix(prefix: Bytes): TxnPrefix<OwnedBytes>;
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): TxnPrefix<V>;
-  prefix<K extends TupleKey, V = Uint8Array>(prefix: Bytes | TuplePrefix, layout: TupleLayout<K, V>): TxnPrefix<V, K>;
+  prefix<K extends TupleKey, V = OwnedBytes>(prefix: Bytes | TuplePrefix, layout: TupleLayout<K, V>): TxnPrefix<V, K>;
   // Repeated, because a call takes the first overload that fits, and `Parameters` and `ReturnType` take the last.
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): TxnPrefix<V>;
   prefix(prefix: Bytes | TuplePrefix, codec: ViewCodec<unknown> = bytesAsTheyAre): unknown {
@@ -281,7 +287,7 @@ export class Transaction {
   async lockKeys(keys: readonly Bytes[], options?: LockKeysOptions): Promise<LockedKey[]> {
     checkOptions(options, lockKeysOptionNames);
     const targets = this.#keys(keys);
-    const findings = await this.#track(this.#lock(targets, options, {}));
+    const findings = await this.#track(this.#lock(targets, options, {}), options);
     const { locks, core } = this.#own;
     return targets.map(({ key }, index) => {
       const { exists, value } = findings[index] ?? { exists: undefined, value: undefined };
@@ -320,16 +326,16 @@ export class Transaction {
    * await txn.commit();
    * ```
    */
-  async getForUpdate(key: Bytes, options?: LockWaitOptions): Promise<Uint8Array | undefined> {
+  async getForUpdate(key: Bytes, options?: LockWaitOptions): Promise<OwnedBytes | undefined> {
     const [value] = await this.batchGetForUpdate([key], options);
     return value;
   }
 
   /** Like `getForUpdate` for several keys, in the order of `keys`. */
-  async batchGetForUpdate(keys: readonly Bytes[], options?: LockWaitOptions): Promise<(Uint8Array | undefined)[]> {
+  async batchGetForUpdate(keys: readonly Bytes[], options?: LockWaitOptions): Promise<(OwnedBytes | undefined)[]> {
     checkOptions(options, lockWaitOptionNames);
     const targets = this.#keys(keys);
-    const findings = await this.#track(this.#lock(targets, options, { returnValues: true }));
+    const findings = await this.#track(this.#lock(targets, options, { returnValues: true }), options);
     const { core, components } = this.#own;
     return targets.map(({ key }, index) => {
       const value = core.buffer.get(key)?.value ?? findings[index]?.value;
@@ -362,7 +368,7 @@ export class Transaction {
 
   async #commit(constraints: CommitConstraints, limits: CallLimits): Promise<CommitResult> {
     try {
-      return await this.#own.committer.commit(constraints, limits);
+      return await withCallerStack(this.#own.committer.commit(constraints, limits), limits);
     } catch (error) {
       const { startTs, primaryKey: primary } = this;
       if (error instanceof UndeterminedError && primary !== undefined) {
@@ -392,7 +398,7 @@ export class Transaction {
       }
     } finally {
       try {
-        await committer.rollback(limits);
+        await withCallerStack(committer.rollback(limits), options);
       } finally {
         this.#onEnd();
       }
@@ -404,7 +410,7 @@ export class Transaction {
    * and waits while the primary lock is live, up to `timeoutMs`.
    */
   async outcome(options?: CallOptions): Promise<TransactionOutcome> {
-    return this.#own.committer.outcome(this.#limits(options));
+    return withCallerStack(this.#own.committer.outcome(this.#limits(options)), options);
   }
 
   /** Rolls the transaction back if it is still open. */
@@ -414,14 +420,14 @@ export class Transaction {
 
   async #scan(range: TxnRange, options: SnapshotScanOptions | undefined, reverse: boolean): Promise<TxnPair[]> {
     this.#own.core.assertActive();
-    const pairs = await this.#track(this.#view.scan(range, options, reverse));
+    const pairs = await this.#track(this.#view.scan(range, options, reverse), options);
     // The buffer must not be read after the transaction ends.
     this.#own.core.assertActive();
     return pairs;
   }
 
-  #track<T>(call: Promise<T>): Promise<T> {
-    return this.#own.calls?.track(call) ?? call;
+  #track<T>(call: Promise<T>, options: CallOptions | undefined): Promise<T> {
+    return withCallerStack(this.#own.calls?.track(call) ?? call, options);
   }
 
   /** A copy of a key that may be written now. */

@@ -1,5 +1,6 @@
 import { PrefixView } from '@tikv-client/codec';
 import type {
+  OwnedBytes,
   PairSource,
   TupleHead,
   TupleKey,
@@ -20,7 +21,7 @@ interface TxnPairs extends PairSource<TxnReadOptions> {
   put(key: Bytes, value: Bytes): void;
   insert(key: Bytes, value: Bytes): void;
   delete(key: Bytes): void;
-  getForUpdate(key: Bytes, options?: LockWaitOptions): Promise<Uint8Array | undefined>;
+  getForUpdate(key: Bytes, options?: LockWaitOptions): Promise<OwnedBytes | undefined>;
 }
 
 /** A typed view of a transaction's data under a prefix. See `Transaction.prefix`. */
@@ -78,7 +79,7 @@ export class TxnPrefix<V, K extends string | TupleKey = string> extends PrefixVi
   prefix<W>(prefix: K & string, codec: ValueCodec<W>): TxnPrefix<W>;
   prefix<const Head extends TupleHead<K>>(prefix: Head): TxnPrefix<V, TupleTail<K, Head>>;
   prefix<const Head extends TupleHead<K>, W>(prefix: Head, codec: ValueCodec<W>): TxnPrefix<W, TupleTail<K, Head>>;
-  prefix<L extends TupleKey, W = Uint8Array>(prefix: K & string, layout: TupleLayout<L, W>): TxnPrefix<W, L>;
+  prefix<L extends TupleKey, W = OwnedBytes>(prefix: K & string, layout: TupleLayout<L, W>): TxnPrefix<W, L>;
   // Repeated, because a call takes the first overload that fits, and `Parameters` and `ReturnType` take the last.
   prefix<W>(prefix: K & string, codec: ValueCodec<W>): TxnPrefix<W>;
   prefix(prefix: string | TupleKey, codec?: ViewCodec<unknown>): unknown {

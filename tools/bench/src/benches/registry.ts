@@ -55,6 +55,12 @@ export const benches: Readonly<Record<string, Bench>> = {
     load: async () => ({ run: (await import('./regions.js')).regions }),
     defaults: { inFlights: [64] },
   },
+  bursts: {
+    about: 'many calls at once on a new TiKV client; runs only by name',
+    load: async () => (await import('./bursts.js')).bursts,
+    defaults: { inFlights: [10_000, 100_000, 200_000], rounds: 1 },
+    isOptIn: true,
+  },
   'large-values': {
     about: 'small reads while large values are being read',
     load: async () => ({ run: (await import('./large-values.js')).largeValues }),

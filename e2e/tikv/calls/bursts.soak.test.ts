@@ -1,0 +1,13 @@
+import { getEventListeners } from 'node:events';
+import { expect, test } from 'vitest';
+import { Simulated } from '../hostile/simulated.js';
+
+test('a burst of increments that is too long for an argument list counts each once', async () => {
+  const simulated = await Simulated.start({ stores: 1 });
+  const client = await simulated.client({ raw: { atomic: true } });
+  const { signal } = new AbortController();
+  const calls = Array.from({ length: 150_000 }, () => client.raw.increment('count', 1n, { signal }));
+  expect(getEventListeners(signal, 'abort')).toHaveLength(1);
+  expect((await simulated.run(Promise.all(calls))).at(-1)).toBe(150_000n);
+  expect(getEventListeners(signal, 'abort')).toEqual([]);
+});

@@ -1,0 +1,4 @@
+import { testEndings } from './write-endings.js';
+import { writes } from './writes.js';
+
+testEndings(writes);
