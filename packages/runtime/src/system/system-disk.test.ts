@@ -1,7 +1,9 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, open, readFile, rm } from 'node:fs/promises';
+import type { FileHandle } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { systemError } from '../disk.js';
 import { createSystemDisk } from './system-disk.js';
 
 /** Whether `work` completes before the event loop polls for I/O, which a write on the thread pool cannot. */
@@ -33,4 +35,23 @@ test.each([
   expect(await completesWithoutPolling(file.append(Buffer.from('b')))).toBe(isInline);
   await file.close();
   expect(await readFile(join(folder, 'log'), 'utf8')).toBe('ab');
+});
+
+test('a disk warns once when its file system cannot sync a directory', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'skipped-sync-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const handle = await open(import.meta.filename);
+  await handle.close();
+  const sync = vi.spyOn(Object.getPrototypeOf(handle) as FileHandle, 'sync');
+  onTestFinished(() => sync.mockRestore());
+  sync.mockResolvedValueOnce().mockRejectedValue(systemError('EINVAL', folder));
+  const warn = vi.fn<() => void>();
+  const disk = createSystemDisk(folder, { logger: { warn } });
+  for (const name of ['synced', 'log', 'log', 'snapshots']) {
+    await disk.makeFolder(name);
+    await disk.syncFolder(name);
+  }
+  expect(warn.mock.calls).toEqual([
+    [expect.stringContaining('cannot sync a directory'), { path: join(folder, 'log'), code: 'EINVAL' }],
+  ]);
 });

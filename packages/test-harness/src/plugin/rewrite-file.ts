@@ -1,15 +1,16 @@
-import { randomUUID } from 'node:crypto';
-import { readFileSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 
 /** Replaces a text file, keeping its byte order mark, encoding and line endings. A failed write leaves it as it was. */
 export function rewriteFile(path: string, text: string): void {
   const target = realpathSync(path);
-  const temporary = `${target}.${randomUUID()}.tmp`;
+  const folder = mkdtempSync(`${target}.tmp-`);
+  const temporary = join(folder, 'new');
   try {
     writeFileSync(temporary, encodeLike(readFileSync(target), text), { mode: statSync(target).mode });
     renameSync(temporary, target);
   } finally {
-    rmSync(temporary, { force: true });
+    rmSync(folder, { recursive: true, force: true });
   }
 }
 
