@@ -9,6 +9,7 @@ interface Burst {
   readonly failures: Readonly<Record<string, number>>;
 }
 
+const counts = [10_000, 100_000, 200_000];
 const operations = ['get', 'retried-get', 'batch-get', 'increment', 'transaction'];
 
 /** Measures whether the cost of a call grows with the number of calls that start at once. */
@@ -17,7 +18,7 @@ export const bursts = { run, operations };
 async function run(settings: Settings): Promise<void> {
   for (const operation of operations.filter((name) => settings.operations?.has(name) ?? true)) {
     const rows: string[][] = [];
-    for (const count of settings.inFlights) {
+    for (const count of counts) {
       const { micros, failures } = await measure(operation, count);
       const failed = Object.entries(failures).map(([code, calls]) => `${code}: ${calls}`);
       rows.push([`${count} at once`, figure(micros, 1), failed.join(', ') || 'none']);

@@ -58,7 +58,7 @@ export const benches: Readonly<Record<string, Bench>> = {
   bursts: {
     about: 'many calls at once on a new TiKV client; runs only by name',
     load: async () => (await import('./bursts.js')).bursts,
-    defaults: { inFlights: [10_000, 100_000, 200_000], rounds: 1 },
+    defaults: { rounds: 1 },
     isOptIn: true,
   },
   'large-values': {
