@@ -11,3 +11,18 @@ test('a burst of increments that is too long for an argument list counts each on
   expect((await simulated.run(Promise.all(calls))).at(-1)).toBe(150_000n);
   expect(getEventListeners(signal, 'abort')).toEqual([]);
 });
+
+test('a burst of transactions starts in part, and all finish although each awaits a nested one', async () => {
+  const simulated = await Simulated.start({ stores: 1 });
+  const client = await simulated.client();
+  let started = 0;
+  const calls = Array.from({ length: 2100 }, (_, index) =>
+    client.runTransaction(async () => {
+      started += 1;
+      return client.runTransaction(async () => index);
+    }),
+  );
+  await simulated.clock.advance(1000);
+  expect(started).toBe(2048);
+  expect(await simulated.run(Promise.all(calls))).toEqual(calls.map((_, index) => index));
+});

@@ -1,4 +1,5 @@
 // Retry backoff with client-go's delays and sleep budgets.
+export { Admission } from './admission.js';
 export { Backoffer } from './backoffer.js';
 export type { BackofferDeps, BackofferOptions } from './backoffer.js';
 export { backoffBudgets, fullRefreshBudget, splitRegionsBudget } from './budgets.js';

@@ -99,8 +99,16 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   }
 
   start(): void {
-    this.#parts.running.calls += 1;
-    this.#parts.onRequest?.(this.#command.name);
+    const { running, pacer, onRequest } = this.#parts;
+    running.calls += 1;
+    onRequest?.(this.#command.name);
+    // A request for a given region belongs to a call that has already started.
+    const turn = this.#options.region === undefined ? pacer.turn(running.calls) : undefined;
+    if (turn === undefined) this.#begin();
+    else this.#recover(turn.then(() => this.#begin()));
+  }
+
+  #begin(): void {
     const { region } = this.#options;
     const { cache, clock } = this.#parts;
     const now = clock.monotonic();

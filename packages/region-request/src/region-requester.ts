@@ -5,6 +5,7 @@ import { chain } from '@tikv-client/interceptor';
 import type { Command } from '@tikv-client/kvproto';
 import type { Region, RegionCache } from '@tikv-client/region-cache';
 import type { CallLimits, Clock, Logger, Random } from '@tikv-client/runtime';
+import { BurstPacer } from './burst-pacer.js';
 import { Contexts } from './context.js';
 import type { Admission } from './interceptors/admission.js';
 import type { RpcInterceptor } from './interceptors/intercepted.js';
@@ -152,9 +153,11 @@ export class RegionRequester {
 
   /** Sends many items in batches by region, count and size. See `ShardJob`. */
   async sendShards(job: ShardJob): Promise<void> {
-    const { running } = this.#parts;
+    const { running, pacer } = this.#parts;
     running.calls += 1;
     try {
+      const turn = pacer.turn(running.calls);
+      if (turn !== undefined) await turn;
       await runShards(job, this.#parts);
     } finally {
       running.calls -= 1;
@@ -241,6 +244,7 @@ function createParts(options: RegionRequesterOptions, deps: RegionRequesterDeps)
     onRetried: metrics?.onRetried,
     onStaleRead: metrics?.onStaleRead,
     running: { calls: 0 },
+    pacer: new BurstPacer(clock),
     options: resolved,
     contexts: new Contexts({ ...resolved, keyspaceId: codec?.keyspaceId }, resolved.attemptTimeoutMs),
     features: new ClusterFeatures({ stores: cache.stores, isRecentBuild: probe, clock, logger }),

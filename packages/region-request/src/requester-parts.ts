@@ -3,6 +3,7 @@ import type { RegionErrorKind } from '@tikv-client/errors';
 import type { RegionCache } from '@tikv-client/region-cache';
 import type { StoreRpc } from '@tikv-client/rpc';
 import type { Clock, Random } from '@tikv-client/runtime';
+import type { BurstPacer } from './burst-pacer.js';
 import type { ResolvedRegionRequesterOptions } from './options.js';
 import type { Contexts } from './context.js';
 import type { Admission } from './interceptors/admission.js';
@@ -25,6 +26,7 @@ export interface RequesterParts {
   readonly features: ClusterFeatures;
   readonly interceptors: RpcInterceptor | undefined;
   readonly admission?: Admission | undefined;
+  readonly pacer: BurstPacer;
   readonly waits: InterceptorWaits;
   readonly codec: RequestCodec | undefined;
   readonly onRequest?: ((command: string) => void) | undefined;

@@ -1,4 +1,4 @@
-import { Backoffer } from '@tikv-client/backoff';
+import { Admission, Backoffer } from '@tikv-client/backoff';
 import type { BackoffKind } from '@tikv-client/backoff';
 import {
   ClosedError,
@@ -14,7 +14,6 @@ import { addAbortListener, followSignals, removeAbortListener, resolveCall, wait
 import type { CallLimits, CallOptions, Clock, Random, Timer } from '@tikv-client/runtime';
 import type { Metadata, Status } from '@tikv-client/http2';
 import type { Endpoints } from '@tikv-client/http2/building-blocks';
-import { Admission } from './admission.js';
 import { Attempts } from './attempts.js';
 import type { AttemptDeps, AttemptTimeouts, CallManner, Outcome, Success } from './attempts.js';
 import { EtcdError } from './etcd-error.js';

@@ -1,3 +1,4 @@
+import { Admission } from '@tikv-client/backoff';
 import type { Change, ChangeFeed, FollowOptions, UndecodableChange, WatchOptions } from '@tikv-client/change-feed';
 import type { TupleKey } from '@tikv-client/codec';
 import {
@@ -69,6 +70,8 @@ export interface TxnClientSnapshot {
 
 /** Default timeout of calls that visit every region, which takes minutes in a large cluster. */
 const everyRegionMs = 3_600_000;
+/** The calls of `runTransaction` that start at once. */
+const maxActiveRuns = 2048;
 
 /** The transactional API, available as `client.txn`. It begins transactions, opens snapshots and inspects locks. */
 export class TxnClient {
@@ -78,6 +81,7 @@ export class TxnClient {
   readonly #deletionBounds: DeletionBounds;
   readonly #confirmApiVersion: TxnClientDeps['confirmApiVersion'];
   readonly #host: TransactionHost;
+  readonly #admission: Admission;
   readonly #nested = new NestedOptions();
   /** The `runTransaction` calls in progress. */
   #runs = 0;
@@ -86,6 +90,7 @@ export class TxnClient {
   constructor(options: TxnClientOptions, deps: TxnClientDeps) {
     this.#options = resolveTxnClientOptions(options);
     this.#keyspace = deps.keyspace;
+    this.#admission = new Admission(deps.clock, maxActiveRuns);
     this.#deletionBounds = deps.deletionBounds ?? new DeletionBounds(false, 'TIKV_UNDEFINED_BOUND');
     this.#confirmApiVersion = deps.confirmApiVersion;
     this.#components = createComponents(this.#options, deps);
@@ -154,6 +159,8 @@ export class TxnClient {
     const retryCause = new RetryCause(this.#components.clock, limits.deadline);
     this.#runs += 1;
     try {
+      const turn = this.#admission.enter(limits);
+      if (turn !== undefined) await withCallerStack(turn, options);
       const run = runTransaction({ ...this.#components, retryCause }, fn, {
         begin: (calls) => beginTransaction(this.#host, settings, undefined, limits, retryCause, calls),
         nestedCommits: this.#host.nestedCommits,
@@ -163,6 +170,7 @@ export class TxnClient {
       return await withOuterCallerStack(run);
     } finally {
       this.#runs -= 1;
+      this.#admission.leave(limits);
     }
   }
 
@@ -395,6 +403,7 @@ export class TxnClient {
 
   async #close(): Promise<void> {
     const { background, clock } = this.#components;
+    this.#admission.close(new ClosedError('client'));
     this.#host.open.close((rollback) => background.tryStart('rollback', rollback));
     const abort = new AbortController();
     const pause = async (ms: number): Promise<void> => clock.sleep(ms, abort.signal).catch(() => undefined);

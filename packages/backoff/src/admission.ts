@@ -2,7 +2,7 @@ import { DeadlineExceededError } from '@tikv-client/errors';
 import { addAbortListener, removeAbortListener } from '@tikv-client/runtime';
 import type { CallLimits, Clock, Timer } from '@tikv-client/runtime';
 
-/** How long calls wait behind the same active ones, which may be stuck on one member, or be waiting for them. */
+/** How long calls wait behind the same active ones, which may be stuck on one server, or be waiting for them. */
 const maxStallMs = 2_000;
 
 interface Waiter {
@@ -54,6 +54,7 @@ export class Admission {
     });
   }
 
+  /** Ends an active call, and starts the next one. */
   leave(limits: CallLimits): void {
     this.#active.delete(limits);
     this.#admit();
