@@ -1,5 +1,5 @@
 import { DecodeError, InvalidArgumentError, encodeTuple, json, text, tuple } from 'tikv-client';
-import type { TxnReader } from 'tikv-client';
+import type { OwnedBytes, TxnReader } from 'tikv-client';
 import { describe, expect, expectTypeOf, test } from 'vitest';
 import { Simulated } from '../hostile/simulated.js';
 
@@ -72,7 +72,7 @@ describe('a view with tuple keys', () => {
         ['adam', 1],
         ['adam', 2],
       ]);
-      expectTypeOf(bytes).toEqualTypeOf<(Uint8Array | undefined)[]>();
+      expectTypeOf(bytes).toEqualTypeOf<(OwnedBytes | undefined)[]>();
       expect(bytes.map((value) => value?.length)).toEqual([11, undefined]);
     };
     await simulated.run(scenario());
