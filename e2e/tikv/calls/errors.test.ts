@@ -49,7 +49,7 @@ test('errors match their classes in another copy of the package', async () => {
   for (const name of names) {
     const other = Reflect.get(copy.exports, name) as { readonly prototype: object; readonly codes?: readonly string[] };
     const error: unknown = Object.create(other.prototype, { code: { value: other.codes?.[0] } });
-    expect(error instanceof Reflect.get(ours, name), name).toBe(true);
-    expect(error instanceof ours.DecodeError, name).toBe(name === 'DecodeError');
+    expect.soft(error instanceof Reflect.get(ours, name), name).toBe(true);
+    expect.soft(error instanceof ours.DecodeError, name).toBe(name === 'DecodeError');
   }
 });

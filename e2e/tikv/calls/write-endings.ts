@@ -87,21 +87,21 @@ async function checkReport(
   const before = ['1', '1'];
   const stored = await read(keys);
   if (error === undefined) {
-    expect(stored, place).toEqual(write.after);
+    expect.soft(stored, place).toEqual(write.after);
   } else if (error instanceof UndeterminedError && ending !== 'drain') {
-    expect([before, write.after], place).toContainEqual(stored);
-    expect(error.transaction !== undefined, place).toBe(write.data === 'txn');
+    expect.soft([before, write.after], place).toContainEqual(stored);
+    expect.soft(error.transaction !== undefined, place).toBe(write.data === 'txn');
     if (error.transaction === undefined) return;
     const { kind } = await run(observer.txn.getOutcome(error.transaction));
-    expect(stored, place).toEqual(kind === 'committed' ? write.after : before);
+    expect.soft(stored, place).toEqual(kind === 'committed' ? write.after : before);
   } else {
     // Calls to every store are not retried.
     const isUnretried = ending === 'broken connection' && write.name.startsWith('admin.');
-    expect(isUnretried ? ['SERVER'] : endings[ending], place).toContain(
-      error instanceof TikvError ? error.code : error,
-    );
-    if (write.promise === 'truthful') expect(stored, place).toEqual(before);
-    else for (const [index, value] of stored.entries()) expect(['1', write.after[index]], place).toContain(value);
+    expect
+      .soft(isUnretried ? ['SERVER'] : endings[ending], place)
+      .toContain(error instanceof TikvError ? error.code : error);
+    if (write.promise === 'truthful') expect.soft(stored, place).toEqual(before);
+    else for (const [index, value] of stored.entries()) expect.soft(['1', write.after[index]], place).toContain(value);
   }
 }
 
