@@ -1510,6 +1510,9 @@ importers:
       cli-table3:
         specifier: 'catalog:'
         version: 0.6.5
+      esbuild:
+        specifier: 'catalog:'
+        version: 0.27.7
       etcd3:
         specifier: 'catalog:'
         version: 1.1.2

@@ -35,6 +35,9 @@ import { runMixedBookings } from './tikv/txn/mixed-bookings.js';
 import { runGrpc } from './grpc/run-grpc.js';
 import { runH2spec } from './grpc/run-h2spec.js';
 import { runNodeVersions } from './grpc/run-node-versions.js';
+import { runNames } from './network/run-names.js';
+import { runProduction } from './network/run-production.js';
+import { runProxies } from './network/run-proxies.js';
 import { runLargeValues } from './tikv/large-values.js';
 import { runPorcupine } from './porcupine/run-porcupine.js';
 import { runRaft, runRaftRandom } from './raft/jobs.js';
@@ -235,9 +238,16 @@ export const jobs: readonly Job[] = [
   { name: 'browser', about: 'our HTML reports in chromium', lane: 'other', run: runBrowser },
   { name: 'grpc', about: 'grpc-go and our HTTP/2 at both ends', lane: 'other', run: runGrpc },
   { name: 'h2spec', about: 'our HTTP/2 against the RFCs, case by case', lane: 'other', run: runH2spec },
+  { name: 'names', about: 'both clients and net.connect under faults of DNS', lane: 'tikv', run: runNames },
+  { name: 'etcd-proxies', about: "etcd-client behind etcd's proxy, nginx and HAProxy", lane: 'etcd', run: runProxies },
+  {
+    name: 'production',
+    about: 'the packed clients and servers with TLS and proxies, on four Nodes',
+    run: runProduction,
+  },
   {
     name: 'node-versions',
-    about: 'transport tests and a user program on Node 22 and 24, Bun and Deno',
+    about: 'transport tests on newer Nodes, and a user program on Bun and Deno',
     run: runNodeVersions,
   },
   {

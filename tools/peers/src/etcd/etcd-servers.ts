@@ -162,7 +162,8 @@ export class EtcdServers {
   }
 }
 
-function mutualTlsFlags(folder: string): EtcdFlags {
+/** The flags that require certificates of clients and peers. `folder` is that of `writeCertificates`. */
+export function mutualTlsFlags(folder: string): EtcdFlags {
   return {
     'client-cert-auth': 'true',
     'trusted-ca-file': join(folder, 'ca.crt'),

@@ -9,7 +9,7 @@ import type { PeerResult, Verdict } from '../runner/peer-result.js';
 import { PeerUnavailable, cacheFolder, installFromConda, installNode } from '../runner/toolchains.js';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
-const versions = [22, 24];
+const versions = [22, 24, 'newest'] as const;
 /** The tests of code that depends on Node's sockets, TLS, certificates or DNS client. */
 const tests = [
   'packages/http2',
@@ -23,9 +23,7 @@ const denoVersion = '2.8';
 /** Tests other runtime versions, because the behaviour of sockets, TLS and timers differs between them. */
 export async function runNodeVersions(): Promise<PeerResult> {
   const verdicts: Verdict[] = [];
-  for (const version of versions) {
-    verdicts.push(...(await testsOn(version)), programOn(`Node ${version}`, installNode(version), []));
-  }
+  for (const version of versions) verdicts.push(...(await testsOn(version)));
   const [bun, deno] = [`Bun ${bunVersion}`, `Deno ${denoVersion}`];
   const denoArgs = ['run', '--allow-all', '--no-config', '--no-lock', '--node-modules-dir=manual'];
   verdicts.push(
@@ -73,7 +71,7 @@ interface Report {
   }[];
 }
 
-async function testsOn(version: number): Promise<Verdict[]> {
+async function testsOn(version: number | 'newest'): Promise<Verdict[]> {
   const node = installNode(version);
   const folder = mkdtempSync(join(tmpdir(), 'node-versions-'));
   const report = join(folder, 'tests.json');

@@ -13,6 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { createRequire } from 'node:module';
+import { machine } from 'node:os';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -176,9 +177,41 @@ export function pnpmInstall(project: string, ...flags: string[]): void {
   run('npx', ['--yes', packageManager, `--dir=${project}`, 'install', ...flags, '--ignore-scripts'], '.');
 }
 
-/** Installs a major version of Node and returns the path of its binary. */
-export function installNode(version: number): string {
-  return installFromConda(`node-${version}`, `nodejs=${version}`, 'node');
+/** Installs a major version of Node, or the newest that conda-forge has today, and returns the path of its binary. */
+export function installNode(version: number | 'newest'): string {
+  const wanted = version === 'newest' ? newestNode() : version;
+  return installFromConda(`node-${wanted}`, `nodejs=${wanted}`, 'node');
+}
+
+function newestNode(): string {
+  requireTool('micromamba', ['--version']);
+  const flags = ['--dry-run', '--json', '-y', '-p', join(cacheFolder, 'node-newest'), '-c', 'conda-forge'];
+  const { actions } = JSON.parse(run('micromamba', ['create', ...flags, 'nodejs'], '.')) as {
+    readonly actions: { readonly LINK: readonly { readonly name: string; readonly version: string }[] };
+  };
+  return actions.LINK.find(({ name }) => name === 'nodejs')!.version;
+}
+
+/**
+ * Returns the command of a server that is on the path, or else of the Debian package of that name. The package and its
+ * missing libraries are only unpacked into the cache, because installing them would start a service.
+ */
+export function unpackFromDebian(name: string): string[] {
+  if (spawnSync(name, ['-v']).status === 0) return [name];
+  const out = join(cacheFolder, name);
+  const program = join(out, 'usr/sbin', name);
+  if (!existsSync(program)) {
+    if (spawnSync('apt-get', ['--version']).status !== 0) throw new PeerUnavailable(`${name} is not installed`);
+    const plan = run('apt-get', ['install', '--simulate', '--no-install-recommends', name], '.');
+    mkdirSync(out, { recursive: true });
+    const folder = relative(programsFolder, out);
+    // The program comes last, so that an interrupted run is repeated.
+    for (const wanted of [...(plan.match(/(?<=^Inst )lib\S+/gm) ?? []), name]) {
+      run('apt-get', ['download', '-qq', wanted], folder);
+      run('dpkg', ['-x', readdirSync(out).find((file) => file.startsWith(`${wanted}_`))!, '.'], folder);
+    }
+  }
+  return ['env', `LD_LIBRARY_PATH=${join(out, 'usr/lib', `${machine()}-linux-gnu`)}`, program];
 }
 
 /**

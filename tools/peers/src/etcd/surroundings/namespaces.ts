@@ -63,6 +63,11 @@ export class PrivateMounts {
     if (existsSync('/var/run/nscd')) this.tmpfs('/var/run/nscd', 1);
   }
 
+  /** Makes glibc see a machine with IPv4 and without IPv6. It does not count 127.0.0.1 and ::1. */
+  onlyIpv4(): void {
+    execFileSync('ip', ['address', 'add', '127.0.0.9/8', 'dev', 'lo'], { env });
+  }
+
   /** Removes the newest mounts, by default all. */
   unmount(count = this.#mounted.length): void {
     for (const path of this.#mounted.splice(this.#mounted.length - count).reverse())
