@@ -1,5 +1,8 @@
+import { rmSync } from 'node:fs';
+import { eventually } from '../../runner/eventually.js';
 import { launch } from '../../runner/launch.js';
 import type { ServerProcess } from '../../runner/launch.js';
+import { outputOf } from '../../runner/run-cases.js';
 import { argumentsOf, readyLine } from '../etcd-servers.js';
 import type { EtcdFlags, EtcdProgram } from '../etcd-servers.js';
 
@@ -34,6 +37,27 @@ export class Member {
 
   async stop(signal: NodeJS.Signals): Promise<void> {
     await this.#process?.stopWith(signal);
+  }
+
+  async save([program, ...args]: EtcdProgram['command'], file: string): Promise<void> {
+    await outputOf(program, [...args, 'snapshot', 'save', file, `--endpoints=${this.#url}`]);
+  }
+
+  async restore([program, ...args]: EtcdProgram['command'], file: string): Promise<void> {
+    const identity = argumentsOf(this.#flags).filter((flag) => /^--(name|data-dir|initial-)/.test(flag));
+    await outputOf(program, [...args, 'snapshot', 'restore', file, '--replace', ...identity]);
+  }
+
+  /** Removes this member through `other`, adds it again, and starts it on an empty directory. */
+  async rejoin(other: Member, { name, command }: EtcdProgram): Promise<void> {
+    const { id } = await this.status();
+    await this.stop('SIGTERM');
+    rmSync(this.#flags['data-dir']!, { recursive: true });
+    const changes = { remove: { ID: id }, add: { peerURLs: [this.#flags['listen-peer-urls']] } };
+    for (const [action, request] of Object.entries(changes)) {
+      await eventually(action, () => other.call(`cluster/member/${action}`, request).then(() => true));
+    }
+    await this.start({ name, command: [...command, '--initial-cluster-state=existing'] });
   }
 
   /** Calls the JSON gateway. */

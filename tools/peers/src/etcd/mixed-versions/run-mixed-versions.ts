@@ -5,7 +5,7 @@ import { freePorts } from '@tikv-client/simulator';
 import { summary } from '../../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../../runner/peer-result.js';
 import type { EtcdProgram } from '../etcd-servers.js';
-import { comparesFrontEnds, engineNames, ourProgram } from '../our-program.js';
+import { commandOf, comparesFrontEnds, engineNames, ourProgram } from '../our-program.js';
 import { releasedCommand } from './extract-release.js';
 import { Member } from './member.js';
 import { mixFrontEnds } from './mix-front-ends.js';
@@ -20,7 +20,8 @@ import type { Steps } from './run-steps.js';
 const releases = [
   { name: '0.2', commit: '6db4c0f5', engines: ['rocksdb'], hasFrontEnd: false },
   { name: '0.3', commit: '444ff038', engines: ['memory'], hasFrontEnd: true },
-  { name: '0.4', commit: '0e85b169', engines: engineNames, hasFrontEnd: true },
+  { name: '0.4', commit: '0e85b169', engines: ['rocksdb'], hasFrontEnd: true },
+  { name: '0.5', commit: '851244ba', engines: engineNames, hasFrontEnd: true },
 ] as const;
 
 /** Rolling upgrades: members of an earlier release and of this checkout in one cluster, for both etcd servers. */
@@ -35,6 +36,8 @@ export async function runMixedVersions(): Promise<PeerResult> {
       verdicts.push(...(await mixFrontEnds({ name, command: releasedCommand(commit, 'etcd-tikv') })));
     }
   }
+  const { name, commit } = releases.at(-1)!;
+  verdicts.push(...(await upgradeRestored({ name, command: releasedCommand(commit, 'etcd-raft') }, ourProgram())));
   return summary({ name: 'etcd-mixed-versions', about: '' }, releases.map(({ name }) => name).join(', '), verdicts);
 }
 
@@ -50,11 +53,9 @@ async function upgrade(engine: string, old: EtcdProgram, current: EtcdProgram): 
     'an old leader sends a snapshot to a current member': () => cluster.sendSnapshot(first, third, current),
     'leadership moves from old to current': () => cluster.moveLeaderTo(third),
     'a current leader sends a snapshot to an old member': () => cluster.sendSnapshot(third, first, old),
-    'an old member is upgraded on its data directory': async () => {
-      await second.stop('SIGTERM');
-      await second.start(current);
-    },
+    'an old member is upgraded on its data directory': () => restart(second, current),
     'leadership moves from current to old': () => cluster.moveLeaderTo(first),
+    'the last old member is upgraded while it leads': () => restart(first, current),
   };
   try {
     return await runSteps(`${old.name}/${engine}`, cluster, steps);
@@ -62,6 +63,36 @@ async function upgrade(engine: string, old: EtcdProgram, current: EtcdProgram): 
     await Promise.all(members.map((member) => member.stop('SIGKILL')));
     rmSync(folder, { recursive: true, force: true });
   }
+}
+
+/** The current release records the origin of a restored cluster, which the old one neither sends nor stores. */
+async function upgradeRestored(old: EtcdProgram, current: EtcdProgram): Promise<Verdict[]> {
+  const folder = mkdtempSync(join(tmpdir(), 'peers-mixed-versions-'));
+  const members = await createMembers(folder);
+  const [first, second, third] = members as [Member, Member, Member];
+  const steps: Steps = {
+    'old and current members start on directories that the current release restored': async () => {
+      const backup = join(folder, 'backup.db');
+      await Promise.all([first.start(current), second.start(current)]);
+      await first.save(commandOf('etcd-raft'), backup);
+      await Promise.all(members.map((member) => member.stop('SIGKILL')));
+      await Promise.all(members.map((member) => member.restore(commandOf('etcd-raft'), backup)));
+      await Promise.all([first.start(current), second.start(current), third.start(old)]);
+    },
+    'an old member joins': () => third.rejoin(first, old),
+    'that member is upgraded': () => restart(third, current),
+  };
+  try {
+    return await runSteps(`${old.name}/restored`, new MixedCluster(members), steps);
+  } finally {
+    await Promise.all(members.map((member) => member.stop('SIGKILL')));
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+async function restart(member: Member, program: EtcdProgram): Promise<void> {
+  await member.stop('SIGTERM');
+  await member.start(program);
 }
 
 async function createMembers(folder: string): Promise<Member[]> {
