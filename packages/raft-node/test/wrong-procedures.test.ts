@@ -84,6 +84,7 @@ test.for([
   await restore([one, two], 'tuesday');
   await restore([three], line, term);
   expect(await read()).toEqual(['tuesday', 'tuesday', 'unavailable']);
+  expect(cluster.log.join('\n')).toContain('history mismatch');
 });
 
 test('members that are restored one by one from the same backup form a cluster', async () => {

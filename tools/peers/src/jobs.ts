@@ -29,6 +29,7 @@ import { runMixedVersions } from './etcd/mixed-versions/run-mixed-versions.js';
 import { runReleasedPrograms } from './released/run-released-programs.js';
 import { runRestarts } from './etcd/run-restarts.js';
 import { runSurroundings } from './etcd/surroundings/run-surroundings.js';
+import { runWrongProcedures } from './etcd/wrong-procedures/run-wrong-procedures.js';
 import { runMixed } from './tikv/raw/mixed.js';
 import { runMixedBank } from './tikv/txn/mixed-bank.js';
 import { runMixedBookings } from './tikv/txn/mixed-bookings.js';
@@ -198,6 +199,12 @@ export const jobs: readonly Job[] = [
   { name: 'etcd-suite-e2e', about: "etcd's end-to-end tests", long: true, run: () => runEtcdSuite('e2e') },
   { name: 'etcd-robustness', about: "etcd's robustness tests", long: true, run: runRobustness },
   { name: 'etcd-check-perf', about: 'etcdctl check perf, compared with etcd', long: true, run: runCheckPerf },
+  {
+    name: 'etcd-wrong-procedures',
+    about: "operators' mistakes, compared with etcd",
+    long: true,
+    run: runWrongProcedures,
+  },
   { name: 'etcd-kill', about: 'members killed repeatedly under load, on each engine', run: runKills },
   { name: 'etcd-restart', about: 'a rolling restart under load, compared with etcd', run: runRestarts },
   { name: 'etcd-surroundings', about: 'both servers with bad disks, slow DNS and low limits', run: runSurroundings },

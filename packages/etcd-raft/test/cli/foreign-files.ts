@@ -5,7 +5,7 @@ import { runSnapshot } from '../../src/cli/run-snapshot.js';
 import { Command } from './command.js';
 import { flagsOf, memberHome, stop } from './member-home.js';
 
-const names = ['notes.txt', 'access.log', 'unfinished-report', 'backup.db.part', 'lost+found/#12'];
+const names = ['notes.txt', '.lock-backup', 'access.log', 'unfinished-report', 'backup.db.part', 'lost+found/#12'];
 const dataFolders = ['', 'log', 'snapshots', 'engine', 'restore.new', 'restore.new/snapshots'];
 
 /** Puts foreign files in every folder that a command writes to, runs each procedure, and returns those that it harmed. */
