@@ -34,6 +34,11 @@ export class PendingProposals {
     }
   }
 
+  /** Fails all proposals, whether or not other replicas apply them. */
+  fail(error: errorpb.Error): void {
+    for (const { done } of this.#waiting.splice(0)) done(error);
+  }
+
   /** Drops all proposals without calling back, because the store is down. */
   abandon(): void {
     this.#waiting = [];

@@ -294,6 +294,15 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     this.replica.forgetRole();
   }
 
+  /** Called when a merge removes the peer from a running store. Pending requests fail, which releases their latches. */
+  destroy(): void {
+    const error = regionErrors.regionNotFound(this.#region.id);
+    this.#proposals.fail(error);
+    this.deposal.finish();
+    for (const read of this.#parked.take()) read.refuse(error);
+    this.stop();
+  }
+
   /** Called when the store restarts. */
   resume(): void {
     this.#contact.restart(this.#host.now());

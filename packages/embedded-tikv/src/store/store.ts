@@ -391,7 +391,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     this.#absorbed.add(regionId);
     if (peer === undefined) return;
     this.#peers.delete(regionId);
-    peer.stop();
+    peer.destroy();
     this.#txn.roleChanged(peer);
   }
 
