@@ -5,12 +5,12 @@ import { blockTimeoutMs } from './run-block.js';
 
 /** The seed to try first for each bug. */
 const usuallyFoundBy: Readonly<Record<string, number>> = {
-  'min-commit-ts-ignored': 7,
-  'replica-reads-unasked': 3,
+  'min-commit-ts-ignored': 54,
+  'replica-reads-unasked': 1,
   'stale-reads-unchecked': 16,
-  'committed-writes-rejected': 6,
-  'fair-lock-forgotten-on-retry': 2,
-  'unanswered-commit-taken-for-done': 13,
+  'committed-writes-rejected': 29,
+  'fair-lock-forgotten-on-retry': 4,
+  'unanswered-commit-taken-for-done': 3,
   'rollback-without-keys': 4,
 };
 

@@ -19,7 +19,7 @@ function shortPrewrite({ command, request }: RpcCall): kvrpcpb.PrewriteRequest |
  * Rolls back a fair lock that was retried or acquired with a conflict, and then commits as if the key had never been
  * locked.
  */
-function forgetFairLocks(): RpcInterceptor {
+function forgetFairLocks(clock: Clock): RpcInterceptor {
   const forgotten = new Set<string>();
   const nameOf = (startTs: bigint, key: Uint8Array): string => `${startTs} ${Buffer.from(key).toString('hex')}`;
   return {
@@ -55,6 +55,8 @@ function forgetFairLocks(): RpcInterceptor {
       });
       await next({ ...call, command: commands.KVPessimisticRollback as RpcCall['command'], request: rollback });
       for (const key of keys) forgotten.add(nameOf(startVersion, key));
+      // The bug shows only if another transaction writes the key before the prewrite.
+      await clock.sleep(150);
       return answer;
     },
   };
