@@ -130,7 +130,13 @@ describe('garbage collection', () => {
           const result = collector.status().lastResult;
           return result?.safePoint === snapshot.timestamp && result.blockedBy?.includes(ofReader.status().id);
         }),
-      );
+      ).catch((cause: unknown) => {
+        const states = collectors.map((collector) => {
+          const { id, state, lastResult, lastError } = collector.status();
+          return [id, state, lastResult?.safePoint, lastResult?.blockedBy, lastError?.message].join(' ');
+        });
+        throw new Error(`no round stopped at ${snapshot.timestamp}: ${states.join('; ')}`, { cause });
+      });
       await writer.admin.compact({ prefix: cluster.prefix });
       expect([await versionsOf(writer, key), String(Buffer.from((await snapshot.get(key)) ?? []))]).toEqual([2, '3']);
 

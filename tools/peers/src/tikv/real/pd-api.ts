@@ -52,6 +52,10 @@ export class PdApi {
     return region;
   }
 
+  async regionEndingAt(key: Uint8Array): Promise<PdRegion | undefined> {
+    return (await this.regions()).find(({ end_key: end }) => end === hex(key));
+  }
+
   /**
    * Returns true if PD already reports a region that starts at the key. Otherwise requests a split and returns false.
    */

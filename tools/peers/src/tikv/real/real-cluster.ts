@@ -19,6 +19,12 @@ interface Store {
   readonly process: ServerProcess;
 }
 
+/** A replica, as its store's status port reports it. */
+interface PeerState {
+  readonly raft_status: { readonly soft_state: { raft_state: string }; readonly hard_state: { term: number } };
+  readonly raft_apply: { readonly commit_term: number };
+}
+
 /** One `pd-server` and some `tikv-server` processes on loopback, with their data in a temporary folder. */
 export class RealCluster implements CaseCluster {
   readonly pd: readonly string[];
@@ -67,8 +73,17 @@ export class RealCluster implements CaseCluster {
     return this.#crash;
   }
 
-  split(key: Uint8Array): Promise<void> {
-    return this.#until('the region splits', () => this.#pdApi.trySplit(key));
+  async split(key: Uint8Array): Promise<void> {
+    await this.#until('the region splits', () => this.#pdApi.trySplit(key));
+    // TiKV reports a leader of the new region before its election, and some cases send requests without retries.
+    await this.#until('the new region has a leader', async () => {
+      const region = await this.#pdApi.regionEndingAt(key);
+      if (region?.leader?.store_id === undefined) return false;
+      const target = `${this.#store(region.leader.store_id).statusAddress}/region/${region.id}`;
+      const body = await callServer(target, { tls: this.#setup.tls, timeoutMs: 5000 });
+      const { raft_status: status, raft_apply: applied } = JSON.parse(body) as PeerState;
+      return status.soft_state.raft_state === 'Leader' && applied.commit_term === status.hard_state.term;
+    });
   }
 
   merge(sourceId: number, targetId: number): Promise<void> {
