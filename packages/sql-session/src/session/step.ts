@@ -116,7 +116,10 @@ export class SessionStep implements Step {
     let hasViews = false;
     for (;;) {
       // If the server is down, the statement itself reports the error.
-      const waits = await server.lockWaits().catch(() => undefined);
+      const waits = await Promise.race([
+        server.lockWaits().catch(() => undefined),
+        this.#outcome.then(() => undefined),
+      ]);
       if (this.#ended) return undefined;
       const own = waits?.find(({ waiter }) => waiter === serverId());
       if (own !== undefined) return own;

@@ -15,6 +15,8 @@ export interface SqlResult {
   readonly rows: readonly Readonly<Record<string, SqlValue>>[];
   /** The SQL type of each column whose strings represent numbers, dates or times. Absent if there is no such column. */
   readonly kinds?: Readonly<Record<string, 'decimal' | 'date' | 'datetime' | 'time'>> | undefined;
+  /** The result sets after the first, if a CALL returned several. Recordings do not store them. */
+  readonly moreResults?: readonly Pick<SqlResult, 'columns' | 'rows' | 'kinds'>[] | undefined;
   /**
    * The number of rows changed. An UPDATE that leaves a row unchanged counts 0, and ON DUPLICATE KEY UPDATE counts 2.
    */

@@ -46,7 +46,13 @@ test("two processes that poll in alternation let InnoDB's cache refresh", async 
   }).connect();
   const poll = async (offsetMs: number): Promise<void> => {
     const ids = new ConnectionIds(() => false);
-    const monitor = new LockMonitor({ product: 'mariadb', clock, ids, connection: () => Promise.resolve(connection) });
+    const monitor = new LockMonitor({
+      product: 'mariadb',
+      version: '10.11.0',
+      clock,
+      ids,
+      connection: () => Promise.resolve(connection),
+    });
     await clock.sleep(offsetMs);
     for (let polls = 0; polls < 20; polls++) await monitor.waits();
   };
@@ -61,4 +67,15 @@ test('handles of closed connections are evicted first', () => {
   const closed = ids.serverIdOf(id(1));
   for (let count = 2; count <= 10_000; count++) ids.serverIdOf(id(count));
   expect([ids.idOf(open), ids.idOf(closed)]).toEqual([id(0), closed]);
+});
+
+test.each([
+  ['5.7.24', 'information_schema.innodb_lock_waits'],
+  ['8.0.20', 'performance_schema.data_lock_waits'],
+])('the waits of MySQL %s are read from %s', async (version, view) => {
+  const clock = new SimulatedClock();
+  const server = new ScriptedServer((sql) => ({ rows: sql.includes(view) ? [{ waiter: 2, blocker: 1 }] : [] }));
+  const ids = new ConnectionIds(() => false);
+  const monitor = new LockMonitor({ product: 'mysql', version, clock, ids, connection: () => server.connect() });
+  expect(await clock.runUntil(monitor.waits())).toMatchObject([{ waiter: 2, blockers: [1] }]);
 });

@@ -4,7 +4,7 @@ import type { SqlConnection, SqlResult } from '../connection.js';
 import type { LockWait } from '../lock-wait.js';
 import { SqlError } from '../sql-error.js';
 import type { ConnectionIds } from './connection-ids.js';
-import { lockViews, readLockWaits } from './lock-views.js';
+import { lockViewsOf, readLockWaits } from './lock-views.js';
 import { metadataBlockers, metadataLocksQuery } from './metadata-locks.js';
 import { blockedJobsQuery, isDdl, readTidbWaits, runningQuery } from './tidb-waits.js';
 
@@ -24,6 +24,7 @@ const noSuchTable = 1146;
 
 export interface LockMonitorParts {
   readonly product: SqlProduct;
+  readonly version: string;
   readonly clock: Clock;
   readonly ids: ConnectionIds;
   /** A connection that never waits for a lock. */
@@ -51,14 +52,14 @@ export class LockMonitor {
   }
 
   async #poll(): Promise<readonly LockWait[]> {
-    const { product, clock, ids } = this.#parts;
+    const { product, version, clock, ids } = this.#parts;
     try {
       await clock.sleep(this.#restMs());
     } finally {
       this.#next = undefined;
     }
     const connection = await this.#parts.connection();
-    const { engine, states } = lockViews[product];
+    const { engine, states } = lockViewsOf(product, version);
     const { rows } = await connection.query(engine);
     this.#polledAt = clock.monotonic();
     const others = states === undefined ? [] : (await connection.query(states)).rows;

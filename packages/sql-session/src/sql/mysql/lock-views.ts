@@ -13,13 +13,15 @@ export interface LockViews {
 const states = `SELECT id AS waiter, state, info AS statement FROM information_schema.processlist
   WHERE state LIKE 'Waiting for %lock%' OR state IN ('User lock', 'Waiting for table flush')`;
 
-export const lockViews: Readonly<Record<SqlProduct, LockViews>> = {
+const lockViews: Readonly<Record<SqlProduct, LockViews>> = {
+  // MariaDB gives the id 0 to every transaction that has not written, so the ids alone would join unrelated sessions.
   mariadb: {
     engine: `SELECT w.trx_mysql_thread_id AS waiter, b.trx_mysql_thread_id AS blocker, l.lock_type AS type, l.lock_table AS tbl,
         l.lock_index AS idx, l.lock_data AS lock_key, w.trx_query AS statement
       FROM information_schema.innodb_trx w
-      LEFT JOIN information_schema.innodb_lock_waits lw ON lw.requesting_trx_id = w.trx_id
+      LEFT JOIN information_schema.innodb_lock_waits lw ON lw.requested_lock_id = w.trx_requested_lock_id
       LEFT JOIN information_schema.innodb_trx b ON b.trx_id = lw.blocking_trx_id
+        AND b.trx_lock_structs > 0 AND b.trx_mysql_thread_id <> w.trx_mysql_thread_id
       LEFT JOIN information_schema.innodb_locks l ON l.lock_id = lw.requested_lock_id
       WHERE w.trx_state = 'LOCK WAIT'`,
     states,
@@ -47,6 +49,11 @@ export const lockViews: Readonly<Record<SqlProduct, LockViews>> = {
     states: undefined,
   },
 };
+
+/** MySQL before 8.0 has the views that MariaDB has kept. */
+export function lockViewsOf(product: SqlProduct, version: string): LockViews {
+  return lockViews[product === 'mysql' && version.startsWith('5.') ? 'mariadb' : product];
+}
 
 /** Merges the rows of both queries into one wait for each blocked session. */
 export function readLockWaits(

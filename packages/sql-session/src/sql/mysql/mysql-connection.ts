@@ -93,6 +93,8 @@ export class MysqlConnection implements SqlConnection {
       // The connection was already closed.
       this.#parts.driver.destroy();
     }
+    // A hung server never closes its end, which would keep the process alive.
+    this.#parts.socket.destroySoon();
     this.#parts.onEnd(this);
   }
 

@@ -32,7 +32,13 @@ export class MysqlServer implements SqlServer {
     this.#clock = clock;
     this.version = version;
     this.product = productOf(version);
-    this.#locks = new LockMonitor({ product: this.product, clock, ids: this.#ids, connection: () => this.#aside() });
+    this.#locks = new LockMonitor({
+      product: this.product,
+      version,
+      clock,
+      ids: this.#ids,
+      connection: () => this.#aside(),
+    });
     this.address = `mysql://${address.user}@${joinHostPort(address)}/${address.database ?? ''}`;
   }
 

@@ -30,30 +30,37 @@ function bytesOf(value: Uint8Array | null): Uint8Array | null {
 
 type Fields = readonly FieldPacket[] | undefined;
 
-/**
- * Converts a mysql2 response with rows as arrays. Of several results (CALL), it takes the first result set and the last
- * status.
- */
+/** Converts a mysql2 response with rows as arrays. Of several statuses (CALL), it takes the last. */
 export function toResult(answer: unknown, fields: unknown): SqlResult {
   const several = Array.isArray(fields) && fields.some((part) => part === undefined || Array.isArray(part));
   const answers = several ? (answer as unknown[]) : [answer];
   const shapes = (several ? fields : [fields]) as Fields[];
-  const place = shapes.findIndex((shape) => shape !== undefined);
   const end = answers.findLast((_, at) => shapes[at] === undefined) as ResultSetHeader | undefined;
-  const shape = shapes[place] ?? [];
-  const columns = uniqueNames(shape.map(({ name }) => name));
-  const kinds = Object.fromEntries(columns.flatMap((name, at) => kindOf(name, shape[at])));
-  const rows = place < 0 ? [] : (answers[place] as readonly SqlValue[][]);
+  const [first = { columns: [], rows: [] }, ...moreResults] = shapes.flatMap((shape, at) =>
+    shape === undefined ? [] : [toResultSet(shape, answers[at] as readonly SqlValue[][])],
+  );
   return {
-    columns,
-    rows: rows.map((row) => Object.fromEntries(columns.map((name, at) => [name, row[at] ?? null]))),
-    ...(Object.keys(kinds).length === 0 ? {} : { kinds }),
+    ...first,
+    ...(moreResults.length > 0 && { moreResults }),
     affectedRows: Number(end?.affectedRows ?? 0),
     changedRows: end?.changedRows ?? 0,
     insertId: BigInt(end?.insertId ?? 0),
     warnings: end?.warningStatus ?? 0,
     // TiDB prefixes the text with its length.
     info: (end?.info ?? '').replace(/^[^A-Z]/, ''),
+  };
+}
+
+function toResultSet(
+  shape: readonly FieldPacket[],
+  rows: readonly SqlValue[][],
+): Pick<SqlResult, 'columns' | 'rows' | 'kinds'> {
+  const columns = uniqueNames(shape.map(({ name }) => name));
+  const kinds = Object.fromEntries(columns.flatMap((name, at) => kindOf(name, shape[at])));
+  return {
+    columns,
+    rows: rows.map((row) => Object.fromEntries(columns.map((name, at) => [name, row[at] ?? null]))),
+    ...(Object.keys(kinds).length === 0 ? {} : { kinds }),
   };
 }
 
