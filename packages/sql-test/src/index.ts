@@ -1,6 +1,11 @@
 // The definition, execution and comparison of SQL tests.
 export { compareRuns } from './differential/compare-runs.js';
 export type { ComparedRun, ResultChange, RunComparison, TestChange } from './differential/compare-runs.js';
+export { compareServers } from './differential/compare-servers.js';
+export type { CompareServersOptions } from './differential/compare-servers.js';
+export type { ComparedServer, ComparisonOptions, ServerComparison } from './differential/comparison.js';
+export { fuzzServers } from './fuzz/fuzz-servers.js';
+export type { FuzzServersOptions } from './fuzz/fuzz-servers.js';
 export { goldenTest } from './golden/golden-test.js';
 export type { GoldenTestOptions } from './golden/golden-test.js';
 export { mutateTest } from './mutation/mutate-test.js';

@@ -16,5 +16,5 @@ export { interleavingTest } from './suites/isolation/interleaving-test.js';
 export { isOrdersTest, runOrdersTest } from './suites/isolation/orders-test.js';
 export type { OrdersTest, RunOrdersTestOptions } from './suites/isolation/orders-test.js';
 export { scheduleTests } from './suites/isolation/schedule-tests.js';
-export { twoServerTest } from './suites/isolation/two-server-test.js';
+export { fuzzTest, twoServerTest } from './suites/isolation/two-server-test.js';
 export { workloadTests } from './suites/workloads/workload-tests.js';

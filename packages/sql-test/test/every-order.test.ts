@@ -16,7 +16,7 @@ type Options = RunOrdersTestOptions & { readonly maxOrders?: number };
 
 function compare(text: string, first: SqlServer, against: SqlServer, options: Options = {}): Promise<TestResult> {
   const { maxOrders = 2000 } = options;
-  const defined = twoServerTest('both', parseSchedule(text), { maxOrders, write: (_, number) => `file-${number}` });
+  const defined = twoServerTest('both', parseSchedule(text), { maxOrders, save: (_, number) => `file-${number}` });
   return runOrdersTest(defined, first, { ...options, against });
 }
 
@@ -92,7 +92,6 @@ B: ${set(1, 2)} => waits for A (row)
   test.each([
     ['rows', get(1), valueOf(7), '7'],
     ['affected rows', set(1, 1), { affectedRows: 2 }, '2 changed'],
-    ['warnings', set(1, 1), { affectedRows: 1, warnings: 1 }, '1 changed, 1 warning'],
     ['errors', set(1, 1), sqlError(1064), 'error 1064'],
   ])('%s are compared', async (_, sql, response, shown) => {
     const other = new LockingServer(responding(sql, () => response));
@@ -152,12 +151,12 @@ B: ${set(1, 2)} => waits for A (row)
   test('a result that differs in only most runs is marked as varying, and the test passes', async () => {
     let runs = 0;
     const other = new LockingServer(responding(get(1), () => (++runs % 8 === 0 ? undefined : sqlError(1213))));
-    const { outcome, orders } = await compare(session('A', get(1)), new LockingServer(), other);
+    const { outcome, orders } = await compare(session('A', get(2), get(1)), new LockingServer(), other);
     expect([outcome, orders]).toMatchObject([
       'passed',
       {
         summary: 'no confirmed difference in 1 order; results vary between runs in 1',
-        groups: [{ verdict: 'varies', example: [{ results: ['0', 'error 1213 or 0'] }] }],
+        groups: [{ verdict: 'varies', example: [{}, { results: ['0', 'error 1213 or 0'] }] }],
       },
     ]);
   });
@@ -224,10 +223,6 @@ describe('the example shows a difference', () => {
     rows: [...Array.from({ length: 100 }, (_, v) => v), ...last].map((v) => ({ v })),
   });
 
-  test("in a query's warnings", async () => {
-    expect(await resultsOf(get(1), valueOf(1), { ...valueOf(1), warnings: 2 })).toEqual(['1', '1, 2 warnings']);
-  });
-
   test('in the order of a long result', async () => {
     expect(await resultsOf('SELECT v FROM t ORDER BY v', rows(200, 300), rows(300, 200))).toEqual([
       'from row 101 of 102: (200), (300)',
@@ -244,10 +239,11 @@ describe('the example shows a difference', () => {
 });
 
 describe('a comparison reports what it could not compare:', () => {
-  test('the rows of a query that also reads the clock', async () => {
+  test('a column that reads the clock', async () => {
     const text = session('A', 'SELECT NOW()', 'SELECT v, NOW() FROM t');
-    expect((await compare(text, new LockingServer(), new LockingServer())).warnings).toEqual([
-      expect.stringMatching(/^the rows of "A: SELECT v, NOW\(\) FROM t" are not compared/),
+    const server = new LockingServer(responding('SELECT v, NOW() FROM t', () => ({ columns: ['v', 'NOW()'] })));
+    expect((await compare(text, server, server)).warnings).toEqual([
+      expect.stringMatching(/^column 2 of "A: SELECT v, NOW\(\) FROM t" is not compared/),
     ]);
   });
 
@@ -366,8 +362,8 @@ describe('both servers are cleaned up', () => {
     let runs = 0;
     const second = new LockingServer(
       responding(get(1), () => {
-        // The first ten runs confirm the difference.
-        if (++runs === 11) interrupt.abort();
+        // The first ten runs confirm the difference, and the next replays it.
+        if (++runs === 12) interrupt.abort();
         return valueOf(7);
       }),
     );

@@ -99,12 +99,14 @@ export type {
 } from '@tikv-client/sql-session';
 export {
   compareRuns,
+  compareServers,
   connected,
   connectionHandlers,
   connectionStates,
   defineTest,
   ExpectationError,
   Expectations,
+  fuzzServers,
   goldenTest,
   mutateTest,
   releaseConnection,
@@ -113,8 +115,12 @@ export {
 } from '@tikv-client/sql-test';
 export type {
   ComparedRun,
+  ComparedServer,
+  CompareServersOptions,
+  ComparisonOptions,
   ConnectionContext,
   ConnectionState,
+  FuzzServersOptions,
   GoldenTestOptions,
   MutateTestOptions,
   Mutation,
@@ -125,6 +131,7 @@ export type {
   RunComparison,
   RunTestDeps,
   RunTestOptions,
+  ServerComparison,
   SourceLine,
   StatementRecord,
   StepResult,

@@ -235,7 +235,24 @@ export const jobs: readonly Job[] = [
   { name: 'mysql', about: 'the harness on MySQL', lane: 'other', run: () => runSql('mysql') },
   { name: 'sql-suites', about: 'the suites of the harness on MariaDB', lane: 'other', run: () => runSuites('mariadb') },
   { name: 'mysql-suites', about: 'the suites of the harness on MySQL', lane: 'other', run: () => runSuites('mysql') },
-  { name: 'sql-two-servers', about: 'the harness on MariaDB against MySQL', lane: 'other', run: runTwoServers },
+  {
+    name: 'sql-two-servers',
+    about: 'the harness on MariaDB against MySQL',
+    lane: 'other',
+    run: () => runTwoServers('sql-two-servers'),
+  },
+  {
+    name: 'sql-fuzz',
+    about: 'five minutes of generated schedules on MariaDB against MySQL',
+    long: true,
+    run: () => runTwoServers('sql-fuzz'),
+  },
+  {
+    name: 'sql-fuzz-self',
+    about: '2,000 generated schedules on MariaDB and MySQL, each against itself',
+    long: true,
+    run: () => runTwoServers('sql-fuzz-self'),
+  },
   {
     name: 'tidb-suites',
     about: 'the suites of the harness on the TiDB at TIDB_URL',

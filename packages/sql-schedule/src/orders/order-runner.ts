@@ -8,7 +8,7 @@ import type { RunScheduleOptions } from '../run/schedule-run.js';
 import { runOrder } from './run-order.js';
 import type { Order, OrderMode, OrderResult, RunOrderOptions } from './run-order.js';
 
-export type OrderRunnerOptions = Partial<RunOrderOptions> &
+type OrderRunnerOptions = Partial<RunOrderOptions> &
   Pick<RunScheduleOptions, 'allow' | 'onUndo' | 'onCleanupFailure'> & {
     /** Called before each run. */
     readonly onRun?: (() => void) | undefined;
@@ -31,13 +31,16 @@ export class OrderRunner implements AsyncDisposable {
     this.#options = { ...options, clock, database: options.database ?? this.#uniqueName };
   }
 
-  async run(order: Order): Promise<OrderResult> {
+  async run(
+    order: Order,
+    options?: Pick<RunOrderOptions & OrderMode, 'signal' | 'onSend' | 'keepsTables'>,
+  ): Promise<OrderResult> {
     const { database, clock, onUndo, onRun } = this.#options;
     onRun?.();
     const server = this.#server;
     const sandbox = new Sandbox({ server, plan: this.#plan, database, uniqueName: this.#uniqueName, clock, onUndo });
     try {
-      return await runOrder(server, order, sandbox, this.#options);
+      return await runOrder(server, order, sandbox, { ...this.#options, ...options });
     } finally {
       this.#report(await sandbox.close());
     }

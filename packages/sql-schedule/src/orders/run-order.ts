@@ -7,6 +7,8 @@ import type { QueryLine, ScheduleLine } from '../syntax/parse-schedule.js';
 import type { Sandbox } from '../sandbox/sandbox.js';
 import { cancelWaits } from '../run/cancel-waits.js';
 import type { BlockedStep } from '../run/cancel-waits.js';
+import { expectedUnder, isSkipped, settingStatements } from '../run/session-settings.js';
+import type { SessionSettings } from '../run/session-settings.js';
 import type { Choice } from './enumerate-orders.js';
 import { readTables } from './read-tables.js';
 import { settle } from './settle.js';
@@ -33,18 +35,22 @@ export interface RunOrderOptions {
   readonly clock: Clock;
 }
 
-export interface OrderMode {
+export interface OrderMode extends SessionSettings {
   /**
    * `check`: a session whose statement fails unexpectedly rolls back and stops, as an application would. `always` rules
    * are checked after each line, and `finally` rules only if all sessions completed. An invalid statement rejects the
    * run with its SqlError, unless its line expects that error.
    *
    * `observe`: every error is a result, after which the session continues. At the end, the queries of the rules and the
-   * contents of the tables are read.
+   * contents of the tables are read. The run rejects if the server drops its idle connection too, as in a crash.
    */
   readonly purpose: 'check' | 'observe';
   /** Whether the run ends when every session with work left is blocked. Otherwise it waits for a timeout. */
   readonly mayEndInWait: boolean;
+  /** Whether the previous run had the same tables, so that the setup empties them instead of creating them. */
+  readonly keepsTables?: boolean | undefined;
+  /** Called before a line is sent, with the events so far. The list grows afterwards. */
+  readonly onSend?: ((text: string, events: readonly OrderEvent[]) => void) | undefined;
 }
 
 /** What a statement did when it was sent, or after a later line. */
@@ -57,7 +63,7 @@ export interface OrderEvent {
   readonly session?: string | undefined;
   /** Whether the statement was sent earlier and has been blocked since. */
   readonly isLate: boolean;
-  /** The result, in which temporary schemas have their real names. Absent while the statement is blocked. */
+  /** The result, in which temporary schemas have their real names. Absent if the statement is blocked or skipped. */
   readonly outcome?: StepOutcome | undefined;
   readonly wait?: LockWait | undefined;
   /** The result or the wait in schedule syntax. */
@@ -128,7 +134,7 @@ class OrderRun {
     const isSettled = await this.#runSessions();
     const endsInWait = this.#blocked.length > 0;
     if (this.#options.purpose === 'observe') {
-      if (isSettled) await this.#readFinalState();
+      await (isSettled ? this.#readFinalState() : this.#probe());
     } else if (!this.#hasStoppedSession && !endsInWait) for (const rule of this.#order.finally) await this.#check(rule);
     return {
       events: this.#events,
@@ -141,29 +147,39 @@ class OrderRun {
   }
 
   async #setUp(): Promise<void> {
-    const { database, signal } = this.#options;
+    const { database, signal, keepsTables = false } = this.#options;
     const observer = this.#observer;
-    await observer.query(`DROP DATABASE IF EXISTS ${database}`, { signal });
-    await observer.query(`CREATE DATABASE ${database} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`, { signal });
-    await observer.query(`USE ${database}`);
+    if (!keepsTables) await recreateSchema(observer, database, signal);
+    await observer.query(`USE ${database}`, { signal });
     await this.#sandbox.open(signal);
     for (const statement of this.#sandbox.prepare) await observer.query(statement, { signal });
     for (const line of this.#order.setup) {
-      const outcome = await observer.query(this.#statementOf(line), { signal }).then(
+      if (isSkipped(this.#expectedOf(line))) continue;
+      const sql = this.#statementOf(line);
+      const kept = keepsTables ? /^CREATE TABLE (\w+)/.exec(sql)?.[1] : undefined;
+      const outcome = await observer.query(kept === undefined ? sql : `DELETE FROM ${kept}`, { signal }).then(
         (result): StepOutcome => ({ ok: true, result }),
         (error: unknown): StepOutcome => ({ ok: false, error }),
       );
-      const isExpected = fits(outcome, setupExpectations(line), this.#values, this.#sandbox.shown);
+      const isExpected = fits(outcome, this.#expectedOf(line), this.#values, this.#sandbox.shown);
       if (!outcome.ok && !isExpected) throw outcome.error;
     }
   }
 
   /** Returns false if a statement that was blocked at the end may have taken effect. */
   async #runSessions(): Promise<boolean> {
-    const { clock, signal, timeoutMs, purpose, mayEndInWait } = this.#options;
-    const { startDatabase: database, prepare } = this.#sandbox;
+    const { clock, signal, timeoutMs, isolation, purpose, mayEndInWait } = this.#options;
+    const database = this.#sandbox.startDatabase;
+    const prepare = [...this.#sandbox.prepare, ...settingStatements(this.#options)];
     const names = sessionsOf(this.#left);
-    await using sessions = await openSessions(this.#server, names, { database, prepare, clock, signal, timeoutMs });
+    await using sessions = await openSessions(this.#server, names, {
+      database,
+      isolation,
+      prepare,
+      clock,
+      signal,
+      timeoutMs,
+    });
     this.#sessions = names.map((name) => sessions[name]!);
     while (this.#left.length > 0 || this.#blocked.length > 0) {
       const ready = this.#left.filter(({ session }) => !this.#blocked.some(({ line }) => line.session === session));
@@ -172,7 +188,8 @@ class OrderRun {
         this.#choices.push({ session: line.session, offered: sessionsOf(ready) });
         this.#left = this.#left.filter((one) => one !== line);
         const session = sessions[line.session]!;
-        await this.#collect({ line, serverId: session.serverId, step: session.start(this.#statementOf(line)) });
+        if (isSkipped(this.#expectedOf(line))) this.#skip(line.text, line, line.session);
+        else await this.#collect({ line, serverId: session.serverId, step: session.start(this.#statementOf(line)) });
       } else if (mayEndInWait) break;
       else {
         await Promise.race(this.#blocked.map(({ step }) => step.outcome()));
@@ -185,7 +202,7 @@ class OrderRun {
 
   /** Records what a new statement and the blocked ones did, before the next line starts. */
   async #collect(fresh: Sent | undefined): Promise<void> {
-    const settled = await settle(fresh, this.#blocked);
+    const settled = await settle(fresh, this.#blocked, this.#options.clock);
     this.#options.signal?.throwIfAborted();
     this.#blocked = settled.filter(({ wait }) => wait !== undefined);
     const isLate = ({ line }: Sent): boolean => line !== fresh?.line;
@@ -197,8 +214,23 @@ class OrderRun {
       else if (!this.#record(about, await step.outcome()))
         failed.push(this.#sessions.find(({ name }) => name === line.session)!);
     }
+    for (const { step } of settled) if (step.ended) await this.#probeAfter(await step.outcome());
     for (const session of failed) await this.#stop(session);
     if (failed.length > 0) await this.#collect(undefined);
+  }
+
+  /** If the server has crashed or hangs, stops the run at the statement that showed it first. */
+  async #probeAfter(outcome: StepOutcome): Promise<void> {
+    if (this.#options.purpose !== 'observe' || outcome.ok || !(outcome.error instanceof SqlError)) return;
+    if (outcome.error.class === 'connection' || outcome.error.class === 'interrupted') await this.#probe();
+  }
+
+  async #probe(): Promise<void> {
+    await this.#observer.query('SELECT 1', { signal: this.#options.signal });
+  }
+
+  #skip(text: string, line: QueryLine, session?: string): void {
+    this.#events.push({ text, line, session, isLate: false, result: 'skipped' });
   }
 
   /** Records an outcome, and returns whether its session continues. */
@@ -225,12 +257,11 @@ class OrderRun {
   }
 
   async #check(rule: QueryLine): Promise<void> {
+    if (isSkipped(this.#expectedOf(rule))) return;
     const outcome = await this.#observe(this.#statementOf(rule));
     const { shown } = this.#sandbox;
     const expected = this.#expectedOf(rule);
     if (fits(outcome, expected, this.#values, shown)) return;
-    // A lost connection shows nothing about the rule.
-    if (!outcome.ok && outcome.error instanceof SqlError && outcome.error.class === 'connection') throw outcome.error;
     this.#broken ??= { rule, expected: describeExpectations(expected), actual: describeOutcome(outcome, shown) };
   }
 
@@ -238,17 +269,21 @@ class OrderRun {
     const record = (sql: string, outcome: StepOutcome, line?: QueryLine): void =>
       void this.#record({ text: `finally: ${sql}`, line, isLate: false }, outcome);
     for (const line of [...this.#order.finally, ...this.#order.always])
-      record(line.sql, await this.#observe(this.#statementOf(line)), line);
+      if (isSkipped(this.#expectedOf(line))) this.#skip(`finally: ${line.sql}`, line);
+      else record(line.sql, await this.#observe(this.#statementOf(line)), line);
     const query = (sql: string): Promise<StepOutcome> => this.#observe(sql);
     for await (const { sql, outcome } of readTables(query, this.#sandbox.schemas)) record(sql, outcome);
   }
 
   async #observe(statement: string): Promise<StepOutcome> {
-    const { signal, timeoutMs = 30_000 } = this.#options;
+    // A comparison limits the whole run, so that it can report a hang.
+    const { signal, purpose, timeoutMs = purpose === 'check' ? 30_000 : undefined } = this.#options;
     try {
       return { ok: true, result: await this.#observer.query(statement, { signal, timeoutMs }) };
     } catch (error) {
       signal?.throwIfAborted();
+      // A lost connection shows nothing about the data.
+      if (error instanceof SqlError && error.class === 'connection') throw error;
       return { ok: false, error };
     }
   }
@@ -256,23 +291,21 @@ class OrderRun {
   readonly #nameOf = (id: number): string | undefined => this.#sessions.find(({ serverId }) => serverId === id)?.name;
 
   #statementOf(line: QueryLine): string {
+    this.#options.onSend?.(line.text, this.#events);
     return this.#sandbox.statementOf(line, this.#values, (id) => this.#nameOf(id) !== undefined);
   }
 
   #expectedOf(line: QueryLine | undefined): readonly Expectation[] {
-    const facts: readonly string[] = [this.#server.product, 'repeatable read'];
-    const variant = line?.variants.findLast(({ when }) => when.every((fact) => facts.includes(fact)));
-    return variant?.expected ?? [{ type: 'done' }];
+    return expectedUnder(this.#server, this.#options, line?.variants ?? []);
   }
 }
 
-/** A setup line's expectations if they affect an order, because they accept an error or capture a value. */
-export function setupExpectations({ variants }: QueryLine): readonly Expectation[] {
-  const expected = variants.findLast(({ when }) => when.length === 0)?.expected ?? [];
-  return expected.some((one) => one.type === 'error' || isCapture(one)) ? expected : [];
+export async function recreateSchema(connection: SqlConnection, database: string, signal?: AbortSignal): Promise<void> {
+  await connection.query(`DROP DATABASE IF EXISTS ${database}`, { signal });
+  await connection.query(`CREATE DATABASE ${database} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`, { signal });
 }
 
-function isCapture(expected: Expectation): boolean {
+export function isCapture(expected: Expectation): boolean {
   return expected.type === 'rows' && expected.rows.flat().some(({ kind }) => kind === 'name');
 }
 

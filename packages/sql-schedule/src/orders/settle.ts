@@ -1,4 +1,9 @@
+import { deadlineAfter, waitWithin } from '@tikv-client/runtime';
+import type { Clock } from '@tikv-client/runtime';
 import type { BlockedStep } from '../run/cancel-waits.js';
+
+/** A cycle of waits that lasts this long counts as blocked: detection is off, or the views name too many blockers. */
+const deadlockDetectionMs = 2_000;
 
 /**
  * Waits until a new statement and the blocked ones have each either finished or are blocked for good, so that the state
@@ -8,6 +13,7 @@ import type { BlockedStep } from '../run/cancel-waits.js';
 export async function settle<Sent extends BlockedStep>(
   fresh: Sent | undefined,
   blocked: readonly Sent[],
+  clock: Clock,
 ): Promise<Sent[]> {
   const all = [...blocked, ...(fresh === undefined ? [] : [{ ...fresh, wait: await fresh.step.waitsFor() }])];
   if (blocked.length === 0 && !all.some(mayBeTransient)) return all;
@@ -21,7 +27,10 @@ export async function settle<Sent extends BlockedStep>(
     if (waiting.length < running) continue;
     if (!isDeadlock(waiting)) return seen;
     // The lock views can show a deadlock before the server has chosen its victim.
-    await Promise.race(waiting.map(({ step }) => step.outcome()));
+    const victim = Promise.race(waiting.map(({ step }) => step.outcome()));
+    const limits = { deadline: deadlineAfter(clock, deadlockDetectionMs) };
+    await waitWithin(victim, clock, limits, () => new Error('no victim')).catch(() => undefined);
+    if (waiting.every(({ step }) => !step.ended)) return seen;
   }
 }
 

@@ -26,8 +26,7 @@ export function describeReading(schedule: Schedule, reading: Reading | undefined
     ...part('Order', order),
     ...part('Checks', [...schedule.always, ...schedule.finally, ...schedule.exactlyOne].map(describe)),
     ...part('Ignored', reading?.ignored.map(({ line, until, reason }) => at(line, reason, until)) ?? []),
-    ...(reading === undefined ? [] : describeUnused(reading)),
-    ...part('Warnings', reading?.warnings.map(({ line, text }) => at(line, text)) ?? []),
+    ...(reading === undefined ? [] : [...describeUnused(reading), ...describeWarnings(reading)]),
   ];
 }
 
@@ -36,6 +35,14 @@ export function describeUnused({ unused }: Reading): string[] {
   return part(
     'Lines between the steps that were not used',
     unused.map(({ line, until, reason }) => at(line, reason, until)),
+  );
+}
+
+/** The doubts about how a pasted report was read, under a title. Empty if there are none. */
+export function describeWarnings({ warnings }: Reading): string[] {
+  return part(
+    'Warnings',
+    warnings.map(({ line, text }) => at(line, text)),
   );
 }
 

@@ -19,6 +19,7 @@ import type { QueryLine, Schedule, ScheduleLine, Variant } from '../syntax/parse
 import type { Sandbox } from '../sandbox/sandbox.js';
 import { ScheduleError } from './schedule-run.js';
 import type { FoundAnswer, RunScheduleOptions, ScheduleRun, ScheduleWarning, SentStatement } from './schedule-run.js';
+import { expectedUnder, isSkipped, settingStatements } from './session-settings.js';
 
 /** An unexpected wait that ends within this time is ignored. */
 const transientWaitMs = 500;
@@ -49,7 +50,6 @@ export class ScheduleRunner {
   readonly #sandbox: Sandbox;
   readonly #options: RunScheduleOptions;
   readonly #clock: Clock;
-  readonly #facts: ReadonlySet<string>;
   readonly #values = new Map<string, SqlValue>();
   readonly #waiting = new Map<string, Waiting>();
   readonly #outcomes: { readonly session: string; readonly outcome: StepOutcome }[] = [];
@@ -76,25 +76,21 @@ export class ScheduleRunner {
     this.#sandbox = sandbox;
     this.#options = options;
     this.#clock = options.clock ?? systemClock;
-    const settings = Object.entries(options.settings ?? {}).map(([name, value]) => `${name}=${value}`.toLowerCase());
-    this.#facts = new Set([server.product, (options.isolation ?? 'repeatable read').toLowerCase(), ...settings]);
   }
 
   async run(): Promise<ScheduleRun> {
     const { title, setup, lines, finally: last, always, exactlyOne } = this.#schedule;
     for (const statement of this.#sandbox.prepare) await this.#observer.query(statement);
     for (const line of setup) {
+      if (isSkipped(this.#expected(line.variants))) continue;
       await this.#query(line);
       // A setup line counts as a check only if it states an expectation.
       if (line.variants.length > 0) this.#countCheck();
     }
     const names = [...new Set(lines.map(({ session }) => session))];
     const database = this.#sandbox.startDatabase;
-    const { isolation, settings = {}, timeoutMs, signal, observe } = this.#options;
-    const prepare = [
-      ...this.#sandbox.prepare,
-      ...Object.entries(settings).map(([name, value]) => `SET SESSION ${name} = ${value}`),
-    ];
+    const { isolation, timeoutMs, signal, observe } = this.#options;
+    const prepare = [...this.#sandbox.prepare, ...settingStatements(this.#options)];
     const options: SessionOptions = { database, isolation, prepare, timeoutMs, signal, observe };
     {
       await using sessions = await openSessions(this.#server, names, { ...options, clock: this.#clock });
@@ -102,7 +98,7 @@ export class ScheduleRunner {
       for (const line of lines) {
         const session = sessions[line.session];
         const expected = this.#expected(line.variants);
-        if (session === undefined || expected.some(({ type }) => type === 'skipped')) continue;
+        if (session === undefined || isSkipped(expected)) continue;
         if (line.type === 'answer') await this.#awaitBlocked(line, expected);
         else {
           this.#failIfUnblockedEarly(line);
@@ -122,7 +118,7 @@ export class ScheduleRunner {
     for (const line of [...last, ...always]) await this.#check(line);
     for (const { sessions, ...line } of exactlyOne) {
       const expected = this.#expected(line.variants);
-      if (expected.some(({ type }) => type === 'skipped')) continue;
+      if (isSkipped(expected)) continue;
       const had = sessions.filter((name) =>
         this.#outcomes.some(({ session, outcome }) => session === name && this.#fits(outcome, expected)),
       );
@@ -373,6 +369,7 @@ export class ScheduleRunner {
   }
 
   async #check(line: QueryLine): Promise<void> {
+    if (isSkipped(this.#expected(line.variants))) return;
     await this.#query(line);
     this.#countCheck();
   }
@@ -390,7 +387,7 @@ export class ScheduleRunner {
   }
 
   #expected(variants: readonly Variant[]): readonly Expectation[] {
-    return variants.findLast(({ when }) => when.every((fact) => this.#facts.has(fact)))?.expected ?? [{ type: 'done' }];
+    return expectedUnder(this.#server, this.#options, variants);
   }
 
   #fail(line: { number: number; text: string }, expected: string, actual: string, explanation = ''): never {

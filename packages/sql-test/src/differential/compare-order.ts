@@ -1,93 +1,80 @@
-import type { OrderEvent } from '@tikv-client/sql-schedule/internal';
 import { SqlError } from '@tikv-client/sql-session';
-import type { SqlValue, StepOutcome } from '@tikv-client/sql-session';
-import { describeAnswer } from '../suite/answer.js';
-import type { OrderGroup } from '../suite/result.js';
-import { withoutClock } from './clock-values.js';
-import { volatile } from './compare-runs.js';
-
-/** An event, with the parts of its result that are compared. */
-export interface Observation extends OrderEvent {
-  /** The kind of result: `waits`, `succeeds`, or an error with its number. */
-  readonly kind: string;
-  /** Equal for results that count as equal. */
-  readonly fingerprint: string;
-  /** Whether the result depends on the time or the connection, so that a schedule cannot expect it. */
-  readonly isVolatile: boolean;
-}
-
-/** One run of an order on each server. */
-export type Round = readonly [readonly Observation[], readonly Observation[]];
+import type { Observation, ResultSet, Round } from './observe.js';
 
 /** The step at which two servers first disagree. */
 export interface Disagreement {
-  readonly verdict: OrderGroup['verdict'];
+  readonly verdict: 'differs' | 'varies' | 'unconfirmed';
   /** The index of the step among a run's observations. */
   readonly at: number;
-  /** Equal for the orders of one group. */
-  readonly key: string;
 }
 
-const connectionClosed = 2006;
-const connectionLost = 2013;
+/** `differs` means that each server repeated its own result, and that the two results differ. */
+type Agreement = 'same' | 'differs' | 'varies';
 
-/** Applies the rules of `compareRuns` to an event that happened at about `now`, in milliseconds since the Unix epoch. */
-export function observe(event: OrderEvent, now: number): Observation {
-  const { outcome, text } = event;
-  if (outcome === undefined) return { ...event, kind: 'waits', fingerprint: 'waits', isVolatile: false };
-  if (!outcome.ok) {
-    const errno = outcome.error instanceof SqlError ? outcome.error.errno : 0;
-    // Which of these two the client reports depends only on when it notices the closed socket.
-    const kind = `error ${errno === connectionClosed ? connectionLost : errno}`;
-    return { ...event, kind, fingerprint: kind, isVolatile: false };
-  }
-  if (outcome.result.columns.length > 0 && volatile.test(text))
-    return { ...event, kind: 'succeeds', fingerprint: 'volatile', isVolatile: true };
-  const timeless = (value: SqlValue): SqlValue =>
-    typeof value === 'string' ? (withoutClock(value, now) ?? value) : value;
-  const rows = outcome.result.rows.map((row) =>
-    Object.fromEntries(Object.entries(row).map(([column, value]) => [column, timeless(value)])),
-  );
-  const compared: StepOutcome = { ok: true, result: { ...outcome.result, rows } };
-  const { fingerprint = '' } = describeAnswer(text, compared, false);
-  return { ...event, kind: 'succeeds', fingerprint, isVolatile: withoutClock(event.result, now) !== undefined };
-}
+/** Something that was seen in each round, for each server. */
+type Samples<Item> = readonly [readonly Item[], readonly Item[]];
 
-/**
- * Finds the first step at which each server repeats its own result in all rounds, and the two results differ. If there
- * is none, returns the first step whose result varies, if any.
- */
+/** Finds the first step that differs. If there is none, returns the first step whose result varies, if any. */
 export function compareRounds(rounds: readonly Round[]): Disagreement | undefined {
   const [first = []] = rounds[0] ?? [];
   let varying: Disagreement | undefined;
-  for (const [at, { text, isLate, line }] of first.entries()) {
-    const step = JSON.stringify([line?.number, text, isLate]);
-    const varies: Disagreement = { verdict: 'varies', at, key: step };
+  for (const [at, { text, line }] of first.entries()) {
     const here = (side: 0 | 1): readonly Observation[] =>
       rounds.flatMap((round) => round[side][at] ?? []).filter((one) => one.text === text && one.line === line);
-    const [ours, theirs] = [here(0), here(1)];
+    const samples = [here(0), here(1)] as const;
     // After a wait that varies, the runs send their lines in different orders.
-    if (ours.length + theirs.length < 2 * rounds.length) return varying ?? varies;
-    if (isSteady([...ours, ...theirs], 'fingerprint')) continue;
-    const [one, other] = [ours[0]!, theirs[0]!];
-    const part = one.kind === other.kind ? 'fingerprint' : 'kind';
-    if (isSteady(ours, part) && isSteady(theirs, part)) {
-      const isInferred = [ours, theirs].some((side) => side.every(maybeSlow));
-      const verdict = isInferred ? 'unconfirmed' : 'differs';
-      return { verdict, at, key: `${verdict} ${step} ${one.kind} ${other.kind}` };
-    }
-    varying ??= varies;
+    if (samples.flat().length < 2 * rounds.length) return varying ?? { verdict: 'varies', at };
+    const agreement = compareStep(samples);
+    if (agreement === 'differs')
+      return { verdict: samples.some((side) => side.every(maybeSlow)) ? 'unconfirmed' : 'differs', at };
+    if (agreement === 'varies') varying ??= { verdict: 'varies', at };
   }
   return varying;
 }
 
-/** Whether a statement was only seen not to respond: its wait was inferred, or the client's timeout killed it. */
-function maybeSlow({ wait, outcome }: Observation): boolean {
-  if (outcome?.ok !== false) return wait?.kind === 'unknown';
-  return outcome.error instanceof SqlError && outcome.error.serverMessage.startsWith('no response within');
+export function compareStep(samples: Samples<Observation>): Agreement {
+  if (samples.flat().some(({ kind }) => kind === 'skipped')) return 'same';
+  const outline = compareBy(samples, ({ kind, sets }) => [kind, sets.map(({ width }) => width)]);
+  if (outline !== 'same') return outline;
+  const [ours, theirs] = samples;
+  const all = new Set(
+    ours[0]!.sets.map((_, at) => compareSets([ours.map(({ sets }) => sets[at]!), theirs.map(({ sets }) => sets[at]!)])),
+  );
+  return all.has('differs') ? 'differs' : all.has('varies') ? 'varies' : 'same';
 }
 
-/** Whether the observations agree in this part. */
-export function isSteady(observations: readonly (Observation | undefined)[], part: 'kind' | 'fingerprint'): boolean {
-  return observations.every((one) => one?.[part] === observations[0]?.[part]);
+/** A value that varies hides neither the number of rows, nor the other columns, nor the other rows. */
+function compareSets(samples: Samples<ResultSet>): Agreement {
+  const compareColumns = (columns: readonly number[]): Agreement =>
+    compareBy(samples, (set) => project(set, columns).toSorted());
+  const { width, sortColumns } = samples[0][0]!;
+  const columns = Array.from({ length: width }, (_, at) => at);
+  const content = compareColumns(columns);
+  // Rows with equal sort keys may come in any order, and the collation may ignore case.
+  const order = compareBy(samples, (set) => project(set, sortColumns).map((key) => key.toLowerCase()));
+  if (content === 'same' || order === 'differs') return order;
+  if (compareColumns(columns.filter((at) => compareColumns([at]) !== 'varies')) === 'differs') return 'differs';
+  const [ours = [], theirs = []] = samples.map((side) => side.map((set) => new Set(project(set, columns))));
+  return hasOwnRow(ours, theirs) && hasOwnRow(theirs, ours) ? 'differs' : content;
+}
+
+/** Whether one server returned a row in every round that the other never returned. */
+function hasOwnRow(ours: readonly ReadonlySet<string>[], theirs: readonly ReadonlySet<string>[]): boolean {
+  return [...ours[0]!].some((row) => ours.every((rows) => rows.has(row)) && !theirs.some((rows) => rows.has(row)));
+}
+
+function project({ rows }: ResultSet, columns: readonly number[]): string[] {
+  return rows.map((row) => columns.map((at) => row[at]).join());
+}
+
+function compareBy<Item>(samples: Samples<Item>, partOf: (item: Item) => unknown): Agreement {
+  const [ours = [], theirs = []] = samples.map((side) => [...new Set(side.map((one) => JSON.stringify(partOf(one))))]);
+  if (ours.length > 1 || theirs.length > 1) return 'varies';
+  return ours[0] === theirs[0] ? 'same' : 'differs';
+}
+
+/** Whether a statement was only seen not to respond: its wait was inferred, or the client's timeout killed it. */
+export function maybeSlow({ wait, outcome }: Observation): boolean {
+  if (outcome?.ok !== false) return wait?.kind === 'unknown';
+  return outcome.error instanceof SqlError && outcome.error.serverMessage.startsWith('no response within');
 }

@@ -1,5 +1,7 @@
 import type { OrderCoverage } from '@tikv-client/sql-schedule';
-import type { OrderGroup, OrdersResult } from '../suite/result.js';
+import type { OrdersResult } from '../suite/result.js';
+import type { ServerComparison } from './comparison.js';
+import type { Findings } from './findings.js';
 
 const verdicts = ['differs', 'unconfirmed', 'varies'] as const;
 
@@ -27,30 +29,27 @@ export function checkedOrders(coverage: OrderCoverage, isViolated: boolean): Ord
 }
 
 /** The result of comparing two servers. */
-export function comparedOrders(
-  coverage: OrderCoverage,
-  servers: readonly [string, string],
-  found: readonly OrderGroup[],
-): OrdersResult {
-  const groups = found.toSorted(
-    (a, b) => verdicts.indexOf(a.verdict) - verdicts.indexOf(b.verdict) || a.example.length - b.example.length,
-  );
+export function comparedOrders(coverage: OrderCoverage, { result, outage }: Findings): ServerComparison {
+  const { groups } = result;
   const [different = 0, unconfirmed = 0, varying = 0] = verdicts.map((verdict) =>
     groups.reduce((sum, group) => sum + (group.verdict === verdict ? group.orders : 0), 0),
   );
   const verdict =
     different > 0
       ? `different in ${format(different)} of`
-      : groups.length > 0
-        ? 'no confirmed difference in'
-        : 'the same in';
+      : result.verdict === 'inconclusive' && unconfirmed === 0
+        ? 'nothing was compared in'
+        : groups.length > 0
+          ? 'no confirmed difference in'
+          : 'the same in';
   const parts = [
     `${verdict} ${scopeOf(coverage, different === 0)}`,
     unconfirmed > 0 && `${format(unconfirmed)} inconclusive`,
     varying > 0 && `results vary between runs in ${format(varying)}`,
     coverage.endedInWait > 0 && `${format(coverage.endedInWait)} ended in a wait`,
   ];
-  return { ...resultOf(coverage, ...parts), servers, groups };
+  const covered = resultOf(coverage, ...parts);
+  return { ...covered, ...result, ...(outage && { summary: `${outage.message}; before that, ${covered.summary}` }) };
 }
 
 function resultOf(coverage: OrderCoverage, ...parts: readonly (string | false)[]): OrdersResult {
@@ -79,7 +78,7 @@ function orders(count: number | bigint): string {
   return `${format(count)} ${BigInt(count) === 1n ? 'order' : 'orders'}`;
 }
 
-function format(count: number | bigint): string {
+export function format(count: number | bigint): string {
   const digits = String(count);
   if (digits.length > 15) return `${digits[0]}.${digits[1]}e${digits.length - 1}`;
   return digits.replaceAll(/\B(?=(\d{3})+$)/g, ',');

@@ -135,7 +135,9 @@ export interface OrdersResult {
   readonly isExhaustive: boolean;
   /** The names of the two servers, if two were compared. */
   readonly servers?: readonly [string, string] | undefined;
-  /** The groups of orders in which the servers did not agree. Differences come first, the shortest one first. */
+  /** The sessions' lines that were taken as preparation, and ran first in every order. */
+  readonly preparation?: readonly string[] | undefined;
+  /** The groups of orders in which the servers did not agree: crashes and hangs, then differences by `category`. */
   readonly groups?: readonly OrderGroup[] | undefined;
 }
 
@@ -143,16 +145,21 @@ export interface OrdersResult {
 export interface OrderGroup {
   /**
    * `differs`: each server repeated its own result. `varies`: a server's result changed between runs. `unconfirmed`: a
-   * statement stayed pending on one server only, but no lock view reported a wait, so it may just be slow.
+   * statement stayed pending on one server only, but no lock view reported a wait, so it may just be slow. `crash`: a
+   * server dropped all connections. `hang`: it did not finish the order in time.
    */
-  readonly verdict: 'differs' | 'varies' | 'unconfirmed';
+  readonly verdict: 'differs' | 'varies' | 'unconfirmed' | 'crash' | 'hang';
+  /** For `differs`: whether the servers differ in rows, in an error, or in a lock wait. */
+  readonly category?: 'data' | 'error' | 'wait' | undefined;
+  /** For generated schedules: what the group's differences have in common. It does not depend on the seed. */
+  readonly signature?: string | undefined;
   /** The step, such as `B: UPDATE t SET v = 2`. */
   readonly step: string;
   /** The number of orders in the group. */
   readonly orders: number;
   /** One order of the group, up to that step, with the result on each server. For `differs`, it has been shrunk. */
   readonly example: readonly { readonly step: string; readonly results: readonly [string, string] }[];
-  /** For `differs`: the example as a schedule that expects the first server's results. */
+  /** The example as a schedule. For `differs`, it expects the first server's results, and has been replayed. */
   readonly schedule?: string | undefined;
   /** The file to which the schedule was written. */
   readonly file?: string | undefined;

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import { messageOf } from '@tikv-client/runtime/internal';
 import { readTextFile, TextFileError } from '@tikv-client/text-file';
@@ -15,21 +16,18 @@ export interface ConfigFile {
 
 /** Reads the named file, or a default file if one exists. Throws SettingsError. */
 export async function readConfigFile(named: string | undefined): Promise<ConfigFile | undefined> {
-  for (const name of named === undefined ? defaultFiles : [named]) {
-    let text: string;
-    try {
-      text = readTextFile(name, {
-        maxBytes: 2 ** 20,
-        syntax: extname(name).toLowerCase() === '.toml' ? 'toml' : 'json',
-      });
-    } catch (error) {
-      if (!(error instanceof TextFileError)) throw error;
-      if (named === undefined && error.code === 'ENOENT') continue;
-      throw new SettingsError([error.message]);
-    }
-    return { name, content: parseConfig(name, text) };
+  const name = named ?? defaultFiles.find((file) => existsSync(file));
+  return name === undefined ? undefined : { name, content: readSettingsFile(name) };
+}
+
+/** Reads and parses a TOML or JSON file. Throws SettingsError. */
+export function readSettingsFile(name: string): unknown {
+  const syntax = extname(name).toLowerCase() === '.toml' ? 'toml' : 'json';
+  try {
+    return parseConfig(name, readTextFile(name, { maxBytes: 2 ** 20, syntax }));
+  } catch (error) {
+    throw error instanceof TextFileError ? new SettingsError([error.message]) : error;
   }
-  return undefined;
 }
 
 /** Parses TOML for a `.toml` file, and JSON for `.json` or no extension. Throws SettingsError with the line number. */

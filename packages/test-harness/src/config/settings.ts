@@ -2,6 +2,8 @@ import { defaultMaxOrders } from '@tikv-client/sql-schedule/internal';
 import { realFaultNames } from '../target/faults/real-faults.js';
 import { defaultTikvFaults } from './default-faults.js';
 import { anyText, duration, fileSize, fraction, inGroup, integer, nameList, oneOf, onOff, text } from './setting.js';
+import { fuzzSettings } from './fuzz-settings.js';
+import { sessionSettings } from './session-settings.js';
 
 export const logLevels = ['debug', 'info', 'warn', 'error'] as const;
 
@@ -254,6 +256,18 @@ export const runSettings = {
       about: 'Read the password for --against from the first line of this file',
       schema: text,
     },
+    'run.targetSet': {
+      flag: '--target-set <settings>',
+      about:
+        "Start a schedule's sessions on --target with this isolation level and these variables, as in isolation=read-committed,tidb_txn_mode=optimistic",
+      schema: sessionSettings,
+    },
+    'run.againstSet': {
+      flag: '--against-set <settings>',
+      about:
+        "Start a schedule's sessions on --against with this isolation level and these variables, as in isolation=serializable",
+      schema: sessionSettings,
+    },
     'run.maxOrders': {
       flag: '--max-orders <n>',
       about: 'With --all-orders or --against: if a schedule has more orders, try a sample of n, chosen by --seed',
@@ -451,4 +465,5 @@ export const allSettings = {
   ...logSettings,
   ...workloadSettings,
   ...clusterSettings,
+  ...fuzzSettings,
 } as const;

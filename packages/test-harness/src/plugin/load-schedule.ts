@@ -7,6 +7,7 @@ import {
   compareOutput,
   describeReading,
   describeUnused,
+  describeWarnings,
   inFile,
   parsePermissions,
   readScheduleFile,
@@ -15,6 +16,7 @@ import {
 import type { ScheduleFile } from '@tikv-client/sql-schedule/internal';
 import { interleavingTest, scheduleTests, twoServerTest } from '@tikv-client/sql-test/internal';
 import { checkNesting, readTextFile, TextFileError } from '@tikv-client/text-file';
+import { settingsOfSides } from '../config/session-settings.js';
 import { ModuleLoadError } from './load-module.js';
 import type { TestModule } from './load-module.js';
 import { rewriteFile } from './rewrite-file.js';
@@ -28,6 +30,8 @@ export interface ScheduleModule extends TestModule {
   readonly describe: (allow: unknown) => { readonly lines: readonly string[]; readonly isAllowed: boolean };
   /** The printable list of the lines between a pasted bug report's steps that were ignored. Empty if there are none. */
   readonly unused: readonly string[];
+  /** The printable list of doubts about how a pasted bug report was read. Empty if there are none. */
+  readonly warnings: readonly string[];
   /**
    * Printable lines that compare this server's results with the output shown in a pasted bug report. Empty until
    * `--write-answers` has written the results.
@@ -79,6 +83,7 @@ export function loadSchedule(path: string): ScheduleModule {
       };
     },
     unused: paste === undefined ? [] : describeUnused(paste),
+    warnings: paste === undefined ? [] : describeWarnings(paste),
     comparison: () => comparison,
     tests(values) {
       const allow = permissionsIn(values['run.allow']);
@@ -87,12 +92,20 @@ export function loadSchedule(path: string): ScheduleModule {
       const isRun = 'run.writeAnswers' in values;
       if (isRun && !isReplay) loading(path, () => assertAllowed(planSandbox(schedule, { allow })));
       const origin = { allow, file: path, lineOf, parsed };
+      const settings = settingsOfSides(values);
       const maxOrders = Number(values['run.maxOrders']);
       if (values['run.against'] !== undefined) {
         const saved = new SavedSchedules(path, 'difference');
-        const write = (difference: string, number: number): string => saved.write(difference, number);
+        const save = (difference: string, number: number): string => saved.write(difference, number);
+        const timeoutMs = Number(values['run.timeout']);
         const onStart = (): void => saved.clear();
-        return [loading(path, () => twoServerTest(id, schedule, { allow, maxOrders, onStart, write }), lineOf)];
+        return [
+          loading(
+            path,
+            () => twoServerTest(id, schedule, { allow, maxOrders, settings, timeoutMs, onStart, save }),
+            lineOf,
+          ),
+        ];
       }
       const exhaustive = values['run.allOrders'] === true;
       const orders = exhaustive ? maxOrders : values['run.interleavings'];
@@ -105,7 +118,12 @@ export function loadSchedule(path: string): ScheduleModule {
         throw new ModuleLoadError(
           `${path}: no line has an expected result (=> …); use --write-answers to record the server's results`,
         );
-      return scheduleTests(id, text, { ...origin, suite: 'schedules', rewrite: isWritten ? rewrite : undefined });
+      return scheduleTests(id, text, {
+        ...origin,
+        suite: 'schedules',
+        settings: settings[0],
+        rewrite: isWritten ? rewrite : undefined,
+      });
     },
   };
 }

@@ -1,10 +1,18 @@
 import type { OrderGroup, OrdersResult, TestResult } from '@tikv-client/sql-test';
+import { shorten } from '@tikv-client/sql-test/internal';
+import { formatAcceptedDifferences } from '../config/accepted-differences.js';
 import { onOneLine } from './failure-trace.js';
 import { plural } from './headline.js';
 
 /** The widths at which the step and the two results wrap in a terminal. */
 const maxWidths = [56, 28, 28] as const;
-const labels = { differs: 'DIFFERENT', unconfirmed: 'INCONCLUSIVE', varies: 'VARIES' } as const;
+const labels = {
+  differs: 'DIFFERENT',
+  unconfirmed: 'INCONCLUSIVE',
+  varies: 'VARIES',
+  crash: 'CRASH',
+  hang: 'HANG',
+} as const;
 
 /** An example of a group of orders, with both servers side by side. They disagree in the last row. */
 export interface OrderTable {
@@ -14,30 +22,52 @@ export interface OrderTable {
 }
 
 export function orderTables({ servers = ['', ''], groups = [] }: OrdersResult): OrderTable[] {
-  return groups.map(({ verdict, orders, step, example }) => ({
-    caption: `${labels[verdict]} in ${plural(orders, 'order')}, first at ${onOneLine(step)}`,
+  return groups.map(({ verdict, orders, step, example, signature }) => ({
+    caption:
+      signature !== undefined
+        ? `${labels[verdict]} in ${plural(orders, 'schedule')}, ${signature}`
+        : `${labels[verdict]} in ${plural(orders, 'order')}, first at ${onOneLine(step)}`,
     head: ['step', ...servers],
     rows: example.map((row) => [onOneLine(row.step), ...row.results]),
   }));
 }
 
 /** The schedule that replays a group, under a line that names its file. Empty if the group has none. */
-export function scheduleLines({ schedule, file }: OrderGroup, { servers }: OrdersResult): string[] {
+export function scheduleLines({ verdict, schedule, file }: OrderGroup, { servers }: OrdersResult): string[] {
   if (schedule === undefined) return [];
   const lines = schedule.trimEnd().split('\n');
-  return [`${file ?? 'This schedule'} expects the results of ${servers?.[0]}:`, ...lines.map((line) => `  ${line}`)];
+  const content =
+    verdict === 'differs' ? `expects the results of ${servers?.[0]}` : `has the lines up to the ${verdict}`;
+  return [`${file ?? 'This schedule'} ${content}:`, ...lines.map((line) => `  ${line}`)];
 }
 
 /** What a test's search through orders found: each group, and then the summary. Empty for any other test. */
 export function orderLines({ id, orders }: Pick<TestResult, 'id' | 'orders'>): string[] {
   if (orders === undefined) return [];
-  const groups = orderTables(orders).flatMap((table, at) => [
-    table.caption,
-    ...tableLines(table),
-    ...scheduleLines(orders.groups![at]!, orders),
-    '',
-  ]);
-  return [...groups, `${id}: ${orders.summary}`];
+  const { groups = [], preparation = [] } = orders;
+  const found = orderTables(orders).flatMap((table, at) => {
+    const group = groups[at]!;
+    // A run of generated schedules has many groups, so each shows only its schedule.
+    const isBrief = group.signature !== undefined && group.schedule !== undefined;
+    return [table.caption, ...(isBrief ? [] : tableLines(table)), ...scheduleLines(group, orders), ''];
+  });
+  const signatures = groups.flatMap(({ verdict, signature }) => (verdict === 'differs' ? (signature ?? []) : []));
+  return [
+    ...section(
+      `Preparation of ${id}, which ran first in every order:`,
+      preparation.map((line) => shorten(onOneLine(line), 200)),
+    ),
+    ...found,
+    ...section(
+      'To accept these differences, list them in a .toml file and pass it as --accepted:',
+      signatures.length === 0 ? [] : formatAcceptedDifferences(signatures),
+    ),
+    `${id}: ${orders.summary}`,
+  ];
+}
+
+function section(title: string, lines: readonly string[]): string[] {
+  return lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`), ''];
 }
 
 function tableLines({ head, rows }: OrderTable): string[] {

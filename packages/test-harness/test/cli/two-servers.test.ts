@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openSqlServer } from '@tikv-client/sql-session';
 import { expect, test } from 'vitest';
+import { settingsOfSides } from '../../src/config/session-settings.js';
 import { startImportServer } from '../../src/index.js';
 import { SavedSchedules } from '../../src/plugin/saved-schedules.js';
 import type { TestRunResult } from '../../src/run/tests/run-result.js';
@@ -82,7 +83,10 @@ test('a difference is shown side by side in every report, and saved as a schedul
 
 test('the password of the second server is in no output', async () => {
   await using mock = await startImportServer();
-  write('secret.txt', `setup: CREATE TABLE t (id INT)\nA: SELECT * FROM t WHERE id = 's3cret-word'`);
+  write(
+    'secret.txt',
+    `setup: CREATE TABLE t (id INT)\nA: SELECT * FROM t WHERE id = 's3cret-word'\nA: SELECT COUNT(*) FROM t`,
+  );
   write('password', 's3cret-word\n');
   write('config.toml', `[run]\nagainst = "${mock.url.replace('@', ':other-s3cret@')}"\n`);
   const flags = `--against ${withoutUser(mock)} --against-password-file @password --json @secret.json`;
@@ -121,6 +125,9 @@ test.each([
     '--interleavings: cannot be combined with --all-orders; use --max-orders',
   ],
   ['@flags.txt --all-orders', 'interleaving needs a rule to check'],
+  ['@flags.txt --against-set a=1', '--against-set: needs --against'],
+  ['@flags.txt --target-set isolation=high', 'isolation must be read-uncommitted'],
+  ['@flags.txt --target-set a=1 --all-orders', '--target-set: cannot be combined'],
   ['@flags.txt --max-orders 5', '--max-orders: needs --all-orders or --against'],
   ['@flags.txt --against-password-file @password', '--against-password-file: needs --against'],
   ['@lost.txt --against mysql://127.0.0.1:CLOSED', 'line 1: only plain statements can be interleaved'],
@@ -130,4 +137,41 @@ test.each([
   write('lost.txt', 'A: [lose answer] COMMIT');
   const { code, lines } = await call(`run ${words}`, { TIDB_URL: mock.url });
   expect([code, lines]).toEqual([2, [expect.stringContaining(why)]]);
+});
+
+test("a comparison prints a pasted report's preparation and warnings", async () => {
+  await using mock = await startImportServer();
+  write(
+    'pasted.txt',
+    `Isolation level: serializable.
+
+/* init */ CREATE TABLE t (id INT PRIMARY KEY);
+/* s1 */ INSERT INTO t VALUES (1);
+/* s2 */ SELECT COUNT(*) FROM t;`,
+  );
+  const { code, lines } = await call(`run @pasted.txt --against ${withoutUser(mock)}`, { TIDB_URL: mock.url });
+  expect([code, lines.join('\n')]).toEqual([
+    0,
+    expect.stringMatching(/mentions an isolation level.*Preparation.*init: CREATE.*all 2 orders/s),
+  ]);
+});
+
+test('a list of settings may have commas in its values', () => {
+  expect(
+    settingsOfSides({ 'run.againstSet': "tx_isolation=READ-COMMITTED,sql_mode=A,B, n=1,switch='a=on,b=off'" }),
+  ).toEqual([{}, { isolation: 'READ COMMITTED', settings: { sql_mode: "'A,B'", n: '1', switch: "'a=on,b=off'" } }]);
+});
+
+test.each([
+  ['version = 2\naccepted = []', 'version: must be 1'],
+  ['\uFEFFversion = 1\r\naccepted = ["deadlock"]', 'accepted.0: must be a signature'],
+  ['version = 1', 'accepted: must be a list'],
+  ['version = 1\naccepted = [', 'line 2'],
+])('fuzz rejects the accepted differences %j', async (text, why) => {
+  await using mock = await startImportServer();
+  write('known.toml', text);
+  const { code, lines } = await call(`fuzz --against ${withoutUser(mock)} --accepted @known.toml`, {
+    TIDB_URL: mock.url,
+  });
+  expect([code, lines]).toEqual([2, [expect.stringContaining(`known.toml: ${why}`)]]);
 });

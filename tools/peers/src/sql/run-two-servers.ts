@@ -6,17 +6,13 @@ import { runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
 import { openSqlServer } from '@tikv-client/sql-session';
 import { summary } from '../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../runner/peer-result.js';
+import { changedResponseCases } from './changed-response-cases.js';
 import { DatabaseServer } from './database-server.js';
+import { longFuzzCase, selfFuzzCases, shortFuzzCase } from './fuzz-cases.js';
 import { harnessFolder, runHarness } from './run-harness.js';
 import type { HarnessResult } from './run-harness.js';
 import { judge } from './sql-case.js';
-import type { SqlCase, SqlPlace } from './sql-case.js';
-
-interface Places {
-  readonly mariadb: SqlPlace;
-  readonly mysql: SqlPlace;
-  readonly folder: string;
-}
+import type { SqlCase, SqlPlace, TwoPlaces } from './sql-case.js';
 
 const setup = `setup: CREATE TABLE t (id INT PRIMARY KEY, v INT)
 setup: INSERT INTO t VALUES (1, 0), (2, 0)
@@ -37,7 +33,7 @@ async function schemasLeftOn(server: SqlPlace['server']): Promise<readonly objec
   return (await connection.query("SHOW DATABASES LIKE 'th\\_%'")).rows;
 }
 
-const cases: readonly SqlCase<Places>[] = [
+const cases: readonly SqlCase<TwoPlaces>[] = [
   {
     id: "the manual's difference between MariaDB and MySQL is found, shrunk and replayed",
     async run({ mariadb, mysql, folder }) {
@@ -99,8 +95,14 @@ B: UPDATE t SET v = FLOOR(RAND() * 1e9) WHERE id = 1`;
   },
 ];
 
+const jobs = {
+  'sql-two-servers': [...cases, ...changedResponseCases, shortFuzzCase],
+  'sql-fuzz': [longFuzzCase],
+  'sql-fuzz-self': selfFuzzCases,
+};
+
 /** Runs the harness's comparison of two servers on MariaDB and MySQL. */
-export async function runTwoServers(): Promise<PeerResult> {
+export async function runTwoServers(name: keyof typeof jobs): Promise<PeerResult> {
   await using mysql = await DatabaseServer.start({ product: 'mysql' });
   await using mariadb = await DatabaseServer.start({ product: 'mariadb' });
   await using first = await openSqlServer(mariadb.url);
@@ -108,8 +110,8 @@ export async function runTwoServers(): Promise<PeerResult> {
   const folder = mkdtempSync(join(tmpdir(), 'peers-two-servers-'));
   const places = { mariadb: { server: first, process: mariadb }, mysql: { server: second, process: mysql }, folder };
   const verdicts: Verdict[] = [];
-  for (const one of cases) verdicts.push(await judge(one, places));
+  for (const one of jobs[name]) verdicts.push(await judge(one, places));
   rmSync(folder, { recursive: true });
   const versions = [first, second].map(({ version }) => version.split('-')[0]).join(', ');
-  return summary({ name: 'sql-two-servers', about: '' }, versions, verdicts);
+  return summary({ name, about: '' }, versions, verdicts);
 }

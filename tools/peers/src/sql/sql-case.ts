@@ -7,6 +7,12 @@ export interface SqlPlace {
   readonly process: DatabaseServer;
 }
 
+export interface TwoPlaces {
+  readonly mariadb: SqlPlace;
+  readonly mysql: SqlPlace;
+  readonly folder: string;
+}
+
 /** A check on a real server. It throws if it fails. */
 export interface SqlCase<Place = SqlPlace> {
   readonly id: string;

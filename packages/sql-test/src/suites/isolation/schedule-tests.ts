@@ -10,6 +10,8 @@ import type { ScheduleSource } from './schedule-reporter.js';
 
 export interface ScheduleTestOptions extends ScheduleSource {
   readonly suite: string;
+  /** If it sets anything, the schedule runs only under these settings. */
+  readonly settings?: Pick<RunScheduleOptions, 'isolation' | 'settings'> | undefined;
   /** The parsed schedule, if the caller already has it. */
   readonly parsed?: Schedule | undefined;
   /**
@@ -27,12 +29,14 @@ type Rewrite = (text: string, isComplete: boolean) => void;
 export function scheduleTests(
   id: string,
   text: string,
-  { suite, rewrite, parsed, ...source }: ScheduleTestOptions,
+  { suite, rewrite, parsed, settings = {}, ...source }: ScheduleTestOptions,
 ): readonly Test[] {
   const schedule = parsed ?? parseSchedule(text);
   const title = schedule.title === '' ? id : schedule.title;
   const tags = isExclusive(schedule, source) ? ['exclusive'] : [];
-  return conditionsOf(schedule)
+  const conditions =
+    Object.keys(settings).length > 0 ? [{ suffix: '', needs: [], options: settings }] : conditionsOf(schedule);
+  return conditions
     .filter(({ suffix }) => rewrite === undefined || suffix === '')
     .map(({ suffix, needs, options }) =>
       defineTest({

@@ -1,83 +1,106 @@
-import type { OrderCoverage, Schedule } from '@tikv-client/sql-schedule';
-import { countOrders, orderToCompare } from '@tikv-client/sql-schedule/internal';
-import { compareServers, namesOf } from '../../differential/compare-servers.js';
-import { comparedOrders, describeBound, describeProgress } from '../../differential/describe-orders.js';
+import type { Schedule } from '@tikv-client/sql-schedule';
+import { countOrders, separatePreparation } from '@tikv-client/sql-schedule/internal';
+import type { SessionSettings } from '@tikv-client/sql-schedule/internal';
+import { compareServers } from '../../differential/compare-servers.js';
+import type { ComparedServer, ComparisonOptions, ServerComparison } from '../../differential/comparison.js';
+import { describeBound } from '../../differential/describe-orders.js';
+import { namesOf } from '../../differential/server-pair.js';
+import { fuzzServers } from '../../fuzz/fuzz-servers.js';
+import type { FuzzServersOptions } from '../../fuzz/fuzz-servers.js';
 import { ExpectationError } from '../../suite/expectations.js';
-import type { OrderGroup } from '../../suite/result.js';
+import type { TestContext } from '../../suite/test.js';
 import { defineOrdersTest } from './orders-test.js';
-import type { OrdersTest } from './orders-test.js';
+import type { OrdersTest, SearchContext } from './orders-test.js';
 import { isExclusive } from './schedule-reporter.js';
 import type { ScheduleSource } from './schedule-reporter.js';
 
-export interface TwoServerTestOptions extends ScheduleSource {
-  /** Above this many orders, a sample of this size is tried. */
-  readonly maxOrders: number;
+interface SharedOptions extends Pick<ComparisonOptions, 'timeoutMs' | 'save'> {
+  /** The settings of each side's sessions. */
+  readonly settings?: readonly [SessionSettings, SessionSettings];
   /** Called before the first order runs. */
   readonly onStart?: () => void;
-  /** Saves the schedule of the difference with this number, from 1, and returns the file's path. */
-  readonly write: (text: string, number: number) => string;
+}
+
+export interface TwoServerTestOptions extends SharedOptions, Pick<ScheduleSource, 'allow'> {
+  /** Above this many orders, a sample of this size is tried. */
+  readonly maxOrders: number;
 }
 
 /**
  * Creates a test that runs every order of a schedule on two servers, and fails if they differ. Throws
  * ScheduleSyntaxError if the schedule has a line that cannot be interleaved.
  */
-export function twoServerTest(
-  id: string,
-  schedule: Schedule,
-  { maxOrders, onStart, write, ...source }: TwoServerTestOptions,
-): OrdersTest {
+export function twoServerTest(id: string, schedule: Schedule, options: TwoServerTestOptions): OrdersTest {
   const { title, needs } = schedule;
   return defineOrdersTest({
     id,
     suite: 'schedules',
     title: title === '' ? id : title,
-    tags: ['nondeterministic', ...(isExclusive(schedule, source) ? ['exclusive'] : [])],
+    tags: ['nondeterministic', ...(isExclusive(schedule, options) ? ['exclusive'] : [])],
     needs,
-    announcement: describeBound(countOrders(orderToCompare(schedule).lines), maxOrders),
-    async search(t, { servers, report, onCleanupFailure }) {
-      if (servers === undefined) return t.skip('there is no second server to compare with');
-      const names = namesOf(servers);
-      const missing = needs.filter((capability) => !servers[1].has(capability));
-      if (missing.length > 0) t.skip(`${names[1]} does not support ${missing.join(', ')}`);
-      onStart?.();
-      const groups = new Map<string, OrderGroup>();
-      let files = 0;
-      let first: OrderGroup | undefined;
-      let covered: OrderCoverage | undefined;
-      const update = (coverage: OrderCoverage): void => {
-        const result = comparedOrders(coverage, names, [...groups.values()]);
-        first = result.groups?.[0];
-        report(result, `${describeProgress(coverage, maxOrders)}${files === 0 ? '' : ', found a difference'}`);
-      };
-      await compareServers(servers, schedule, {
-        database: `${t.schema}_order`,
-        maxOrders,
-        seed: t.random.below(2 ** 32),
-        allow: source.allow,
-        clock: t.clock,
-        signal: t.signal,
-        onCleanupFailure,
-        onRun: () => t.restartTimeout(),
-        onWarning: (warning) => t.warn(warning),
-        onGroup(key, group) {
-          const file = groups.get(key)?.file ?? (group.schedule && write(group.schedule, ++files));
-          groups.set(key, { ...group, file });
-          // If shrinking was interrupted or failed, no progress report follows for this order.
-          if (covered !== undefined) update({ ...covered, tried: covered.tried + 1 });
-        },
-        onProgress(coverage) {
-          covered = coverage;
-          update(coverage);
-        },
-      });
-      if (first === undefined || first.verdict === 'varies') return t.expect.holds(true, 'the servers agree');
-      if (first.verdict === 'unconfirmed')
-        throw new Error(
-          `inconclusive: "${first.step}" stays pending on one server, but no lock view reports a wait; the statement may be slow, or the user may lack the PROCESS privilege`,
-        );
-      const [ours, theirs] = first.example.at(-1)!.results;
-      throw new ExpectationError(first.step, `${ours} as on ${names[0]}`, `${theirs} on ${names[1]}`);
+    announcement: describeBound(countOrders(separatePreparation(schedule).steps.lines), options.maxOrders),
+    async search(t, context) {
+      const sides = sidesOf(t, context, options);
+      const missing = needs.filter((capability) => !sides[1].server.has(capability));
+      if (missing.length > 0) t.skip(`${namesOf(sides)[1]} does not support ${missing.join(', ')}`);
+      options.onStart?.();
+      const seed = t.random.below(2 ** 32);
+      check(t, await compareServers(...sides, schedule, { ...options, ...optionsOf(t, context), seed }));
     },
   });
+}
+
+/** Creates a test that runs generated schedules on two servers, and fails on a difference that is not accepted. */
+export function fuzzTest(options: SharedOptions & FuzzServersOptions): OrdersTest {
+  return defineOrdersTest({
+    id: 'fuzz',
+    suite: 'schedules',
+    title: 'Generated schedules have the same results on both servers',
+    tags: ['nondeterministic'],
+    announcement: undefined,
+    async search(t, context) {
+      options.onStart?.();
+      check(t, await fuzzServers(...sidesOf(t, context, options), { ...options, ...optionsOf(t, context) }));
+    },
+  });
+}
+
+function sidesOf(
+  t: TestContext,
+  { servers }: SearchContext,
+  { settings }: SharedOptions,
+): [ComparedServer, ComparedServer] {
+  if (servers === undefined) return t.skip('there is no second server to compare with');
+  return [
+    { server: servers[0], ...settings?.[0] },
+    { server: servers[1], ...settings?.[1] },
+  ];
+}
+
+function optionsOf(t: TestContext, { report, onCleanupFailure }: SearchContext): ComparisonOptions {
+  return {
+    database: `${t.schema}_order`,
+    clock: t.clock,
+    signal: t.signal,
+    onCleanupFailure,
+    onRun: () => t.restartTimeout(),
+    onProgress({ warnings, ...result }, progress) {
+      for (const warning of warnings) t.warn(warning);
+      report(result, progress);
+    },
+  };
+}
+
+function check(t: TestContext, { verdict, summary, servers, groups: [first] }: ServerComparison): void {
+  if (verdict === 'same') return t.expect.holds(true, 'the servers agree');
+  if (verdict === 'crash' || verdict === 'hang') throw new Error(`${verdict}: ${summary}`);
+  if (first?.verdict === 'differs') {
+    const [ours, theirs] = first.example.at(-1)!.results;
+    throw new ExpectationError(first.step, `${ours} as on ${servers[0]}`, `${theirs} on ${servers[1]}`);
+  }
+  throw new Error(
+    first?.verdict === 'unconfirmed'
+      ? `inconclusive: "${first.step}" stays pending on one server, but no lock view reports a wait; the statement may be slow, or the user may lack the PROCESS privilege`
+      : 'inconclusive: nothing was compared, because each step failed on both servers, was skipped, varied, or has no result to compare',
+  );
 }

@@ -3,6 +3,7 @@ import { clusterCommand } from './cluster.js';
 import { compareCommand } from './compare.js';
 import { configCommand } from './config.js';
 import { demoCommand } from './demo.js';
+import { fuzzCommand } from './fuzz.js';
 import { generateDataCommand } from './generate-data.js';
 import { isolationCommand } from './isolation.js';
 import { listCommand } from './list.js';
@@ -19,6 +20,7 @@ export const commands: readonly CommandDefinition[] = [
   runCommand,
   listCommand,
   isolationCommand,
+  fuzzCommand,
   pythonCommand,
   compareCommand,
   reportCommand,

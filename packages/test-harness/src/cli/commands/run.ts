@@ -11,7 +11,7 @@ import type { Baseline } from '../plan/baseline.js';
 import { chooseTarget, planSqlTarget } from '../plan/choose-target.js';
 import { clusterAccessSettings, tikvOnlyFlags } from '../plan/cluster-options.js';
 import { planDataFolder } from '../plan/data-folder.js';
-import { planAgainst, rejectOrderFlags } from '../plan/plan-orders.js';
+import { outageMs, planAgainst, rejectOrderFlags } from '../plan/plan-orders.js';
 import { planSqlTests, planTests, startSetting } from '../plan/plan-tests.js';
 import type { Plan, ToolPlan } from '../plan/plan.js';
 import { readTestRun } from '../plan/read-results.js';
@@ -122,7 +122,9 @@ function planRun(invocation: RunInvocation): Plan {
     tests,
     scale: values['run.scale'],
     extraTimeMs:
-      values['run.duration'] ?? (interleavings === undefined ? 0 : interleavings * interleavingMs + shrinkingMs),
+      values['run.duration'] ??
+      (against && outageMs) ??
+      (interleavings === undefined ? 0 : interleavings * interleavingMs + shrinkingMs),
     findings: scheduleFindings(files.filter(isScheduleModule), { writesAnswers, interleaves, replay }),
   });
   // A replay uploads nothing, even if the environment names a bucket.

@@ -56,8 +56,12 @@ export async function openSqlJobs(source: SqlTests, io: CliIo): Promise<OpenedJo
     await against?.close();
     await opened.close();
   };
+  // Two clients that poll one server's lock views would keep each other's results stale.
+  const isSameServer = (): boolean => against?.address === server.address;
   const jobOf = (test: Test): Job =>
-    isOrdersTest(test) ? ordersJob(test, connect(), { ...options, against }) : testJob(test, serverFor, options);
+    isOrdersTest(test)
+      ? ordersJob(test, connect(), { ...options, against: isSameServer() ? connect() : against })
+      : testJob(test, serverFor, options);
   try {
     against = source.against && (await logIn(source.against, io)).server;
     for (const { id, announcement } of tests.filter(isOrdersTest))

@@ -13,9 +13,17 @@ import { rejectFlags } from './reject-flags.js';
 
 type RunConfig = ResolvedConfig<typeof runSettings & typeof serverSettings>;
 
+/** A comparison applies `--timeout` itself. Its test has this much longer, to report a hang and to clean up. */
+export const outageMs = 60_000;
+
 /** Rejects the flags that contradict `--all-orders` or `--against`, or that have no effect without them. */
 export function rejectOrderFlags(config: RunConfig, args: readonly string[], isSqlServer: boolean): void {
-  const { 'run.against': against, 'run.allOrders': allOrders } = config.values;
+  const {
+    'run.against': against,
+    'run.allOrders': allOrders,
+    'run.writeAnswers': writesAnswers,
+    'run.interleavings': interleavings,
+  } = config.values;
   const unusable = !isSqlServer
     ? 'needs a SQL server as --target'
     : args.length === 0 || !args.every(isSchedulePath)
@@ -27,11 +35,16 @@ export function rejectOrderFlags(config: RunConfig, args: readonly string[], isS
   if (isSearching && !isSqlServer) throw new UsageError(`${search}: ${unusable}`);
   const conflict = isSearching ? `cannot be combined with ${search}` : undefined;
   const withTwoServers = against === undefined ? undefined : conflict;
+  const takesSettings = against !== undefined || !(allOrders || writesAnswers || interleavings !== undefined);
   rejectFlags(config, runSettings, {
     'run.against': unusable,
     'run.allOrders': unusable,
     'run.maxOrders': search === undefined ? 'needs --all-orders or --against' : undefined,
     'run.againstPasswordFile': against === undefined ? 'needs --against' : undefined,
+    'run.againstSet': against === undefined ? 'needs --against' : undefined,
+    'run.targetSet':
+      unusable ??
+      (takesSettings ? undefined : 'cannot be combined with --all-orders, --interleavings or --write-answers'),
     'run.interleavings': conflict && `${conflict}; use --max-orders`,
     'run.writeAnswers': conflict,
     'run.record': conflict,
@@ -44,7 +57,12 @@ export function rejectOrderFlags(config: RunConfig, args: readonly string[], isS
  * Plans the connection to the server of `--against`, if there is one. It never gets the login or the client certificate
  * of `--target`. It shares `--ca` if its URL has `?tls=required`.
  */
-export function planAgainst({ values }: RunConfig, io: CliIo): SqlTarget | undefined {
+export function planAgainst(
+  {
+    values,
+  }: ResolvedConfig<Pick<typeof runSettings, 'run.against' | 'run.againstPasswordFile'> & typeof serverSettings>,
+  io: CliIo,
+): SqlTarget | undefined {
   const { 'run.against': url, 'run.againstPasswordFile': file } = values;
   if (url === undefined) return undefined;
   try {

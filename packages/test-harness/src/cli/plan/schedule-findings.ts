@@ -31,13 +31,13 @@ export function scheduleFindings(
 }
 
 /**
- * Lists the unused lines of each pasted bug report. If the server's results were written into the report's file, also
+ * Lists the unused lines and warnings of each pasted bug report. If the server's results were written into the report's file, also
  * states whether they match the output in the report.
  */
 function describePastes(schedules: readonly ScheduleModule[]): string {
   return schedules
-    .flatMap(({ path, unused, comparison }) =>
-      [unused, comparison()].map((lines) => (lines.length === 0 ? '' : `${path}: ${lines.join('\n')}\n`)),
+    .flatMap(({ path, unused, warnings, comparison }) =>
+      [unused, warnings, comparison()].map((lines) => (lines.length === 0 ? '' : `${path}: ${lines.join('\n')}\n`)),
     )
     .join('');
 }

@@ -1,0 +1,84 @@
+import { SimulatedClock } from '@tikv-client/runtime';
+import { runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
+import { failure, ScriptedServer } from '@tikv-client/sql-session/internal';
+import { expect, test } from 'vitest';
+import { generateSchedule } from '../src/fuzz/generate-schedule.js';
+import { fuzzServers } from '../src/index.js';
+
+const count = ({ log }: ScriptedServer, pattern: RegExp): number => log.filter((line) => pattern.test(line)).length;
+const atOneLevel = (server = new ScriptedServer()) => ({ server, isolation: 'READ COMMITTED' }) as const;
+const faulty = (): ScriptedServer =>
+  new ScriptedServer((sql) =>
+    sql.startsWith('UPDATE') ? failure(1020) : { affectedRows: Number(sql.includes('DUPLICATE')) },
+  );
+
+test('a seed determines the schedules, which cover every combination of indexes', () => {
+  const generate = (seed: number): string[] =>
+    Array.from({ length: 100 }, (_, at) =>
+      generateSchedule(seed, at * 10, { level: undefined, hasSharedLocks: true }).replace(/.*\n/, ''),
+    );
+  expect(generate(1)).toEqual(generate(1));
+  expect(new Set([...generate(1), ...generate(2)]).size).toBe(200);
+  expect(new Set(generate(1).map((text) => text.split('\n')[0])).size).toBe(8);
+});
+
+test('schedules share tables and connections, and leave neither behind', async () => {
+  const server = new ScriptedServer();
+  const result = await fuzzServers(server, new ScriptedServer(), { schedules: 30, workers: 1 });
+  expect(result).toMatchObject({ verdict: 'same', summary: 'no difference in 30 schedules' });
+  expect([count(server, /CREATE TABLE/), count(server, /: close/)]).toEqual([3, 5]);
+  expect(server.log.findLast((line) => line.includes('DATABASE'))).toContain('DROP');
+});
+
+test('schedules use only the levels and locks that both servers have', async () => {
+  const server = new ScriptedServer();
+  await fuzzServers(server, Object.assign(new ScriptedServer(), { product: 'tidb', has: () => false }), {
+    schedules: 20,
+  });
+  expect(
+    [/READ COMMITTED/, /REPEATABLE/, /SERIALIZABLE|UNCOMMITTED|SHARE/].map((one) => count(server, one) > 0),
+  ).toEqual([true, true, false]);
+});
+
+test('differences are grouped and shrunk, with data first, and each replays', async () => {
+  const { groups } = await fuzzServers(atOneLevel(), faulty(), { schedules: 30 });
+  expect(groups.map(({ signature, example }) => [signature, example.length])).toEqual([
+    ['data: different rows in an upsert', 1],
+    ['error: UPDATE, succeeds versus error 1020', 1],
+  ]);
+  for (const { schedule } of groups) {
+    await runSchedule(new ScriptedServer(), schedule!);
+    await expect(runSchedule(faulty(), schedule!)).rejects.toThrow(ScheduleError);
+  }
+});
+
+test('accepted differences are quiet under another seed, and hide no other kind', async () => {
+  const run = (seed: number, accepted: string[]) =>
+    fuzzServers(atOneLevel(), faulty(), { schedules: 30, seed, accepted });
+  const known = (await run(1, [])).groups.map(({ signature }) => signature!);
+  expect(await run(2, known)).toMatchObject({
+    verdict: 'same',
+    summary: expect.stringMatching(/\d had an accepted/) as string,
+  });
+  expect(await run(2, known.slice(1))).toMatchObject({ verdict: 'different', groups: [{ signature: known[0] }] });
+});
+
+test('a crash stops every worker, and saves the schedules in flight', async () => {
+  let fatal: string | undefined;
+  const dying = new ScriptedServer((sql) => {
+    if (sql.includes('DUPLICATE')) fatal ??= sql;
+    return fatal === undefined ? undefined : failure(2013);
+  });
+  const { verdict, groups } = await fuzzServers(new ScriptedServer(), dying, { workers: 3 });
+  expect([verdict, groups.map(({ schedule }) => schedule).join()]).toEqual([
+    'crash',
+    expect.stringContaining(`${fatal} => done`),
+  ]);
+});
+
+test('no schedule starts after the time limit', async () => {
+  const clock = new SimulatedClock();
+  const slow = new ScriptedServer((sql) => (sql.startsWith('USE') ? clock.sleep(1000) : undefined));
+  const result = await clock.runUntil(fuzzServers(slow, new ScriptedServer(), { clock, durationMs: 2500, workers: 2 }));
+  expect(result?.tried).toBe(6);
+});

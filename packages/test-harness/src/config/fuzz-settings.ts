@@ -1,0 +1,29 @@
+import { duration, inGroup, integer, text } from './setting.js';
+
+/** The settings that only `fuzz` has. */
+export const fuzzSettings = inGroup('Generated schedules', {
+  'fuzz.duration': {
+    flag: '--duration <time>',
+    about: 'How long to start new schedules. Shrinking the last differences takes additional time',
+    defaultText: '1m, or no limit with --schedules',
+    schema: duration(100, 86_400_000),
+  },
+  'fuzz.schedules': { flag: '--schedules <n>', about: 'Stop after n schedules', schema: integer(1, 1_000_000_000) },
+  'fuzz.workers': {
+    flag: '--workers <n>',
+    about: 'Schedules to run concurrently, each with up to six connections on each side',
+    schema: integer(1, 256),
+    fallback: 12,
+  },
+  'fuzz.accepted': {
+    flag: '--accepted <file>',
+    about: 'A TOML or JSON file of known differences, which do not fail the run',
+    schema: text,
+  },
+  'fuzz.saveTo': {
+    flag: '--save-to <dir>',
+    about: 'The directory in which each difference is saved as fuzz.difference-N.txt',
+    schema: text,
+    fallback: 'differences',
+  },
+});
