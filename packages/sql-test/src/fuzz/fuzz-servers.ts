@@ -19,7 +19,7 @@ export interface FuzzServersOptions extends Omit<ComparisonOptions, 'allow'> {
   readonly durationMs?: number | undefined;
   /** The maximum number of schedules. Default: no limit. */
   readonly schedules?: number | undefined;
-  /** The number of schedules that run concurrently. Each needs up to six connections on each side. Default 12. */
+  /** The number of schedules that run concurrently. Each needs up to nine connections on each side. Default 8. */
   readonly workers?: number | undefined;
   /** The signatures of known differences, which are only counted. */
   readonly accepted?: readonly string[] | undefined;
@@ -68,7 +68,7 @@ class Fuzzer {
   /** Workers mostly wait for the next poll of the lock views, which they share. */
   async run(): Promise<ServerComparison> {
     const database = databaseOf(this.#options);
-    await Promise.all(Array.from({ length: this.#options.workers ?? 12 }, (_, at) => this.#work(`${database}_${at}`)));
+    await Promise.all(Array.from({ length: this.#options.workers ?? 8 }, (_, at) => this.#work(`${database}_${at}`)));
     const result = this.#report();
     if (this.#errors.length > 0 && this.#findings.outage === undefined) throw this.#errors[0];
     return result;
@@ -78,12 +78,14 @@ class Fuzzer {
     const [first, second] = this.#sides;
     await using ours = reuseConnections(first.server);
     await using theirs = reuseConnections(second.server);
-    await using pair = new ServerPair(
+    const databases = [`${database}a`, `${database}b`] as const;
+    await using pair = new ServerPair(this.#sides, databases, this.#options);
+    const screening = new ServerPair(
       [
         { ...first, server: ours },
         { ...second, server: theirs },
       ],
-      [`${database}a`, `${database}b`],
+      databases,
       this.#options,
     );
     try {
@@ -92,7 +94,7 @@ class Fuzzer {
         let hasTable = false;
         for (let number = start; number < start + schedulesPerTable; number++) {
           if (number >= (this.#options.schedules ?? Infinity) || this.#errors.length > 0 || !this.#hasTime()) return;
-          hasTable = await this.#compare(pair, number, hasTable);
+          hasTable = await this.#compare(screening, pair, number, hasTable);
           this.#report();
         }
       }
@@ -103,7 +105,7 @@ class Fuzzer {
   }
 
   /** Compares one schedule, and returns whether it left its table for the next. */
-  async #compare(pair: ServerPair, number: number, hasTable: boolean): Promise<boolean> {
+  async #compare(screening: ServerPair, pair: ServerPair, number: number, hasTable: boolean): Promise<boolean> {
     const { seed = 1, accepted = [] } = this.#options;
     const levels = levelsOf(this.#sides);
     const level = levels[number % levels.length];
@@ -111,10 +113,11 @@ class Fuzzer {
     const hasSharedLocks = this.#sides.every(({ server }) => server.product !== 'tidb');
     const schedule = parseSchedule(generateSchedule(seed, number, { level, hasSharedLocks }));
     const order = orderToCompare(schedule);
-    let { round } = await pair.run(schedule, order, hasTable);
+    let { round } = await screening.run(schedule, order, hasTable);
     this.#counts.tried++;
-    // Deleted rows take part in locking until they are purged, so only a new table can show a difference.
-    if (hasTable && compareRounds([round]) !== undefined) ({ round } = await pair.run(schedule, order));
+    // A difference must show on a new table and new connections, as in a replay. Deleted rows, for example, take part
+    // in locking until they are purged.
+    if (compareRounds([round]) !== undefined) ({ round } = await pair.run(schedule, order));
     this.#findings.note(round, order.lines);
     const found = compareRounds([round]);
     if (found === undefined) return true;

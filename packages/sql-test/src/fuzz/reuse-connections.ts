@@ -21,22 +21,19 @@ export function reuseConnections(server: SqlServer): SqlServer {
     close,
     [Symbol.asyncDispose]: close,
     async connect(options = {}) {
-      // A reset has no timeout. Only a run that has a signal is abandoned if the server hangs.
-      if (options.signal === undefined) return server.connect(options);
       const key = `${options.name} ${options.database}`;
       const reused = idle.get(key);
       idle.delete(key);
       const connection = reused ?? (await server.connect(options));
       all.add(connection);
-      let released: Promise<void> | undefined;
       const release = (): Promise<void> =>
-        (released ??= connection.reset().then(
+        connection.reset().then(
           () => void idle.set(key, connection),
           () => {
             all.delete(connection);
             connection.drop();
           },
-        ));
+        );
       return {
         serverId: connection.serverId,
         query: (statement, queryOptions) => connection.query(statement, queryOptions),

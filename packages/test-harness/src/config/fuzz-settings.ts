@@ -11,9 +11,9 @@ export const fuzzSettings = inGroup('Generated schedules', {
   'fuzz.schedules': { flag: '--schedules <n>', about: 'Stop after n schedules', schema: integer(1, 1_000_000_000) },
   'fuzz.workers': {
     flag: '--workers <n>',
-    about: 'Schedules to run concurrently, each with up to six connections on each side',
+    about: 'Schedules to run concurrently, each with up to nine connections on each side',
     schema: integer(1, 256),
-    fallback: 12,
+    fallback: 8,
   },
   'fuzz.accepted': {
     flag: '--accepted <file>',
