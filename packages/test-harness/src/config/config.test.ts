@@ -35,9 +35,9 @@ describe('configuration', () => {
     });
     expect(() => resolveConfig(allSettings, all)).toThrow(
       [
-        'c.json: unknown key run.worker; available keys: tags, withoutTags, tests, shard, rerun, workers, repeat, order, seed, timeout, duration, scale, keepSchemas, dataFolder, serverDataFolder, compare, record, writeAnswers, dryRun, allow, interleavings, allOrders, against, againstPasswordFile, maxOrders',
+        'c.json: unknown key run.worker; available keys: tags, withoutTags, tests, shard, rerun, workers, repeat, order, seed, timeout, duration, scale, keepSchemas, dataFolder, serverDataFolder, compare, record, writeAnswers, dryRun, allow, interleavings, allOrders, against, againstPasswordFile, targetSet, againstSet, maxOrders',
         'c.json: server must be a table of settings',
-        'c.json: unknown key speed; available keys: target, server, run, python, output, monitor, data, log, workload, cluster',
+        'c.json: unknown key speed; available keys: target, server, run, python, output, monitor, data, log, workload, cluster, fuzz',
         'TIDB_HOST: must be a non-empty string',
         'TIDB_PORT: must be an integer from 1 to 65535, got none',
         '--workers: must be an integer from 1 to 256, got "0"',

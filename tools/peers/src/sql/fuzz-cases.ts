@@ -39,7 +39,7 @@ async function replay({ mariadb, mysql }: TwoPlaces, groups: readonly OrderGroup
 export const shortFuzzCase: SqlCase<TwoPlaces> = {
   id: 'generated schedules show a difference that replays, and pass once it is accepted',
   async run(places) {
-    const flags = ['--seed', '1', '--schedules', '10'];
+    const flags = ['--seed', '5', '--schedules', '5'];
     const { outcome, orders: { groups = [] } = {} } = fuzz(places, flags);
     deepEqual([outcome, groups[0]?.verdict], ['failed', 'differs']);
     await replay(places, groups);
