@@ -288,6 +288,9 @@ importers:
 
   e2e:
     dependencies:
+      '@tikv-client/admin':
+        specifier: workspace:^
+        version: link:../packages/admin
       '@tikv-client/backoff':
         specifier: workspace:^
         version: link:../packages/backoff
@@ -300,6 +303,9 @@ importers:
       '@tikv-client/codec':
         specifier: workspace:^
         version: link:../packages/codec
+      '@tikv-client/connection':
+        specifier: workspace:^
+        version: link:../packages/connection
       '@tikv-client/embedded-tikv':
         specifier: workspace:^
         version: link:../packages/embedded-tikv
@@ -387,6 +393,9 @@ importers:
       '@tikv-client/sql-test':
         specifier: workspace:^
         version: link:../packages/sql-test
+      '@tikv-client/telemetry':
+        specifier: workspace:^
+        version: link:../packages/telemetry
       '@tikv-client/test-harness':
         specifier: workspace:^
         version: link:../packages/test-harness
@@ -462,6 +471,36 @@ importers:
         specifier: 'catalog:'
         version: 5.6.0
 
+  packages/admin:
+    dependencies:
+      '@tikv-client/codec':
+        specifier: workspace:^
+        version: link:../codec
+      '@tikv-client/connection':
+        specifier: workspace:*
+        version: link:../connection
+      '@tikv-client/errors':
+        specifier: workspace:^
+        version: link:../errors
+      '@tikv-client/kvproto':
+        specifier: workspace:^
+        version: link:../kvproto
+      '@tikv-client/pd-client':
+        specifier: workspace:*
+        version: link:../pd-client
+      '@tikv-client/region-cache':
+        specifier: workspace:^
+        version: link:../region-cache
+      '@tikv-client/rpc':
+        specifier: workspace:^
+        version: link:../rpc
+      '@tikv-client/runtime':
+        specifier: workspace:*
+        version: link:../runtime
+      '@tikv-client/txnkv':
+        specifier: workspace:^
+        version: link:../txnkv
+
   packages/backoff:
     dependencies:
       '@tikv-client/errors':
@@ -511,6 +550,48 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+
+  packages/connection:
+    dependencies:
+      '@opentelemetry/api':
+        specifier: 'catalog:'
+        version: 1.9.0
+      '@tikv-client/change-feed':
+        specifier: workspace:^
+        version: link:../change-feed
+      '@tikv-client/codec':
+        specifier: workspace:^
+        version: link:../codec
+      '@tikv-client/errors':
+        specifier: workspace:^
+        version: link:../errors
+      '@tikv-client/kvproto':
+        specifier: workspace:^
+        version: link:../kvproto
+      '@tikv-client/pd-client':
+        specifier: workspace:*
+        version: link:../pd-client
+      '@tikv-client/region-cache':
+        specifier: workspace:^
+        version: link:../region-cache
+      '@tikv-client/region-request':
+        specifier: workspace:^
+        version: link:../region-request
+      '@tikv-client/resource-control':
+        specifier: workspace:^
+        version: link:../resource-control
+      '@tikv-client/rpc':
+        specifier: workspace:^
+        version: link:../rpc
+      '@tikv-client/runtime':
+        specifier: workspace:^
+        version: link:../runtime
+      '@tikv-client/text-file':
+        specifier: workspace:^
+        version: link:../text-file
+      '@tikv-client/transport':
+        specifier: workspace:^
+        version: link:../transport
 
   packages/embedded-tikv:
     dependencies:
@@ -1081,6 +1162,39 @@ importers:
         specifier: workspace:^
         version: link:../tidb-import-mock
 
+  packages/telemetry:
+    dependencies:
+      '@opentelemetry/api':
+        specifier: 'catalog:'
+        version: 1.9.0
+      '@tikv-client/change-feed':
+        specifier: workspace:^
+        version: link:../change-feed
+      '@tikv-client/codec':
+        specifier: workspace:^
+        version: link:../codec
+      '@tikv-client/errors':
+        specifier: workspace:^
+        version: link:../errors
+      '@tikv-client/kvproto':
+        specifier: workspace:^
+        version: link:../kvproto
+      '@tikv-client/rawkv':
+        specifier: workspace:^
+        version: link:../rawkv
+      '@tikv-client/region-cache':
+        specifier: workspace:^
+        version: link:../region-cache
+      '@tikv-client/region-request':
+        specifier: workspace:^
+        version: link:../region-request
+      '@tikv-client/runtime':
+        specifier: workspace:^
+        version: link:../runtime
+      '@tikv-client/txnkv':
+        specifier: workspace:^
+        version: link:../txnkv
+
   packages/test-harness:
     dependencies:
       '@inquirer/password':
@@ -1233,12 +1347,18 @@ importers:
       '@opentelemetry/api':
         specifier: 'catalog:'
         version: 1.9.0
+      '@tikv-client/admin':
+        specifier: workspace:^
+        version: link:../admin
       '@tikv-client/change-feed':
         specifier: workspace:^
         version: link:../change-feed
       '@tikv-client/codec':
         specifier: workspace:^
         version: link:../codec
+      '@tikv-client/connection':
+        specifier: workspace:*
+        version: link:../connection
       '@tikv-client/errors':
         specifier: workspace:^
         version: link:../errors
@@ -1246,7 +1366,7 @@ importers:
         specifier: workspace:^
         version: link:../kvproto
       '@tikv-client/pd-client':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../pd-client
       '@tikv-client/rawkv':
         specifier: workspace:^
@@ -1264,11 +1384,11 @@ importers:
         specifier: workspace:^
         version: link:../rpc
       '@tikv-client/runtime':
-        specifier: workspace:*
-        version: link:../runtime
-      '@tikv-client/text-file':
         specifier: workspace:^
-        version: link:../text-file
+        version: link:../runtime
+      '@tikv-client/telemetry':
+        specifier: workspace:^
+        version: link:../telemetry
       '@tikv-client/transport':
         specifier: workspace:^
         version: link:../transport

@@ -38,16 +38,30 @@ function pagesIn(folder: string): string[] {
   });
 }
 
-function programsOf(page: string): ReadmeProgram[] {
+/** A program as its page shows it. */
+export interface Example {
+  directive: string | undefined;
+  source: string;
+  /** The packages that the sentence "To run this example, also install …" after it names. */
+  alsoInstall: string[];
+}
+
+export function examplesOf(page: string): Example[] {
   const text = readFileSync(join(root, page), 'utf8');
-  const programs: { directive: string | undefined; source: string }[] = [];
-  for (const [, directive, block = ''] of text.matchAll(/(?:<!-- example: ([^\n]*) -->\s*)?```ts\n(.*?)```/gs)) {
-    const last = programs.at(-1);
+  const pattern = /(?:<!-- example: ([^\n]*) -->\s*)?```ts\n(.*?)```(\s*To run this example, also .*?`\.)?/gs;
+  const examples: Example[] = [];
+  for (const [, directive, block = '', sentence = ''] of text.matchAll(pattern)) {
+    const last = examples.at(-1);
+    const alsoInstall = [...sentence.matchAll(/`([^`]+)`/g)].map(([, name = '']) => name);
     if (last === undefined || directive !== undefined || /^import /m.test(block))
-      programs.push({ directive, source: block });
+      examples.push({ directive, source: block, alsoInstall });
     else last.source += block;
   }
-  return programs.map(({ directive, source }, i) => {
+  return examples;
+}
+
+function programsOf(page: string): ReadmeProgram[] {
+  return examplesOf(page).map(({ directive, source }, i) => {
     const name = `${page} ${i + 1}`;
     const { before = '', after = '', notRun } = surroundingsOf(name, directive, source);
     const file = join(written, `${name.replace(/[^a-z0-9]+/gi, '-')}.ts`);

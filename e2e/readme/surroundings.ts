@@ -8,17 +8,11 @@ interface Surroundings {
   readonly notRun?: string;
 }
 
-const world = `
-import { silentLogger as logger, systemClock as clock, systemRandom as random } from '@tikv-client/runtime';`;
 const cluster = (options = ''): string => `
 import { createEmbeddedCluster as createCluster } from '@tikv-client/embedded-tikv';
 const aCluster = await createCluster({ ${options} });
 const pdAddress = aCluster.pdEndpoints[0]!;`;
-const placementDriver = `${world}${cluster()}
-import { createPdClient as connectToPd } from '@tikv-client/pd-client';
-const pd = await connectToPd({ endpoints: [pdAddress] });`;
 const stop = 'await aCluster.close();';
-const stopPd = `pd.close();\n${stop}`;
 
 const fragment = 'it belongs into a program with parts of its own';
 
@@ -33,11 +27,14 @@ export function surroundingsOf(name: string, directive: string | undefined, sour
     if (named === undefined) throw new Error(`${name}: unknown example directive "${directive}"`);
     return named;
   }
-  if (byProgram[name] !== undefined) return byProgram[name];
   if (!source.includes(defaultAddress)) return {};
-  if (/createEtcdClient|new Etcd3/.test(source) && !source.includes('createEtcdFrontEnd'))
-    return { before: etcdCluster, after: stop };
+  if (connectsToEtcd(source)) return { before: etcdCluster, after: stop };
   return { before: cluster(), after: stop };
+}
+
+/** Whether the program expects etcd at the default address, and not PD. */
+export function connectsToEtcd(source: string): boolean {
+  return /createEtcdClient|new Etcd3/.test(source) && !source.includes('createEtcdFrontEnd');
 }
 
 const etcdCluster = `
@@ -68,12 +65,6 @@ await fetch('http://' + pdAddress + '/pd/api/v2/keyspaces', { method: 'POST', bo
 import { createMemoryEngine } from '@tikv-client/engine';
 const onDisk = createMemoryEngine();`,
   },
-  'simulated workload': {
-    before: `
-import type { World } from '@tikv-client/simulator';
-const perform = async (_action: string): Promise<void> => {};
-const workload = async (_world: World): Promise<void> => {};`,
-  },
   'scripted node': {
     before: 'declare const node: { perform(name: string, args: unknown, input: string): string };',
     notRun: fragment,
@@ -83,24 +74,5 @@ const workload = async (_world: World): Promise<void> => {};`,
 import { createEtcdClient as connect } from '@tikv-client/etcd-client';
 const etcd = connect({ endpoints: [pdAddress] });`,
     after: `etcd.close();\n${stop}`,
-  },
-};
-
-/** Surroundings of single programs, by page and number on the page. */
-const byProgram: Readonly<Record<string, Surroundings>> = {
-  'packages/region-cache/README.md 1': { before: `${placementDriver}\nconst pdClient = pd;`, after: stopPd },
-  'packages/region-request/README.md 1': {
-    before: `${placementDriver}
-import { createRegionCache } from '@tikv-client/region-cache';
-import { createStoreRpc } from '@tikv-client/rpc';
-const cache = createRegionCache({}, { loader: pd, clock, random, logger });
-const rpc = createStoreRpc();`,
-    after: `rpc.close();\ncache.close();\n${stopPd}`,
-  },
-  'packages/region-request/README.md 2': {
-    before: `${placementDriver}
-import { createStoreRpc } from '@tikv-client/rpc';
-const rpc = createStoreRpc();`,
-    after: `rpc.close();\ncache.close();\n${stopPd}`,
   },
 };

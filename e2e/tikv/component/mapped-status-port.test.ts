@@ -2,7 +2,7 @@ import { createGrpcListener } from '@tikv-client/transport';
 import type { ChannelTls } from '@tikv-client/transport';
 import { expect, onTestFinished, test } from 'vitest';
 import { makeCertificates } from '../../../packages/transport/test/certificates.js';
-import { mappedHttpGet, systemHttpGet } from '../../../packages/tikv-client/src/server-config/http-get.js';
+import { mappedHttpGet, systemHttpGet } from '../../../packages/connection/src/server-config/http-get.js';
 
 test('a mapped request keeps the advertised address as its Host header and as the name that TLS verifies', async () => {
   const { ca, server: tls } = await makeCertificates();

@@ -18,3 +18,5 @@ export type {
   RawReadOptions,
   RawScanOptions,
 } from './arguments/raw-types.js';
+export { openRawClient } from './open-raw-client.js';
+export type { RawConnection } from './open-raw-client.js';

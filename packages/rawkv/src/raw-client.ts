@@ -103,7 +103,8 @@ export class RawClient {
     this.#ttls = new TtlReader(deps.requester);
     this.#deletionBounds = deps.deletionBounds ?? new DeletionBounds(false, 'TIKV_UNDEFINED_BOUND');
     this.#watch = async (request, watchOptions) => {
-      if (deps.feeds === undefined) throw new ConfigError('feeds', 'is needed for watch; use createTikvClient');
+      if (deps.feeds === undefined)
+        throw new ConfigError('feeds', 'is needed for watch; use createTikvClient or openRawClient');
       return withCallerStack(deps.feeds.watch(request, watchOptions), watchOptions);
     };
   }

@@ -1,16 +1,10 @@
 import type { ChangeFeedSnapshot } from '@tikv-client/change-feed';
+import type { ApiVersion, RetryCounts } from '@tikv-client/connection';
 import type { PdClientSnapshot } from '@tikv-client/pd-client';
 import type { RegionCacheSnapshot } from '@tikv-client/region-cache';
 import type { GroupUse } from '@tikv-client/resource-control';
 import type { StoreRpcSnapshot } from '@tikv-client/rpc';
 import type { TxnClientSnapshot } from '@tikv-client/txnkv';
-import type { ApiVersion } from './options.js';
-
-/** Number of retries by cause, since the client was created. */
-export interface RetryCounts {
-  readonly regionErrors: Readonly<Record<string, number>>;
-  readonly backoffs: Readonly<Record<string, number>>;
-}
 
 /** The current state of a client, as `debugSnapshot` returns it. */
 export interface TikvClientSnapshot {

@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
+import { parseConnectionUrl } from '@tikv-client/connection';
 import { ConfigError } from '@tikv-client/errors';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { needProgram } from '../../../tools/vitest-need-program.js';
-import { parseConnectionUrl } from './connection-url.js';
 import { resolveTikvClientOptions } from './options.js';
 
 function errorOf(options: unknown): ConfigError {

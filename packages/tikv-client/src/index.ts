@@ -1,30 +1,45 @@
 // TiKV client for Node: raw key-value, transactions, PD, health and diagnostics.
-export { parseConnectionUrl } from './connection-url.js';
-export type { ConnectionUrlOptions } from './connection-url.js';
+export { parseConnectionUrl } from '@tikv-client/connection';
 export { resolveTikvClientOptions } from './options.js';
-export type { ApiVersion, ResolvedTikvClientOptions, TikvClientOptions } from './options.js';
+export type { ResolvedTikvClientOptions, TikvClientOptions } from './options.js';
 export { createTikvClient } from './create-tikv-client.js';
 export { TikvClient } from './tikv-client.js';
-export type { GcHold } from './admin/gc-holds.js';
-export type { HistoryProtection } from './admin/history-protection.js';
-export type { AdminClient, AdminRangeOptions, CompactOptions, SplitRegionsOptions } from './admin/admin-client.js';
-export type { ClusterGcResult, CollectGarbageOptions } from './admin/collect-cluster-garbage.js';
-export type { BottommostCompaction } from './admin/compaction.js';
-export type { WrittenKey } from './admin/find-transaction.js';
-export type { TidbPresence } from './admin/find-tidb.js';
-export type { GarbageCollectorOptions } from './gc/collector-options.js';
-export type { GarbageCollector, GarbageCollectorState, GarbageCollectorStatus } from './gc/garbage-collector.js';
-export type { LockWait } from './admin/lock-waits.js';
-export type { RegionPlace } from './regions/list-regions.js';
-export type { CloseOptions } from './close-options.js';
 export type { TikvClientDeps } from './deps.js';
 export type { Meter, Tracer } from '@opentelemetry/api';
 export type { MinSafeTsOptions } from './tikv-client.js';
-export type { RetryCounts, TikvClientSnapshot } from './client-snapshot.js';
-export type { TraceCategory } from './telemetry/spans.js';
-export type { CheckResult, HealthOptions, StoreHealth, TikvHealth } from './health/health.js';
-export type { StoreDisk } from './health/store-disk.js';
-export type { HttpGet } from './server-config/http-get.js';
+export type { TikvClientSnapshot } from './client-snapshot.js';
+export type { TraceCategory } from '@tikv-client/telemetry';
+export type {
+  ApiVersion,
+  CheckResult,
+  CloseOptions,
+  ConnectionUrlOptions,
+  HealthOptions,
+  HistoryProtection,
+  HttpGet,
+  RetryCounts,
+  StoreDisk,
+  StoreHealth,
+  TikvHealth,
+} from '@tikv-client/connection';
+export type {
+  AdminClient,
+  AdminRangeOptions,
+  BottommostCompaction,
+  ClusterGcResult,
+  CollectGarbageOptions,
+  CompactOptions,
+  GarbageCollector,
+  GarbageCollectorOptions,
+  GarbageCollectorState,
+  GarbageCollectorStatus,
+  GcHold,
+  LockWait,
+  RegionPlace,
+  SplitRegionsOptions,
+  TidbPresence,
+  WrittenKey,
+} from '@tikv-client/admin';
 export {
   AbortError,
   AssertionFailedError,

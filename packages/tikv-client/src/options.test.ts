@@ -1,7 +1,7 @@
 import { ConfigError } from '@tikv-client/errors';
 import { describe, expect, test } from 'vitest';
-import type { TikvClientOptions } from './options.js';
 import { resolveTikvClientOptions } from './options.js';
+import type { TikvClientOptions } from './options.js';
 
 const pd = ['127.0.0.1:2379'];
 const bad: readonly [options: object, field: string][] = [

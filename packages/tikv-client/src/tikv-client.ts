@@ -1,9 +1,16 @@
-import { ClosedError, ConfigError, InvalidArgumentError, checkOptions } from '@tikv-client/errors';
+import { openAdminClient, startGarbageCollector } from '@tikv-client/admin';
+import type { AdminClient, GarbageCollector, GarbageCollectorOptions } from '@tikv-client/admin';
+import type { ApiVersion, CloseOptions, HealthOptions, TikvHealth } from '@tikv-client/connection';
+import { Connection, assertOpen, callOptionNames, partsOf } from '@tikv-client/connection/internal';
+import { InvalidArgumentError, checkOptions } from '@tikv-client/errors';
 import type { Keyspace, PdClient } from '@tikv-client/pd-client';
 import type { RawClient } from '@tikv-client/rawkv';
-import { observeGauges } from '@tikv-client/region-request';
-import type { CallOptions, Clock, Logger, Random } from '@tikv-client/runtime';
 import { jsonReady, resolveCall } from '@tikv-client/runtime';
+import type { CallOptions, Clock, Logger, Random } from '@tikv-client/runtime';
+import { createTelemetry } from '@tikv-client/telemetry';
+import type { Telemetry } from '@tikv-client/telemetry';
+import type { MinimalTransport } from '@tikv-client/transport';
+import { SafeTimestamps } from '@tikv-client/txnkv';
 import type {
   BeginOptions,
   BeginPipelinedOptions,
@@ -14,32 +21,16 @@ import type {
   Transaction,
   TxnClient,
 } from '@tikv-client/txnkv';
-import type { MinimalTransport } from '@tikv-client/transport';
-import { AdminClient } from './admin/admin-client.js';
-import { rejectUnencodedSplitKeys } from './admin/split-keys.js';
-import type { ClientParts, OpenedTxn } from './client-parts.js';
-import { createClientParts, openRaw, openTxn } from './client-parts.js';
 import type { TikvClientSnapshot } from './client-snapshot.js';
-import { toDrainMs } from './close-options.js';
-import type { CloseOptions } from './close-options.js';
 import type { TikvClientDeps } from './deps.js';
-import { resolveCollectorOptions } from './gc/collector-options.js';
-import type { GarbageCollectorOptions } from './gc/collector-options.js';
-import type { GarbageCollector } from './gc/garbage-collector.js';
-import { startCollector } from './gc/running-collector.js';
-import type { HealthOptions, TikvHealth } from './health/health.js';
-import { checkHealth } from './health/health.js';
-import type { ApiVersion, ResolvedTikvClientOptions } from './options.js';
-import { callOptionNames } from './options.js';
+import type { ResolvedTikvClientOptions } from './options.js';
+import { safeTsSource } from './safe-ts/safe-ts-source.js';
 
 /** Options of `client.minSafeTs`. */
 export interface MinSafeTsOptions extends CallOptions {
   /** Only stores with this `zone` label count. @default all stores */
   readonly zone?: string | undefined;
 }
-
-/** How often `close` checks whether the client is idle. */
-const drainPollMs = 10;
 
 /**
  * A client of one TiKV cluster. Create it with `createTikvClient`. Close it when done, or declare it with `await
@@ -54,13 +45,11 @@ export class TikvClient {
   readonly pd: PdClient;
   /** The administrative API: splitting regions, freeing space and inspecting lock waits. */
   readonly admin: AdminClient;
-  readonly #parts: ClientParts;
-  readonly #collectors = new Set<GarbageCollector>();
-  #txn: OpenedTxn | undefined;
-  #closing: Promise<void> | undefined;
-  /** Set once new calls are rejected. */
-  #closed: Promise<void> | undefined;
-  #drainUntil = Infinity;
+  readonly #connection: Connection;
+  readonly #options: ResolvedTikvClientOptions;
+  readonly #telemetry: Telemetry;
+  readonly #safeTs: SafeTimestamps;
+  #txn: TxnClient | undefined;
 
   /** Use `createTikvClient`. */
   constructor(
@@ -80,28 +69,16 @@ export class TikvClient {
     this.clusterId = pd.clusterId;
     this.apiVersion = apiVersion;
     this.keyspace = keyspace;
-    this.#parts = createClientParts(pd, apiVersion, keyspace, options, deps);
-    const { clock, logger, meter } = deps;
-    const { rpc, rawMode, modeParts } = this.#parts;
-    rejectUnencodedSplitKeys(pd, () => apiVersion === 'v2' || this.#txn !== undefined);
-    this.admin = new AdminClient({
-      pd,
-      rpc,
-      clock,
-      apiVersion,
-      keyspaceId: keyspace?.id,
-      keyspace,
-      modeOf: (data) => (data === 'raw' ? rawMode : this.#openedTxn.mode),
-      logger,
-      txn: () => this.txn,
-      modeParts: () => modeParts,
-      apiGuard: this.#parts.apiGuard,
-    });
-    if (meter !== undefined) {
-      const caches = () => [rawMode, ...(this.#txn === undefined ? [] : [this.#txn.mode])].map(({ cache }) => cache);
-      observeGauges(meter, { caches, rpc, closing: rawMode.cache.closing });
-    }
-    this.raw = openRaw(this.#parts);
+    this.#options = options;
+    const { clock, http, interceptors, meter, tracer, traceCategories } = deps;
+    this.#telemetry = createTelemetry({ meter, tracer, traceCategories }, clock);
+    const cluster = { pd, apiVersion, keyspace, environment: deps };
+    this.#connection = new Connection(cluster, options, { interceptors, telemetry: this.#telemetry });
+    const { rpc, rawMode } = partsOf(this.#connection);
+    this.#safeTs = new SafeTimestamps(safeTsSource({ pd, rpc, http, clock }), clock, options.safeTsIntervalMs);
+    rawMode.cache.closing.addEventListener('abort', () => this.#safeTs.close());
+    this.admin = openAdminClient(this.#connection, () => this.txn);
+    this.raw = this.#telemetry.openRawClient(this.#connection, options.raw);
   }
 
   /**
@@ -109,14 +86,7 @@ export class TikvClient {
    * `ClosedError` after `close`.
    */
   get txn(): TxnClient {
-    return this.#openedTxn.client;
-  }
-
-  get #openedTxn(): OpenedTxn {
-    if (this.#txn === undefined) {
-      this.#assertOpen();
-      this.#txn = openTxn(this.#parts);
-    }
+    this.#txn ??= this.#telemetry.openTxnClient(this.#connection, this.#options.txn);
     return this.#txn;
   }
 
@@ -189,13 +159,7 @@ export class TikvClient {
    * @throws ConfigError under API v1 with TTL, which keeps no old versions
    */
   async startGarbageCollector(options: GarbageCollectorOptions = {}): Promise<GarbageCollector> {
-    const settings = resolveCollectorOptions(options);
-    if (this.apiVersion === 'v1ttl')
-      throw new ConfigError('apiVersion', "is 'v1ttl', which keeps no old versions to collect");
-    const { pd, modeParts, openReads, clock, logger } = this.#parts;
-    const parts = { pd, modeParts, openReads, clock, logger, running: this.#collectors };
-    const deadline = clock.monotonic() + this.#parts.options.timeoutMs;
-    return startCollector({ ...parts, assertOpen: () => this.#assertOpen() }, settings, { deadline });
+    return startGarbageCollector(this.#connection, options);
   }
 
   /**
@@ -209,9 +173,9 @@ export class TikvClient {
     if (zone !== undefined && (typeof zone !== 'string' || zone === '')) {
       throw new InvalidArgumentError('zone', 'a name', typeof zone);
     }
-    this.#assertOpen();
-    const { safeTs, clock } = this.#parts;
-    return safeTs.min(zone, resolveCall(clock, rest, this.#parts.options.timeoutMs, InvalidArgumentError.of));
+    const parts = partsOf(this.#connection);
+    assertOpen(parts);
+    return this.#safeTs.min(zone, resolveCall(parts.clock, rest, this.#options.timeoutMs, InvalidArgumentError.of));
   }
 
   /**
@@ -221,18 +185,14 @@ export class TikvClient {
    * @default timeoutMs 5000
    */
   async health(options: HealthOptions = {}): Promise<TikvHealth> {
-    checkOptions(options, [...callOptionNames, 'disks']);
-    if (typeof (options.disks ?? false) !== 'boolean')
-      throw InvalidArgumentError.of('disks', 'a boolean', options.disks);
-    const { pd, rpc, http, clock, rawMode } = this.#parts;
-    const disks = options.disks === true ? { pd, http, clock, tls: this.#parts.options.tls !== undefined } : undefined;
-    const limits = resolveCall(clock, options, 5000, InvalidArgumentError.of);
-    return checkHealth({ pd, loader: rawMode.loader, requester: rawMode.requester, rpc, clock, disks }, limits);
+    return this.#connection.health(options);
   }
 
   /** The client's current state, for debugging. It contains no keys or secrets. */
   debugSnapshot(): TikvClientSnapshot {
-    const { retries, rawMode, rpc, resourceControl, feeds } = this.#parts;
+    const { retries, rawMode, rpc, resourceControl, feeds, txnModes } = partsOf(this.#connection);
+    const txn = this.#txn;
+    const txnMode = txn && txnModes.get(txn);
     return jsonReady({
       clusterId: this.clusterId,
       apiVersion: this.apiVersion,
@@ -243,10 +203,7 @@ export class TikvClient {
       stores: rpc.debugSnapshot(),
       resourceGroups: resourceControl?.snapshot(),
       feeds: feeds.debugSnapshot(),
-      txn:
-        this.#txn === undefined
-          ? undefined
-          : { ...this.#txn.client.debugSnapshot(), regions: this.#txn.mode.cache.debugSnapshot() },
+      txn: txn && txnMode && { ...txn.debugSnapshot(), regions: txnMode.cache.debugSnapshot() },
     });
   }
 
@@ -257,58 +214,10 @@ export class TikvClient {
    * smaller `drainMs` shortens the wait.
    */
   close(options: CloseOptions = {}): Promise<void> {
-    let drainMs: number;
-    try {
-      drainMs = toDrainMs(options);
-    } catch (error) {
-      return Promise.reject(error as Error);
-    }
-    this.#drainUntil = Math.min(this.#drainUntil, this.#parts.clock.monotonic() + drainMs);
-    if (drainMs === 0) this.#closed ??= this.#close();
-    this.#closing ??= this.#closed ?? this.#drain().then(() => (this.#closed ??= this.#close()));
-    return this.#closing;
+    return this.#connection.close(options);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
-  }
-
-  /**
-   * Waits until nothing is in flight. It polls on a timer, so that the gap between a caller's consecutive calls is not
-   * mistaken for idleness.
-   */
-  async #drain(): Promise<void> {
-    while (this.#closed === undefined && this.#isBusy()) {
-      const leftMs = this.#drainUntil - this.#parts.clock.monotonic();
-      if (leftMs <= 0) return;
-      await this.#parts.clock.sleep(Math.min(drainPollMs, leftMs));
-    }
-  }
-
-  #isBusy(): boolean {
-    const txn = this.#txn;
-    const open = txn === undefined ? 0 : txn.mode.requester.inFlight + txn.client.inFlight;
-    const { rawMode } = this.#parts;
-    return rawMode.requester.inFlight + this.admin.inFlight + open + this.pd.debugSnapshot().callsInFlight > 0;
-  }
-
-  async #close(): Promise<void> {
-    const { safeTs, resourceControl, rawMode, rpc } = this.#parts;
-    const collectors = [...this.#collectors].map((collector) => collector.close());
-    safeTs.close();
-    resourceControl?.close();
-    rawMode.cache.close();
-    const txn = this.#txn;
-    if (txn !== undefined) {
-      await txn.client.close();
-      txn.mode.cache.close();
-    }
-    if (collectors.length > 0) await Promise.all(collectors);
-    rpc.close();
-    this.pd.close();
-  }
-
-  #assertOpen(): void {
-    if (this.#closed !== undefined) throw new ClosedError('client');
   }
 }

@@ -56,3 +56,5 @@ export type { Transaction } from './transaction/transaction.js';
 export { TxnClient, createTxnClient } from './client/txn-client.js';
 export type { BeginOptions } from './client/begin.js';
 export type { TxnClientDeps } from './client/txn-client-deps.js';
+export { openTxnClient } from './client/open-txn-client.js';
+export type { TxnConnection } from './client/open-txn-client.js';

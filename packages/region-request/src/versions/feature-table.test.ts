@@ -12,7 +12,7 @@ test('supported-versions.md lists every row of featureTable', () => {
 });
 
 test('the client checks every harmful feature before it uses it', () => {
-  const sources = ['txnkv', 'tikv-client'].flatMap((name) => {
+  const sources = ['admin', 'connection', 'txnkv'].flatMap((name) => {
     const folder = new URL(`../../../${name}/src/`, import.meta.url);
     const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) =>
       /(?<!\.test)\.ts$/.test(file),

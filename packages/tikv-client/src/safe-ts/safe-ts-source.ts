@@ -1,12 +1,12 @@
+import type { HttpGet } from '@tikv-client/connection';
 import { commands } from '@tikv-client/kvproto';
 import type { metapb } from '@tikv-client/kvproto';
 import type { PdClient } from '@tikv-client/pd-client';
 import { storeEngine } from '@tikv-client/region-cache';
 import type { StoreRpc } from '@tikv-client/rpc';
-import type { CallLimits, Clock } from '@tikv-client/runtime';
 import { runWithin } from '@tikv-client/runtime';
+import type { CallLimits, Clock } from '@tikv-client/runtime';
 import type { SafeTimestampSource, SafeTimestampStore } from '@tikv-client/txnkv';
-import type { HttpGet } from '../server-config/http-get.js';
 import { parseMinResolvedTs } from './min-resolved-ts.js';
 import type { MinResolvedTs } from './min-resolved-ts.js';
 

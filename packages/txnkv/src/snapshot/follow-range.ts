@@ -34,7 +34,8 @@ export async function followRange(
   options: FollowOptions<never>,
 ): Promise<never> {
   const { feeds, feedLocks } = components;
-  if (feeds === undefined) throw new ConfigError('feeds', 'is needed for follow; use createTikvClient');
+  if (feeds === undefined)
+    throw new ConfigError('feeds', 'is needed for follow; use createTikvClient or openTxnClient');
   const request = toRequest(range);
   const scan: FeedScan = async function* (timestamp, start = request.start, signal) {
     const snapshot = await openSnapshot(components, { timestamp, notFillCache: true, signal });

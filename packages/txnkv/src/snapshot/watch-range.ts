@@ -9,7 +9,7 @@ export async function watchRange<K = Uint8Array, V = Uint8Array>(
   request: FeedRequest<K, V>,
   options: WatchOptions | undefined,
 ): Promise<ChangeFeed<K, V>> {
-  if (feeds === undefined) throw new ConfigError('feeds', 'is needed for watch; use createTikvClient');
+  if (feeds === undefined) throw new ConfigError('feeds', 'is needed for watch; use createTikvClient or openTxnClient');
   return feeds.watch({ ...request, locks: feedLocks }, options);
 }
 
