@@ -132,7 +132,6 @@ test('a schedule whose replay fails is not offered', async () => {
   const first = responding(read, () => valueOf(++runs <= 10 ? 1 : 0));
   expect(await compareServers(first, new LockingServer(), `A: ${read}`)).toMatchObject({
     groups: [{ verdict: 'differs', schedule: undefined }],
-    warnings: [expect.stringContaining('its replay failed')],
   });
 });
 

@@ -82,3 +82,17 @@ test('no schedule starts after the time limit', async () => {
   const result = await clock.runUntil(fuzzServers(slow, new ScriptedServer(), { clock, durationMs: 2500, workers: 2 }));
   expect(result?.tried).toBe(6);
 });
+
+test('an example that does not replay once the workers have stopped is replaced', async () => {
+  let isAlone = false;
+  let underLoad: string | undefined;
+  const server = new ScriptedServer((sql) => {
+    isAlone ||= sql === 'USE th_x_b';
+    if (!sql.includes('DUPLICATE')) return {};
+    return { affectedRows: Number(!isAlone || underLoad?.includes(sql) !== true) };
+  });
+  const save = (schedule: string): string => (isAlone ? '' : (underLoad = schedule));
+  const { groups } = await fuzzServers(atOneLevel(), server, { schedules: 20, workers: 1, database: 'th_x', save });
+  expect(groups[0]?.schedule).not.toBe(underLoad);
+  await expect(runSchedule(server, groups[0]!.schedule!)).rejects.toThrow(ScheduleError);
+});

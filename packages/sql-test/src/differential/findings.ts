@@ -15,6 +15,7 @@ import type { Outage, ServerPair } from './server-pair.js';
 const confirmingRounds = 10;
 /** While shrinking, a second round tells a difference from a random value before it. */
 const shrinkingRounds = 2;
+const maxCandidates = 4;
 const maxWarnings = 50;
 const verdicts = ['crash', 'hang', 'differs', 'unconfirmed', 'varies'] as const;
 const categories = ['data', 'error', 'wait', undefined] as const;
@@ -29,12 +30,14 @@ export interface Subject {
   readonly pinned?: Order['lines'];
 }
 
-/** Confirms, groups, shrinks and replays disagreements. It holds one example for each group. */
+/** Confirms, groups, shrinks and replays disagreements. It holds a few examples of each group. */
 export class Findings {
   readonly names: readonly [string, string];
   readonly #sides: readonly [ComparedServer, ComparedServer];
   readonly #save: ComparisonOptions['save'];
   readonly #groups = new Map<string, OrderGroup>();
+  /** The first examples of each difference, as they were found. */
+  readonly #candidates = new Map<string, (readonly [Subject, Example])[]>();
   readonly #fileNumbers = new Map<string, number>();
   readonly #warnings = new Set<string>();
   #hasEvidence = false;
@@ -89,14 +92,42 @@ export class Findings {
         ? { ...describe(example), signature, orders: 1, schedule: undefined }
         : { ...known, orders: known.orders + 1 },
     );
-    if (known !== undefined || example.verdict !== 'differs') return;
+    if (example.verdict !== 'differs') return;
+    this.#candidates.set(
+      id,
+      [...(this.#candidates.get(id) ?? []), [subject, example] as const].slice(0, maxCandidates),
+    );
+    if (known !== undefined) return;
     // Offer the example at once, because shrinking may be interrupted.
     await this.#offer(subject, example);
     const smallest = await shrink(subject, example);
     if (smallest !== undefined) await this.#offer(subject, smallest);
-    const { schedule, step } = this.#groups.get(id)!;
-    if (schedule === undefined)
-      this.warn(`no schedule is saved for "${step}", because its replay failed on ${this.names[0]}`);
+  }
+
+  /**
+   * Replays each difference once nothing else runs, as a user will. A deadlock's victim, for example, can depend on the
+   * server's load. If the difference is gone, another example of the group takes its place.
+   */
+  async replayAlone(pair: ServerPair): Promise<void> {
+    for (const [id, candidates] of this.#candidates) {
+      const group = this.#groups.get(id)!;
+      const [{ schedule }, { order }] = candidates[0]!;
+      const passes = group.schedule === undefined ? [] : await pair.replay(group.schedule, schedule, order);
+      let isShown = passes[0] === true && passes[1] === false;
+      for (const [subject, example] of candidates) isShown ||= await this.#retry({ ...subject, pair }, example);
+      if (!isShown && group.schedule !== undefined)
+        this.#store(id, {
+          ...group,
+          schedule: `${group.schedule}# This difference showed only while other schedules were running.\n`,
+        });
+    }
+  }
+
+  async #retry(subject: Subject, example: Example): Promise<boolean> {
+    const again = await repeat(subject, example.order, [], shrinkingRounds);
+    if (again === undefined || idOf(subject, again) !== idOf(subject, example)) return false;
+    const smallest = await shrink(subject, again);
+    return smallest !== undefined && (await this.#offer(subject, smallest));
   }
 
   addOutage(outage: Outage): void {
@@ -109,16 +140,17 @@ export class Findings {
     });
   }
 
-  /** Makes an example that of its group, if its schedule passes on the first server. */
-  async #offer(subject: Subject, example: Example): Promise<void> {
+  /** Makes an example that of its group, if its schedule passes on the first server. Returns whether it does. */
+  async #offer(subject: Subject, example: Example): Promise<boolean> {
     const text = writeExample(subject.schedule, example, this.names[1]) + this.#settingsNote(0);
     const [passesOnFirst, passesOnSecond] = await subject.pair.replay(text, subject.schedule, example.order);
-    if (!passesOnFirst) return;
+    if (!passesOnFirst) return false;
     const advice = passesOnSecond
       ? '# The expected results do not show this difference. Replay it with --against.\n'
       : '';
     const id = idOf(subject, example);
     this.#store(id, { ...this.#groups.get(id)!, ...describe(example), schedule: text + advice });
+    return true;
   }
 
   #settingsNote(side: 0 | 1): string {

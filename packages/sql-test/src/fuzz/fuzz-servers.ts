@@ -69,6 +69,7 @@ class Fuzzer {
   async run(): Promise<ServerComparison> {
     const database = databaseOf(this.#options);
     await Promise.all(Array.from({ length: this.#options.workers ?? 8 }, (_, at) => this.#work(`${database}_${at}`)));
+    if (this.#errors.length === 0 && this.#findings.result.verdict === 'different') await this.#replay(database);
     const result = this.#report();
     if (this.#errors.length > 0 && this.#findings.outage === undefined) throw this.#errors[0];
     return result;
@@ -99,9 +100,18 @@ class Fuzzer {
         }
       }
     } catch (error) {
-      this.#errors.push(error);
-      if (error instanceof OutageError) this.#findings.addOutage(error.outage);
+      this.#stop(error);
     }
+  }
+
+  async #replay(database: string): Promise<void> {
+    await using pair = new ServerPair(this.#sides, [`${database}_a`, `${database}_b`], this.#options);
+    await this.#findings.replayAlone(pair).catch((error: unknown) => this.#stop(error));
+  }
+
+  #stop(error: unknown): void {
+    this.#errors.push(error);
+    if (error instanceof OutageError) this.#findings.addOutage(error.outage);
   }
 
   /** Compares one schedule, and returns whether it left its table for the next. */
@@ -152,7 +162,7 @@ class Fuzzer {
       .filter(Boolean)
       .join('; ');
     const result = { ...found, summary, tried, upperBound: String(tried), isExhaustive: false };
-    this.#options.onProgress?.(result, this.#hasTime() ? progress : `${progress}; shrinking`);
+    this.#options.onProgress?.(result, this.#hasTime() ? progress : `${progress}; shrinking and replaying`);
     return result;
   }
 }

@@ -6,7 +6,7 @@ const sides = ['the first server', 'the second server'];
 const indexKinds: Readonly<Record<string, string>> = {
   PRIMARY: 'clustered',
   GEN_CLUST_INDEX: 'clustered',
-  u: 'unique',
+  u: 'secondary',
   k: 'secondary',
 };
 
@@ -30,7 +30,7 @@ export function signatureOf(example: Example, level: IsolationLevel | undefined)
   // InnoDB's locking rules change between these two pairs of levels.
   const levels =
     level === undefined ? '' : level.startsWith('READ') ? ', up to READ COMMITTED' : ', from REPEATABLE READ';
-  return `wait: only ${sides[waiter]} blocks ${what}${index === undefined ? '' : ` in the ${index} index`}${levels}`;
+  return `wait: only ${sides[waiter]} blocks ${what}${index === undefined ? '' : ` in a ${index} index`}${levels}`;
 }
 
 function statementKind(sql: string | undefined): string {

@@ -32,9 +32,10 @@ export function orderTables({ servers = ['', ''], groups = [] }: OrdersResult): 
   }));
 }
 
-/** The schedule that replays a group, under a line that names its file. Empty if the group has none. */
+/** The schedule that replays a group, under a line that names its file. */
 export function scheduleLines({ verdict, schedule, file }: OrderGroup, { servers }: OrdersResult): string[] {
-  if (schedule === undefined) return [];
+  if (schedule === undefined)
+    return verdict === 'differs' ? [`No schedule is saved, because none passed a replay on ${servers?.[0]}.`] : [];
   const lines = schedule.trimEnd().split('\n');
   const content =
     verdict === 'differs' ? `expects the results of ${servers?.[0]}` : `has the lines up to the ${verdict}`;
