@@ -8,7 +8,7 @@ import { sidebarOf, writePages } from './pages.js';
 const srcDir = fileURLToPath(new URL('generated', import.meta.url));
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const { files } = readRepository(root);
-writePages(files, srcDir);
+writePages(root, files, srcDir);
 await writeApiPages(root, srcDir);
 
 export default defineConfig({

@@ -1,7 +1,8 @@
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, extname, join } from 'node:path';
 import type { DefaultTheme } from 'vitepress';
 import { linksOf, replaceLinks, resolveLink } from '../../tools/tidy/src/markdown.js';
+import { isImage } from '../../tools/tidy/src/repository.js';
 
 type Files = ReadonlyMap<string, string>;
 
@@ -9,9 +10,9 @@ const index = 'docs/README.md';
 
 /**
  * Copies the manual into `folder` in the site's layout. Starting from the index, it follows links, so the site also
- * has the root pages, the package READMEs and a page for each source file that the manual links to.
+ * has the root pages, the package READMEs, the images and a page for each source file that the manual links to.
  */
-export function writePages(files: Files, folder: string): void {
+export function writePages(root: string, files: Files, folder: string): void {
   rmSync(folder, { recursive: true, force: true });
   const paths = new Set([index]);
   const pageOf = (path: string, markdown: string) =>
@@ -26,7 +27,8 @@ export function writePages(files: Files, folder: string): void {
     const text = files.get(path) ?? '';
     const file = join(folder, sitePathOf(path));
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, path.endsWith('.md') ? pageOf(path, text) : listingOf(path, text));
+    if (isImage(path)) copyFileSync(join(root, path), file);
+    else writeFileSync(file, path.endsWith('.md') ? pageOf(path, text) : listingOf(path, text));
   }
 }
 
@@ -45,7 +47,7 @@ export function sidebarOf(files: Files): DefaultTheme.SidebarItem[] {
 }
 
 function sitePathOf(path: string): string {
-  if (!path.endsWith('.md')) return `source/${path.replaceAll('.', '-')}.md`;
+  if (!path.endsWith('.md') && !isImage(path)) return `source/${path.replaceAll('.', '-')}.md`;
   if (path === 'README.md') return 'overview.md';
   // VitePress ignores folders whose names begin with a dot.
   return path.replace(/^(docs\/|\.)/, '').replace(/README\.md$/, 'index.md');

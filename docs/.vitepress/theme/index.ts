@@ -16,7 +16,9 @@ const MermaidDiagram = defineComponent({
       const { default: mermaid } = await import('mermaid');
       // The page's line height would clip labels of several lines.
       const themeCSS = 'p { line-height: 1.5; }';
-      mermaid.initialize({ startOnLoad: false, theme: isDark.value ? 'dark' : 'neutral', themeCSS });
+      // A timeline would be drawn as wide as the window, and then shrunk to the text column.
+      const gantt = { useWidth: 640 };
+      mermaid.initialize({ startOnLoad: false, theme: isDark.value ? 'dark' : 'neutral', themeCSS, gantt });
       svg.value = (await mermaid.render(`diagram-${id}-${renders++}`, decodeURIComponent(props.source))).svg;
     };
     onMounted(render);

@@ -32,7 +32,7 @@ export interface Member {
 /** The repository as data, so that tests can construct a fake repository. */
 export interface Repository {
   readonly members: readonly Member[];
-  /** Text files by path from the root, with `/`. */
+  /** Text files by path from the root, with `/`. Images are listed with no text, so that links to them resolve. */
   readonly files: ReadonlyMap<string, string>;
 }
 
@@ -41,7 +41,8 @@ export function readRepository(root: string): Repository {
   const files = new Map<string, string>();
   for (const path of sourceFiles(root)) {
     const bytes = readFileSync(join(root, path));
-    if (!bytes.includes(0)) files.set(path, bytes.toString('utf8'));
+    if (isImage(path)) files.set(path, '');
+    else if (!bytes.includes(0)) files.set(path, bytes.toString('utf8'));
   }
   return repositoryOf(files);
 }
@@ -61,6 +62,10 @@ export function repositoryOf(files: ReadonlyMap<string, string>): Repository {
 /** The member that a file belongs to. */
 export function memberOf(repository: Repository, path: string): Member | undefined {
   return repository.members.find((member) => path.startsWith(`${member.folder}/`));
+}
+
+export function isImage(path: string): boolean {
+  return path.endsWith('.png');
 }
 
 export function isSource(path: string): boolean {
