@@ -48,7 +48,7 @@ Measures these packages and comparable programs side by side. Without a name, ru
 
 ${lines.join('\n')}
 
-  --seconds N       Seconds to measure each contender in each round (default: 3; 20 for kubernetes)
+  --seconds N       Seconds to measure each contender in each round (default: 3; 60 for kubernetes)
   --rounds N        Number of rounds; the tables show medians (default: 3; 1 for kubernetes)
   --in-flight N,…   Concurrent calls, 1 to 256 (default: 64 for client-go, regions and etcd; 1,256 for etcd-tikv;
                     otherwise 1,64,256)

@@ -98,7 +98,7 @@ export const benches: Readonly<Record<string, Bench>> = {
   kubernetes: {
     about: "a Kubernetes cluster's load on etcd, etcd-raft and etcd-tikv; runs only by name",
     load: async () => (await import('./kubernetes/kubernetes.js')).kubernetes,
-    defaults: { seconds: 20, rounds: 1 },
+    defaults: { seconds: 60, rounds: 1 },
     isOptIn: true,
   },
 };

@@ -18,13 +18,17 @@ export function tableOf(
     size,
     seconds,
     rate,
+    members,
     mutualTls,
-  }: Pick<KubernetesPlan, 'size' | 'seconds' | 'rate'> & { readonly mutualTls: boolean },
+  }: Pick<KubernetesPlan, 'size' | 'seconds' | 'rate'> & { readonly members: number; readonly mutualTls: boolean },
   servers: readonly ServerFigures[],
 ): TextTable {
   const { objects, watchers } = shapeAt(size);
   const [title, unit] = {
-    steady: [`steady${mutualTls ? ', mutual TLS' : ''}:\n${objects} objects, ${rate} updates/s`, 'ms/s'],
+    steady: [
+      `steady${members === 1 ? ', one member' : ''}${mutualTls ? ', mutual TLS' : ''}:\n${objects} objects, ${rate} updates/s`,
+      'ms/s',
+    ],
     mix: [`mix: ${objects} objects`, 'ms/s'],
     events: [`events: ${watchers} watchers`, 'µs/event'],
     burst: [`burst: ${watchers} streams`, 'µs/event'],

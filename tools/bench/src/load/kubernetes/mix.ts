@@ -2,6 +2,7 @@ import { kvMethods, leaseMethods } from '@tikv-client/etcd-proto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { saturatingRate, shapeAt } from '../../measure/kubernetes-plan.js';
 import type { KubernetesFigures, KubernetesPlan } from '../../measure/kubernetes-plan.js';
+import { dueTimes } from './due-times.js';
 import { forEachIndex } from './etcd-calls.js';
 import type { EtcdCalls } from './etcd-calls.js';
 import { objectBytes, ObjectStore } from './object-store.js';
@@ -17,6 +18,8 @@ const maxWarmUpdates = 15_000;
 const warmInFlight = 32;
 /** Long enough for the short leases of the warm-up to expire. */
 const warmSeconds = 5;
+/** V8 still deoptimizes during the first compactions of a process. */
+const warmCompactions = 3n;
 const hotPrefix = '/registry/hot/';
 
 /** Measures the mix at a moderate rate. The window has one compaction, of as many updates as the window writes. */
@@ -25,11 +28,14 @@ export async function steady(calls: EtcdCalls, plan: KubernetesPlan): Promise<Ku
   const { store, recorder, run } = await prepare(calls, plan, rate);
   const revision = store.revision - 1n;
   const earlier = revision - BigInt(rate * seconds);
-  if (earlier > 0n) await calls.call(kvMethods.Compact, { revision: earlier, physical: true });
+  for (let part = 1n; part <= warmCompactions && earlier >= warmCompactions; part += 1n) {
+    await calls.call(kvMethods.Compact, { revision: (earlier * part) / warmCompactions, physical: true });
+  }
   await run(warmSeconds);
   const compact = async (): Promise<void> => {
     await sleep((1000 * seconds) / 4);
-    await calls.call(kvMethods.Compact, { revision, physical: true }).catch(calls.fail);
+    // Kubernetes does not set `physical`.
+    await calls.call(kvMethods.Compact, { revision }).catch(calls.fail);
   };
   return recorder.measure(plan, () => Promise.all([run(seconds), compact()]));
 }
@@ -44,7 +50,7 @@ export async function mix(calls: EtcdCalls, plan: KubernetesPlan): Promise<Kuber
     return calls.call(kvMethods.Compact, { revision });
   };
   const runAndCompact = (seconds: number): Promise<unknown> =>
-    Promise.all([run(seconds), atRate(1 / saturatingCompactionSeconds, seconds, compact, calls.fail)]);
+    Promise.all([run(seconds), atTimes(dueTimes(0, 1 / saturatingCompactionSeconds, seconds), compact, calls.fail)]);
   // The warm-up compacts its own updates, so that the measured compactions cover only the writes of the mix.
   await runAndCompact(warmSeconds);
   return recorder.measure(plan, () => runAndCompact(plan.seconds));
@@ -100,18 +106,22 @@ async function prepare(calls: EtcdCalls, plan: KubernetesPlan, updatesPerSecond:
     }
   });
   const run = (seconds: number): Promise<unknown> =>
-    Promise.all(requests.map(([share, task]) => atRate(share * updatesPerSecond, seconds, task, calls.fail)));
+    Promise.all(
+      requests.map(([share, task], kind) =>
+        atTimes(dueTimes(kind, share * updatesPerSecond, seconds), task, calls.fail),
+      ),
+    );
   return { store, recorder, run };
 }
 
 type Task = (index: number, dueAt?: number) => Promise<unknown>;
 
-/** Starts `rate` tasks per second, whether or not earlier tasks have completed. Resolves when all have completed. */
-async function atRate(rate: number, seconds: number, task: Task, onError: (error: unknown) => void): Promise<void> {
+/** Starts a task at each time, whether or not earlier tasks have completed. Resolves when all have completed. */
+async function atTimes(times: readonly number[], task: Task, onError: (error: unknown) => void): Promise<void> {
   const start = performance.now();
   const tasks: Promise<unknown>[] = [];
-  for (let index = 0; index < rate * seconds; index += 1) {
-    const dueAt = start + (1000 * index) / rate;
+  for (const [index, ms] of times.entries()) {
+    const dueAt = start + ms;
     while (performance.now() < dueAt) await sleep(dueAt - performance.now());
     tasks.push(task(index, dueAt).catch(onError));
   }
