@@ -43,8 +43,8 @@ export type StoreResult = object;
 
 /** Dependencies of `EtcdStore.open`. */
 export interface StoreDeps {
-  /** The clock used to yield to the event loop and to schedule background writes. */
-  readonly clock: Pick<Clock, 'nextTurn' | 'setTimer'>;
+  /** The clock used to yield to the event loop and to schedule background writes. Compactions are paced only if it has `monotonic`. */
+  readonly clock: Pick<Clock, 'nextTurn' | 'setTimer'> & Partial<Pick<Clock, 'monotonic'>>;
   /**
    * The storage engine, which must have the column families `engineFamilies`. The store closes it.
    * @default a memory engine
@@ -110,7 +110,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     this.persist = engine.isPersistent ? (index) => this.#persist(index) : undefined;
     const current = () => ({ space: this.#space, keys: this.#state.keys, written: this.#written });
     this.#maintenance = new HistoryMaintenance(current, {
-      nextTurn: this.#nextTurn,
+      clock,
       rereads: rereadOnCompaction,
       guard,
       logger,
@@ -328,7 +328,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     return writeSize(this.#state.keys, request, new TurnBudget(nextTurn));
   }
 
-  /** Resolves when all compactions so far have physically completed. Rejects if the store has failed. */
+  /** Runs all compactions so far at full speed, and resolves when they have completed. Rejects if the store has failed. */
   async compacted(): Promise<void> {
     await this.#maintenance.idle();
     this.#guard.throwIfFailed();

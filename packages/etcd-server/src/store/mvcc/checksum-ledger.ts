@@ -6,8 +6,6 @@ import type { Revision } from './revision.js';
 const blockBits = 10;
 const blockEntries = 1 << blockBits;
 export const checksumBytes = 21;
-/** The number of entries that `sweep` handles per event-loop iteration, which is a few milliseconds of work. */
-const entriesPerTurn = 50_000;
 
 interface Block {
   readonly mains: Float64Array;
@@ -32,6 +30,13 @@ export class ChecksumLedger {
   /** The memory that the entries take outside the heap, in bytes. */
   get bytes(): number {
     return this.#size * checksumBytes;
+  }
+
+  /** Forgets all records. */
+  clear(): void {
+    this.upTo = -1;
+    this.#blocks.length = 0;
+    this.#size = 0;
   }
 
   /** Adds a record that is newer than all others, with the checksum and length of its hashed bytes. */
@@ -72,22 +77,26 @@ export class ChecksumLedger {
    * @param seed The CRC of the bytes that precede the first record.
    * @param before The revision of the previous compaction.
    */
-  async sweep(seed: number, before: number, nextTurn: NextTurn): Promise<number> {
-    let hash = seed;
+  async sweep(seed: number, before: number, pause: NextTurn): Promise<number> {
+    let hash = seed | 0;
     let kept = 0;
-    for (let entry = 0; entry < this.#size; entry += 1) {
-      if (entry % entriesPerTurn === entriesPerTurn - 1) await nextTurn();
-      const { mains, checksums, shifts, marks } = this.#blocks[entry >>> blockBits]!;
-      const at = entry % blockEntries;
-      const isKept = marks[at] === 0;
-      if (isKept || mains[at]! > before) hash = concatCrc32c(hash, checksums[at]!, shifts[at]!);
-      if (!isKept) continue;
-      if (kept < entry) this.#move(entry, kept);
-      kept += 1;
+    for (let first = 0; first < this.#size; first += blockEntries) {
+      if (first > 0) await pause();
+      const count = Math.min(blockEntries, this.#size - first);
+      hash = hashBlock(this.#blocks[first >>> blockBits]!, count, before, hash);
+      kept = this.#moveUnmarked(first, count, kept);
     }
     this.#size = kept;
     this.#blocks.length = Math.ceil(kept / blockEntries);
-    return hash;
+    return hash >>> 0;
+  }
+
+  /** Moves the unmarked entries of the block that starts at `first` down to `target`. Returns the entry after them. */
+  #moveUnmarked(first: number, count: number, target: number): number {
+    const { marks } = this.#blocks[first >>> blockBits]!;
+    let next = target;
+    for (let at = 0; at < count; at += 1) if (marks[at] === 0) this.#move(first + at, next++);
+    return next;
   }
 
   #move(fromEntry: number, toEntry: number): void {
@@ -101,6 +110,15 @@ export class ChecksumLedger {
     target.shifts[to] = source.shifts[from]!;
     target.marks[to] = 0;
   }
+}
+
+function hashBlock({ mains, checksums, shifts, marks }: Block, count: number, before: number, seed: number): number {
+  let hash = seed;
+  for (let at = 0; at < count; at += 1) {
+    const isKept = marks[at] === 0;
+    if (mains[at]! > before || isKept) hash = concatCrc32c(hash, checksums[at]!, shifts[at]!) | 0;
+  }
+  return hash;
 }
 
 function newBlock(): Block {

@@ -1,15 +1,19 @@
 import type { Logger } from '@tikv-client/runtime';
+import { Pacer } from '../pacer.js';
+import type { PacerClock } from '../pacer.js';
 import type { StorageGuard } from '../storage-guard.js';
 import type { StoreSpace } from '../store-space.js';
+import { turnsOf } from '../work-in-turns.js';
 import type { NextTurn } from '../work-in-turns.js';
 import { ChecksumLedger } from './checksum-ledger.js';
-import { removeCompacted } from './compaction.js';
-import type { DroppedRecord } from './key-history.js';
+import { RecordRemover } from './compaction.js';
 import type { KeyValueStore } from './key-value-store.js';
 import { hashCompaction, hashKeys, readChecksums } from './store-hash.js';
 import type { StoreHash } from './store-hash.js';
 
 const rememberedHashes = 10;
+/** A compaction hurries once writes have grown the store by this factor since it was requested. */
+const maxGrowth = 1.05;
 
 /** The history that a store serves now. Restoring a snapshot replaces it. */
 interface CurrentHistory {
@@ -20,14 +24,17 @@ interface CurrentHistory {
 }
 
 interface MaintenanceDeps {
-  readonly nextTurn: NextTurn;
+  readonly clock: PacerClock;
   /** Whether each compaction reads all records, instead of reusing their checksums. */
   readonly rereads: boolean;
   readonly guard: StorageGuard;
   readonly logger: Pick<Logger, 'warn'> | undefined;
 }
 
-/** Runs physical compactions and hash computations one at a time, because a compaction would disturb a hash. */
+/**
+ * Runs physical compactions and hash computations one at a time, because a compaction would disturb a hash. A compaction
+ * is paced only while no caller and no other job waits for it.
+ */
 export class HistoryMaintenance {
   readonly #current: () => CurrentHistory;
   readonly #deps: MaintenanceDeps;
@@ -38,7 +45,10 @@ export class HistoryMaintenance {
   #compacted = 0;
   /** The hashes of the latest compactions, oldest first. */
   #hashes: readonly StoreHash[] = [];
-  #ledger = new ChecksumLedger();
+  readonly #ledger = new ChecksumLedger();
+  readonly #remover = new RecordRemover(this.#ledger);
+  /** The pacer of the newest compaction. All earlier ones already hurry. */
+  #pacer: Pacer | undefined;
 
   constructor(current: () => CurrentHistory, deps: MaintenanceDeps) {
     this.#current = current;
@@ -49,13 +59,14 @@ export class HistoryMaintenance {
   start(): void {
     this.#compacted = this.#current().keys.compactRevision;
     this.#hashes = [];
-    this.#ledger = new ChecksumLedger();
+    this.#ledger.clear();
     if (this.#compacted > 0) this.compact(this.#compacted);
   }
 
   /** Stops the running compaction, and cancels those that are queued. */
   interrupt(): void {
     this.#epoch += 1;
+    this.#pacer?.hurry();
   }
 
   /** Whether a physical compaction is running or queued. */
@@ -68,8 +79,9 @@ export class HistoryMaintenance {
     return this.#ledger.bytes;
   }
 
-  /** Resolves when all work queued so far has ended. */
+  /** Hurries all work queued so far, and resolves when it has ended. */
   idle(): Promise<unknown> {
+    this.#pacer?.hurry();
     return this.#queue;
   }
 
@@ -78,9 +90,11 @@ export class HistoryMaintenance {
     const epoch = this.#epoch;
     this.#pendingCompactions += 1;
     const isStopped = (): boolean => epoch !== this.#epoch;
+    const maxBytes = maxGrowth * this.#current().keys.records.bytes;
+    const pacer = new Pacer(this.#deps.clock, () => this.#current().keys.records.bytes > maxBytes);
     void this.#enqueue(async (history) => {
       try {
-        if (!isStopped()) await this.#compact(history, revision, before, isStopped);
+        if (!isStopped()) await this.#compact(history, revision, before, () => pacer.pause(), isStopped);
       } catch (error) {
         // The index may have dropped records that the engine still has. The next start completes the compaction.
         if (!isStopped()) this.#deps.guard.fail(error);
@@ -88,6 +102,7 @@ export class HistoryMaintenance {
         this.#pendingCompactions -= 1;
       }
     });
+    this.#pacer = pacer;
   }
 
   /** Implements `EtcdStore.hashKeys`. */
@@ -97,7 +112,7 @@ export class HistoryMaintenance {
       if (atCompaction !== undefined) return atCompaction;
       const revision = requested === 0n ? written : keys.readRevision(requested, written);
       const history = { revision, compactRevision: this.#compacted };
-      return hashKeys(space, keys, history, this.#deps.nextTurn);
+      return hashKeys(space, keys, history, turnsOf(this.#deps.clock));
     });
   }
 
@@ -105,27 +120,31 @@ export class HistoryMaintenance {
     { space, keys }: CurrentHistory,
     revision: number,
     before: number | undefined,
+    pause: NextTurn,
     isStopped: () => boolean,
   ): Promise<void> {
-    const { nextTurn, rereads } = this.#deps;
-    const ledger = this.#ledger;
-    const remove = (dropped?: DroppedRecord): Promise<boolean> =>
-      removeCompacted(space, keys, revision, nextTurn, isStopped, dropped);
-    let hash: StoreHash | undefined;
-    if (before !== undefined && (await this.#readChecksums(space, revision, isStopped))) {
-      hash = await hashCompaction(ledger, { revision, compactRevision: before }, nextTurn, remove);
-    } else await remove();
+    const hasChecksums = before !== undefined && (await this.#readChecksums(space, revision, pause, isStopped));
+    const isComplete = await this.#remover.remove(space, keys, revision, pause, isStopped);
+    const hash =
+      hasChecksums && isComplete
+        ? await hashCompaction(this.#ledger, { revision, compactRevision: before }, pause)
+        : undefined;
     // By this hash, members can be compared even after some have applied later writes.
     if (hash !== undefined) this.#hashes = [...this.#hashes, hash].slice(-rememberedHashes);
-    if (hash === undefined || rereads) this.#ledger = new ChecksumLedger();
+    if (hash === undefined || this.#deps.rereads) this.#ledger.clear();
     this.#compacted = revision;
   }
 
   /** Returns false after a read error that may pass. Only the hash needs to read, so the compaction can go on. */
-  async #readChecksums(space: StoreSpace, revision: number, isStopped: () => boolean): Promise<boolean> {
-    const { guard, logger, nextTurn } = this.#deps;
+  async #readChecksums(
+    space: StoreSpace,
+    revision: number,
+    pause: NextTurn,
+    isStopped: () => boolean,
+  ): Promise<boolean> {
+    const { guard, logger } = this.#deps;
     try {
-      await readChecksums(space, this.#ledger, revision, nextTurn);
+      await readChecksums(space, this.#ledger, revision, pause);
       return true;
     } catch (error) {
       guard.throwIfFailed();
@@ -136,7 +155,7 @@ export class HistoryMaintenance {
   }
 
   #enqueue<Result>(task: (history: CurrentHistory) => Promise<Result>): Promise<Result> {
-    const result = this.#queue.then(() => task(this.#current()));
+    const result = this.idle().then(() => task(this.#current()));
     this.#queue = result.catch(() => undefined);
     return result;
   }

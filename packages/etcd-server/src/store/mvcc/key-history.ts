@@ -118,7 +118,8 @@ export class KeyHistory {
     if (older !== undefined) {
       let at = 0;
       for (; at < older.length; at += stride) {
-        const [main, isTombstone] = [older[at]!, older[at + 3] === 0];
+        const main = older[at]!;
+        const isTombstone = older[at + 3] === 0;
         const isObsolete = isTombstone ? main < revision : (older[at + stride] ?? this.#main) <= revision;
         if (!isObsolete) break;
         dropped(main, older[at + 1]!, isTombstone, older[at + 4]!);

@@ -10,7 +10,7 @@ import type { KeyRange } from './key-range.js';
 interface Leaf {
   /** Lower bound of the keys. The next leaf's `start` is the upper bound. */
   readonly start: KeyString;
-  histories: KeyHistory[];
+  readonly histories: KeyHistory[];
   /** Number of histories that do not end in a tombstone. */
   live: number;
   /** No key has changed after this revision. */
@@ -179,12 +179,7 @@ export class KeyIndex {
       const leaf = this.#leaves[leafIndex]!;
       const { length } = leaf.histories;
       examined += length;
-      leaf.histories = leaf.histories.filter((history) => {
-        this.#heapBytes -= history.heapBytes;
-        const isKept = history.compact(revision, dropped);
-        if (isKept) this.#heapBytes += history.heapBytes;
-        return isKept;
-      });
+      this.#compactLeaf(leaf, revision, dropped);
       this.#size -= length - leaf.histories.length;
       const previous = this.#leaves[leafIndex - 1];
       if (previous !== undefined && previous.histories.length + leaf.histories.length <= this.#maxLeafKeys / 2) {
@@ -192,6 +187,17 @@ export class KeyIndex {
       } else leafIndex += 1;
     }
     return this.#leaves[leafIndex]?.start;
+  }
+
+  #compactLeaf({ histories }: Leaf, revision: number, dropped: DroppedRecord): void {
+    let kept = 0;
+    for (const history of histories) {
+      this.#heapBytes -= history.heapBytes;
+      if (!history.compact(revision, dropped)) continue;
+      this.#heapBytes += history.heapBytes;
+      histories[kept++] = history;
+    }
+    histories.length = kept;
   }
 
   /** Returns the index of the leaf whose bounds contain `key`. */

@@ -4,7 +4,6 @@ import type { StoreSpace } from '../store-space.js';
 import { visitInTurns } from '../visit-in-turns.js';
 import type { ChecksumLedger } from './checksum-ledger.js';
 import { crc32c } from './crc32c.js';
-import type { DroppedRecord } from './key-history.js';
 import type { KeyIndex } from './key-index.js';
 import type { KeyValueStore } from './key-value-store.js';
 import { readRecordHead } from './record.js';
@@ -13,6 +12,8 @@ import { decodeRevisionKey, revisionKey } from './revision.js';
 /** etcd hashes the name of its bucket first. */
 const bucketName = Buffer.from('key');
 const everyKey = { single: false, start: '', end: undefined } as const;
+/** A little less than one page of the RocksDB engine, which would otherwise read a second page and discard it. */
+const checksumStep = { pairs: 250, bytes: 480 * 1024 };
 
 export interface StoreHash {
   readonly hash: number;
@@ -65,7 +66,7 @@ export async function hashKeys(
   }
 }
 
-/** Reads the records up to `revision` that `ledger` does not have yet. If this fails, the ledger must be discarded. */
+/** Reads the records up to `revision` that `ledger` does not have yet. If this fails, the ledger must be cleared. */
 export async function readChecksums(
   space: StoreSpace,
   ledger: ChecksumLedger,
@@ -75,30 +76,41 @@ export async function readChecksums(
   const snapshot = space.snapshot();
   try {
     const range = { start: revisionKey(ledger.upTo + 1, 0, false), end: revisionKey(revision + 1, 0, false) };
-    await visitInTurns(snapshot, { family: 'key', ...range }, nextTurn, (key, record) => {
-      ledger.add(decodeRevisionKey(key), crc32c(record, crc32c(key)), key.length + record.length);
-    });
+    // V8 compiles a new visitor again in every compaction, with all that it inlines. This one therefore only collects.
+    const pairs: Uint8Array[] = [];
+    const collect = (key: Uint8Array, record: Uint8Array): void => void pairs.push(key, record);
+    const endStep = (): Promise<void> => {
+      addChecksums(ledger, pairs.splice(0));
+      return nextTurn();
+    };
+    await visitInTurns(snapshot, { family: 'key', ...range }, endStep, collect, checksumStep);
+    addChecksums(ledger, pairs);
     ledger.upTo = revision;
   } finally {
     snapshot.close();
   }
 }
 
+/** `pairs` has keys and records in turn. */
+function addChecksums(ledger: ChecksumLedger, pairs: readonly Uint8Array[]): void {
+  for (let at = 0; at < pairs.length; at += 2) {
+    const key = pairs[at]!;
+    const record = pairs[at + 1]!;
+    ledger.add(decodeRevisionKey(key), crc32c(record, crc32c(key)), key.length + record.length);
+  }
+}
+
 /**
- * Runs the physical compaction at `revision`, and returns the hash that etcd computes during it. `ledger` must have the
- * checksums up to `revision`. If this returns `undefined`, the ledger must be discarded.
+ * Returns the hash that etcd computes during the compaction at `revision`. `ledger` must have the checksums up to
+ * `revision`, with a mark on each record that the compaction has removed.
  *
  * The quirk in `hashKeys` does not apply, because a compaction always keeps the last record of `revision`.
- *
- * @param remove Removes the obsolete records and reports each. Resolves to false if it was stopped early.
  */
 export async function hashCompaction(
   ledger: ChecksumLedger,
   { revision, compactRevision }: HashedHistory,
   nextTurn: () => Promise<void>,
-  remove: (dropped: DroppedRecord) => Promise<boolean>,
-): Promise<StoreHash | undefined> {
-  if (!(await remove((main, sub) => ledger.drop(main, sub)))) return undefined;
+): Promise<StoreHash> {
   return { hash: await ledger.sweep(crc32c(bucketName), compactRevision, nextTurn), revision, compactRevision };
 }
 
