@@ -9,8 +9,8 @@ import { Counter, Gauge, Histogram, exponentialBuckets } from 'prom-client';
 import type { Registry } from 'prom-client';
 import { SnapshotMetrics } from './snapshot-metrics.js';
 
-/** The interval between round-trip probes of a connected peer. */
-const probeMs = 3_000;
+/** The interval between round-trip probes of a connected peer. They only feed a metric, which etcd updates every 30 s. */
+const probeMs = 15_000;
 
 /** The number of member IDs that get their own series. A peer can claim any ID, so later ones share one label. */
 const maxLabelledIds = 256;
