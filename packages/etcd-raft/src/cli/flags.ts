@@ -143,6 +143,7 @@ const cpuTuning = {
     'Write small WAL appends on the event loop while the disk is fast, instead of on a worker thread. This saves CPU for each sequential write. If the disk stalls during such a write, heartbeats and health checks stall too.',
   ),
   'defer-bdp-ping-acks': sharedFlags['defer-bdp-ping-acks'],
+  'tune-gc': sharedFlags['tune-gc'],
 } satisfies Record<string, Flag>;
 
 const deprecated = {

@@ -1,3 +1,5 @@
+import type { Logger } from '@tikv-client/runtime';
+
 /** The parts of the process that a command uses. */
 export interface CommandProcess {
   readonly args: readonly string[];
@@ -12,4 +14,6 @@ export interface CommandProcess {
    * Notifies the service manager of readiness. Resolves with a log message, or `undefined` if there is no such manager.
    */
   readonly notifyReady: () => Promise<string | undefined>;
+  /** Tunes V8's garbage collector for serving. Absent if the command does not own the process. */
+  readonly tuneGc?: (logger: Logger) => void;
 }

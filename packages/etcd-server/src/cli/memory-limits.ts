@@ -29,9 +29,14 @@ export function memoryLimitsOf(memory: ProcessMemory = thisProcess()): MemoryLim
   };
 }
 
+/** Returns the words of `NODE_OPTIONS`, followed by Node's own arguments. */
+export function nodeOptionsOfProcess(): string[] {
+  return [...(process.env['NODE_OPTIONS'] ?? '').split(/\s+/), ...process.execArgv];
+}
+
 function thisProcess(): ProcessMemory {
   return {
-    nodeOptions: [...(process.env['NODE_OPTIONS'] ?? '').split(/\s+/), ...process.execArgv],
+    nodeOptions: nodeOptionsOfProcess(),
     heapSizeLimit: getHeapStatistics().heap_size_limit,
     constrained: process.constrainedMemory(),
     total: totalmem(),

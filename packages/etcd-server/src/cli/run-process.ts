@@ -1,5 +1,6 @@
-import { keepExitCodeAfterHangup } from '@tikv-client/runtime';
+import { keepExitCodeAfterHangup, systemClock } from '@tikv-client/runtime';
 import { notifySystemd } from './notify-systemd.js';
+import { tuneGc } from './tune-gc.js';
 import { writeFreely } from './write-freely.js';
 import type { CommandProcess } from './command-process.js';
 
@@ -28,6 +29,7 @@ export function runProcess(command: (io: CommandProcess) => Promise<number>): vo
     writeError: writeFreely(process.stderr),
     stopped,
     notifyReady: () => notifySystemd(process.env, process.getuid?.() === 0),
+    tuneGc: (logger) => tuneGc(systemClock, logger),
     onUnexpected(handler) {
       // Log collectors expect only log lines on both streams.
       process.removeAllListeners('warning');

@@ -42,6 +42,7 @@ export async function runServerCommand<
     return 0;
   }
   let config: Config;
+  let tunesGc: boolean;
   let log = createServerLog({
     write: io.writeError,
     clock: systemClock,
@@ -53,6 +54,7 @@ export async function runServerCommand<
     const flags = await command.readFlags(io);
     log = logOf(flags.values, io, command.name);
     config = command.configure(flags);
+    tunesGc = isTrue(flags.values['tune-gc']);
   } catch (error) {
     if (error instanceof UsageError) {
       io.writeError(`${error.message}\n${command.usageLine}`);
@@ -63,6 +65,7 @@ export async function runServerCommand<
   }
   io.onUnexpected((message, fatal) => (fatal ? log.fatal(message) : log.warn(message)));
   for (const warning of config.warnings) log.warn(warning);
+  if (tunesGc) io.tuneGc?.(log);
   return command.serve(config, log);
 }
 

@@ -19,6 +19,7 @@ const frontEnd = {
     ...sharedFlags['feature-gates'],
     help: 'Feature gates. LeaseCheckpoint=true saves the remaining TTL of leases every 5 minutes. SetMemberLocalAddr acts like --set-member-localaddr. The other gates of etcd are accepted and have no effect.',
   },
+  'tune-gc': sharedFlags['tune-gc'],
 } satisfies Record<string, Flag>;
 
 const tikv = {
