@@ -67,6 +67,18 @@ test('processes share a port with --socket-reuse-port, or warn that Node does no
   expect(await first.exitCode).toBe(0);
 });
 
+test.each([
+  [[], 1],
+  [['--tune-gc=false'], 0],
+])('with the flags %j, the garbage collector is tuned %i times', async (flags, times) => {
+  const tuneGc = vi.fn<() => void>();
+  const urls = ['listen-client', 'advertise-client', 'listen-peer'].map((kind) => `--${kind}-urls=http://127.0.0.1:0`);
+  const server = new Command((io) => runServer({ ...io, tuneGc }), `--data-dir=${folder}`, ...urls, ...flags);
+  server.stop();
+  expect(await server.exitCode).toBe(0);
+  expect(tuneGc).toHaveBeenCalledTimes(times);
+});
+
 test('empty log flags get their defaults, as in etcd', async () => {
   const server = start('one', '--log-level=', '--log-format=');
   server.stop();
