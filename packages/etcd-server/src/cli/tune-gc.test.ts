@@ -17,6 +17,7 @@ function tuned(given: Partial<GcHost> = {}) {
       nodeOptions: ['--enable-source-maps', '--max-old-space-size=1024'],
       limits: { heapLimitBytes: 1024 * mib, memoryLimitBytes: 2048 * mib },
       usedHeapBytes: () => heapMib * mib,
+      utilization: () => 0.2,
       setFlag: (flag) => void flags.push(flag),
       ...given,
     },
@@ -36,6 +37,14 @@ test('a small heap gets 64 MiB of headroom, and a large one is left to V8', asyn
   expect(await flagsAt(128)).toEqual(['--heap-growing-percent=50']);
   expect(await flagsAt(256)).toEqual(['--heap-growing-percent=0']);
   expect(await flagsAt(32)).toEqual(['--heap-growing-percent=200']);
+});
+
+test("a server has V8's defaults for as long as it is busy", async () => {
+  let utilization = 0.9;
+  const { flagsAt } = tuned({ utilization: () => utilization });
+  expect(await flagsAt(32)).toEqual(['--minor-gc-task-trigger=80', '--heap-growing-percent=0']);
+  utilization = 0.3;
+  expect(await flagsAt(32)).toEqual(['--minor-gc-task-trigger=12', '--heap-growing-percent=200']);
 });
 
 test.each([

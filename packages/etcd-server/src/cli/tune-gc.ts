@@ -1,3 +1,4 @@
+import { performance } from 'node:perf_hooks';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import type { MemoryLimits } from '../server/memory-budget.js';
@@ -13,8 +14,13 @@ const gcOption =
 const headroom = { bytes: 64 * 1024 * 1024, maxShare: 1 / 16 };
 /** The maximum is V8's own. A heap that would get less than the minimum is large enough to be left to V8. */
 const growthPercent = { min: 30, max: 300 };
-/** The first change also waits this long, because a changed flag invalidates the compile cache that a start uses. */
-const intervalMs = 5_000;
+/** How full the young generation is when V8 schedules a scavenge. An early one frees buffers before they add up. */
+const scavengePercent = { early: 12, default: 80 };
+/** From this event-loop utilization on, V8's defaults apply, because they need less CPU per request. */
+const busyUtilization = 0.6;
+/** A changed flag invalidates the compile cache, which a start uses. */
+const startDelayMs = 5_000;
+const intervalMs = 1_000;
 
 /** The process whose collector is tuned. */
 export interface GcHost {
@@ -23,6 +29,8 @@ export interface GcHost {
   readonly nodeOptions: readonly string[];
   readonly limits: MemoryLimits;
   readonly usedHeapBytes: () => number;
+  /** Returns the event loop's utilization since the previous call, from 0 to 1. */
+  readonly utilization: () => number;
   readonly setFlag: (flag: string) => void;
 }
 
@@ -36,7 +44,7 @@ export function tuneGc(
   logger: Pick<Logger, 'info'>,
   host: GcHost = thisProcess(),
 ): void {
-  clock.setTimer(intervalMs, () => start(clock, logger, host)).unref();
+  clock.setTimer(startDelayMs, () => start(clock, logger, host)).unref();
 }
 
 function start(clock: Pick<Clock, 'setTimer'>, logger: Pick<Logger, 'info'>, host: GcHost): void {
@@ -48,11 +56,16 @@ function start(clock: Pick<Clock, 'setTimer'>, logger: Pick<Logger, 'info'>, hos
   const { heapLimitBytes, memoryLimitBytes } = host.limits;
   const bytes = Math.min(headroom.bytes, headroom.maxShare * Math.min(heapLimitBytes, memoryLimitBytes));
   logger.info('tuning the garbage collector', { 'headroom-bytes': Math.round(bytes) });
-  // Scavenge once the young generation is 12 % full, instead of 80 %. That frees buffers before they add up.
-  host.setFlag('--minor-gc-task-trigger=12');
+  let current: readonly string[] = [];
   const adapt = (): void => {
+    const isBusy = host.utilization() >= busyUtilization;
     const percent = Math.min(growthPercent.max, Math.round((100 * bytes) / host.usedHeapBytes()));
-    host.setFlag(`--heap-growing-percent=${percent < growthPercent.min ? 0 : percent}`);
+    const flags = [
+      `--minor-gc-task-trigger=${isBusy ? scavengePercent.default : scavengePercent.early}`,
+      `--heap-growing-percent=${isBusy || percent < growthPercent.min ? 0 : percent}`,
+    ];
+    for (const flag of flags) if (!current.includes(flag)) host.setFlag(flag);
+    current = flags;
     clock.setTimer(intervalMs, adapt).unref();
   };
   adapt();
@@ -65,11 +78,17 @@ function reasonToSkip({ nodeVersion, nodeOptions }: GcHost): string | undefined 
 }
 
 function thisProcess(): GcHost {
+  let last = performance.eventLoopUtilization();
   return {
     nodeVersion: process.versions.node,
     nodeOptions: nodeOptionsOfProcess(),
     limits: memoryLimitsOf(),
     usedHeapBytes: () => getHeapStatistics().used_heap_size,
+    utilization() {
+      const before = last;
+      last = performance.eventLoopUtilization();
+      return performance.eventLoopUtilization(last, before).utilization;
+    },
     setFlag: setFlagsFromString,
   };
 }
