@@ -3,6 +3,7 @@ import { createSecureContext, TLSSocket } from 'node:tls';
 import { systemClock } from '@tikv-client/runtime';
 import fc from 'fast-check';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { nodeDefects } from '../../http2/src/tls/node-defects.js';
 import { attribute, der, extension, extensions, issue, nameOf, sequence } from '../../http2/test/issue-certificate.js';
 import type { CertificateSpec, Issued } from '../../http2/test/issue-certificate.js';
 import { oddSpec } from '../../http2/test/odd-certificates.js';
@@ -23,16 +24,16 @@ const identityOf = (...chain: readonly Issued[]) => ({
 const commonNameOf = (tag: number, hex: string) => der(0x31, attribute('550403', tag, Buffer.from(hex, 'hex')));
 const uniqueIdentifier = der(0x31, attribute('55042d', 0x03, Buffer.of(0, 1)));
 
-/** Fails the test on a call that aborts some versions of Node, so that every version detects it. */
+/** Fails the test on a call that can abort Node. */
 function forbidLegacyObjects(): void {
   const spies = [
-    vi.spyOn(TLSSocket.prototype, 'getPeerCertificate'),
+    ...(nodeDefects.aborts ? [vi.spyOn(TLSSocket.prototype, 'getPeerCertificate')] : []),
     vi.spyOn(X509Certificate.prototype, 'toLegacyObject'),
   ];
   onTestFinished(() => {
     const counts = spies.map((spy) => spy.mock.calls.length);
     for (const spy of spies) spy.mockRestore();
-    expect(counts).toEqual([0, 0]);
+    expect(counts).toEqual(spies.map(() => 0));
   });
 }
 

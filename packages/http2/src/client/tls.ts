@@ -3,6 +3,7 @@ import type { Socket } from 'node:net';
 import { connect } from 'node:tls';
 import type { SecureContext, TLSSocket } from 'node:tls';
 import { RenewedTls } from '../protocol/renewed-tls.js';
+import { nodeDefects } from '../tls/node-defects.js';
 import { maskPeerCertificate, takeIntermediates } from '../tls/peer-certificates.js';
 import { checkServerName } from '../tls/server-name.js';
 import { TlsContext, verifyWithOpenSsl } from '../tls/tls-context.js';
@@ -68,7 +69,7 @@ export function secure(socket: Socket, target: TlsTarget, protocol: 'h2' | 'http
       ...(isIP(name) === 0 ? { servername: name } : {}),
     });
     // Node reads the certificate for `checkServerIdentity`.
-    const unmask = maskPeerCertificate(secured);
+    const unmask = nodeDefects.aborts ? maskPeerCertificate(secured) : undefined;
     const fail = (error: Error) => {
       // An error can come after the handshake. The socket's owner then reads it from the socket.
       secured.destroy(error);
@@ -76,7 +77,7 @@ export function secure(socket: Socket, target: TlsTarget, protocol: 'h2' | 'http
     };
     const onClose = () => fail(new Error('the connection was closed during the TLS handshake'));
     secured.once('secureConnect', () => {
-      unmask();
+      unmask?.();
       const error = verifies ? verifyServer(secured, name, target) : undefined;
       if (error) return fail(error);
       if (protocol === 'h2' && secured.alpnProtocol !== 'h2') {

@@ -34,9 +34,15 @@ export function withoutCycles(pem: string): string {
   });
 }
 
+/** A system's store has hundreds of certificates, which would block the event loop on each connection. */
+const parsed = new Map<string, X509Certificate>();
+const maxParsed = 1_024;
+
 function parse(block: string): X509Certificate | undefined {
+  if (parsed.size >= maxParsed) parsed.clear();
   try {
-    return new X509Certificate(block);
+    if (!parsed.has(block)) parsed.set(block, new X509Certificate(block));
+    return parsed.get(block);
   } catch {
     return undefined;
   }

@@ -8,16 +8,16 @@ import { readFacts } from './certificate-facts.js';
 import type { CertificateFacts } from './certificate-facts.js';
 import { findChain } from './find-chain.js';
 import type { TlsRole } from './find-chain.js';
-import { parseDer, peerCertificate, takeIntermediates } from './peer-certificates.js';
+import { nodeDefects } from './node-defects.js';
+import { openSslError, parseDer, peerCertificate, takeIntermediates } from './peer-certificates.js';
 import { PeerChains } from './peer-chains.js';
 import type { Peer } from './peer-chains.js';
 
-/** All contexts share one instance, because it limits a leak of the process's memory. */
-const chains = new PeerChains();
+const sharedChains = new PeerChains();
 
-/** Node's only way to get OpenSSL's verdict as an error. Its types omit it. */
-interface VerifiedSocket {
-  readonly ssl: { verifyError(): Error | null };
+/** Where Node leaks, all contexts share one cache and one allowance. Elsewhere, each handshake starts afresh. */
+function chains(): PeerChains {
+  return nodeDefects.leaks ? sharedChains : new PeerChains();
 }
 
 export interface PeerVerification {
@@ -58,23 +58,23 @@ export class TlsContext {
     if (error === undefined || presented.length === 0 || this.#opensslOnly || this.#ca === undefined) {
       return { presented, error };
     }
-    const chain = chains.search(this.#peer(socket, presented, role));
+    const chain = chains().search(this.#peer(socket, presented, role));
     return chain === undefined ? { presented, error } : { presented: chain, error: undefined };
   }
 
   /** Returns the certificate of a trusted client, followed by issuers that include a whole valid chain. */
   clientChain(socket: TLSSocket, presented: readonly X509Certificate[]): readonly X509Certificate[] {
-    return presented.length > 1 ? presented : chains.ofTrusted(this.#peer(socket, presented, 'client'));
+    return presented.length > 1 ? presented : chains().ofTrusted(this.#peer(socket, presented, 'client'));
   }
 
   /** Returns CAs that include all issuers of a trusted server. */
   serverIssuers(socket: TLSSocket, presented: readonly X509Certificate[]): readonly X509Certificate[] {
-    return (presented.length > 1 ? presented : chains.ofTrusted(this.#peer(socket, presented, 'server'))).slice(1);
+    return (presented.length > 1 ? presented : chains().ofTrusted(this.#peer(socket, presented, 'server'))).slice(1);
   }
 
   /** Reports that a trusted peer was rejected, so that its issuers are read again on its next connection. */
   rejectChain(leaf: X509Certificate, role: TlsRole): void {
-    chains.markStale({ leaf, scope: this.#scope(role) });
+    chains().markStale({ leaf, scope: this.#scope(role) });
   }
 
   #peer(socket: TLSSocket, [first]: readonly X509Certificate[], role: TlsRole): Peer {
@@ -101,7 +101,7 @@ export class TlsContext {
 
 /** OpenSSL's verdict on the peer's chain, after the handshake. */
 export function verifyWithOpenSsl(socket: TLSSocket): PeerVerification {
-  const error = (socket as TLSSocket & VerifiedSocket).ssl.verifyError() ?? undefined;
+  const error = openSslError(socket);
   const leaf = peerCertificate(socket);
   if (leaf === undefined) return { presented: [], error: error ?? new Error('the peer sent no certificate') };
   return { presented: [leaf], error };
