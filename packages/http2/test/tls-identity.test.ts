@@ -47,6 +47,16 @@ test('a client cannot renegotiate, which would replace its verified certificate'
   expect(outcome).toBe('rejected');
 });
 
+test('a final dot is not sent in the server name', async () => {
+  const serverName = `${hostName}.`;
+  expect(await call(await listen({}), { ca: root.cert, serverName })).toBeUndefined();
+  const names: string[] = [];
+  const address = await listen({ clientCa: root.cert, onRejected: (rejected) => names.push(rejected.hostName) });
+  const { cert, key } = issue('stranger', { extensions: [] });
+  await call(address, { ca: root.cert, serverName, cert, key });
+  expect(names[0]).toBe(hostName);
+});
+
 const upper = authority('upper', { issuer: root });
 const lower = authority('lower', { issuer: upper });
 const leaf = issue('leaf', { issuer: lower, extensions: [] });

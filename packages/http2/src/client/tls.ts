@@ -66,7 +66,8 @@ export function secure(socket: Socket, target: TlsTarget, protocol: 'h2' | 'http
       // `verifyServer` takes the place of both of Node's checks, before any application data is sent.
       rejectUnauthorized: false,
       checkServerIdentity: () => undefined,
-      ...(isIP(name) === 0 ? { servername: name } : {}),
+      // RFC 6066 also forbids a final dot, and Go's servers reject one.
+      ...(isIP(name) === 0 ? { servername: name.replace(/\.$/, '') } : {}),
     });
     // Node reads the certificate for `checkServerIdentity`.
     const unmask = nodeDefects.aborts ? maskPeerCertificate(secured) : undefined;

@@ -18,7 +18,7 @@ import { ServerSession } from './server-session.js';
 /**
  * Creates a listener that serves gRPC and HTTP/1.1 on one port.
  *
- * The protocol is detected from a connection's first bytes, or from ALPN under TLS, where http/1.1 wins if it is
+ * The protocol is detected from a connection's first bytes, or from ALPN under TLS, where h2 wins if it is
  * offered. `listen` rejects with a `ConfigError` for invalid options, and with Node's error if the address cannot be
  * bound.
  * @example
@@ -38,6 +38,7 @@ export function createHttp2Listener(deps: PortListenerDeps = {}): Listener {
 const owedPingMs = 1_000;
 
 class Front implements Http2Front {
+  readonly servesPlainHttp = true;
   readonly #methods: Methods;
   readonly #options: ResolvedServerOptions;
   readonly #deps: FrontDeps;

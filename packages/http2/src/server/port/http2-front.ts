@@ -6,6 +6,8 @@ import type { ResolvedServerOptions } from '../resolve-server-options.js';
 
 /** The gRPC implementation that serves the HTTP/2 connections of a port. */
 export interface Http2Front {
+  /** Whether it passes requests that are not gRPC to the HTTP handler. */
+  readonly servesPlainHttp?: boolean;
   /** Takes over a connection. Its first bytes may have been pushed back with `unshift`. */
   inject(socket: Socket): void;
   /** Sends GOAWAY on every connection. Each one closes after its last call. */

@@ -103,7 +103,8 @@ class PortServer implements Server {
     this.#h2 = createFront(handlers, options, { clock, logger, arrivals });
     this.#http = http;
     const { tls, handshakeTimeoutMs } = options;
-    this.#tls = tls === undefined ? undefined : new TlsPort(tls, { clock, logger, handshakeTimeoutMs });
+    const prefersH2 = this.#h2.servesPlainHttp === true;
+    this.#tls = tls === undefined ? undefined : new TlsPort(tls, { clock, logger, handshakeTimeoutMs, prefersH2 });
     this.#net = createNetServer({ noDelay: true }, (socket) => {
       if (this.#tls === undefined || tls?.alsoPlain === true) this.#detect(socket);
       else this.#tls.accept(socket, (secured) => this.#secured(secured));

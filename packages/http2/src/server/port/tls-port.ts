@@ -14,6 +14,8 @@ export interface TlsPortDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly handshakeTimeoutMs: number;
+  /** Whether a client that offers both protocols, as a proxy does, gets HTTP/2. */
+  readonly prefersH2: boolean;
 }
 
 /** Properties that Node sets and its types omit. */
@@ -48,7 +50,7 @@ export class TlsPort {
 
   /** Runs the handshake. Calls `onSecured` if the client is admitted, and otherwise reports why it is not. */
   accept(raw: Socket, onSecured: (socket: TLSSocket) => void): void {
-    const { clock, logger, handshakeTimeoutMs } = this.#deps;
+    const { clock, logger, handshakeTimeoutMs, prefersH2 } = this.#deps;
     // Read the peer's address now, because it is no longer available once the socket has closed.
     const host = hostOf(raw);
     const peer = formatAddress(host, raw.remotePort ?? 0);
@@ -59,7 +61,7 @@ export class TlsPort {
       requestCert: this.#requiresCertificate,
       // This only makes OpenSSL reject a client without a certificate. `verifyPeer` checks the certificate.
       rejectUnauthorized: this.#requiresCertificate,
-      ALPNProtocols: ['http/1.1', 'h2'],
+      ALPNProtocols: prefersH2 ? ['h2', 'http/1.1'] : ['http/1.1', 'h2'],
     });
     let isPending = true;
     const settle = (): boolean => {
