@@ -197,6 +197,7 @@ export type {
 export {
   AttemptStatistics,
   bank,
+  bookings,
   bytesOf,
   checkRawHistory,
   checkTransactions,
@@ -223,6 +224,7 @@ export type {
   AttemptCounts,
   AttemptInterceptor,
   BankOptions,
+  BookingsOptions,
   Change,
   CheckResult,
   CheckTransactionsOptions,
