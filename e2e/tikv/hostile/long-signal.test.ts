@@ -64,7 +64,8 @@ describe('a signal that lives as long as the process', () => {
       onTestFinished(() => void process.off('warning', note));
       const sim = await Simulated.start({ regions: 2 });
       const client = await sim.client();
-      await sim.run(client.raw.batchPut([{ key: 'k', value: 'v' }]));
+      // One client that wrote both raw and transactional data would warn about that.
+      await sim.run((await sim.client()).raw.batchPut([{ key: 'k', value: 'v' }]));
       const { signal } = new AbortController();
       await sim.run(Promise.all(Array.from({ length: 30 }, (_, i) => call(client, signal, `key ${i}`))));
       await sim.clock.advance(1);
