@@ -740,6 +740,9 @@ importers:
       '@tikv-client/etcd-proto':
         specifier: workspace:^
         version: link:../etcd-proto
+      '@tikv-client/http2':
+        specifier: workspace:*
+        version: link:../http2
       '@tikv-client/replication':
         specifier: workspace:*
         version: link:../replication

@@ -105,6 +105,17 @@ test('a trusted peer that keeps being rejected draws on the same allowance', () 
   expect(state.reads).toBeLessThan((16 * 1024 * 1024) / 120_000);
 });
 
+test('what a peer sent is read once for each certificate, within an allowance of its own', () => {
+  const { chains, peer, state } = create();
+  const known = peer(leafOf(middle), middle, padding);
+  for (const _ of [1, 2]) expect(pemsOf(chains.sentBy(known))).toEqual([middle.cert, padding.cert]);
+  expect(state.reads).toBe(1);
+  for (let count = 0; count < 300; count++) chains.sentBy({ ...known, scope: String(count) });
+  expect(state.reads).toBeLessThan((16 * 1024 * 1024) / 120_000);
+  expect(chains.sentBy(known)).toHaveLength(2);
+  expect(chains.search(peer(leafOf(middle), middle))).toHaveLength(3);
+});
+
 test('the name constraints of a CA in NODE_EXTRA_CA_CERTS are enforced', async () => {
   const anchor = issue('anchor', { extensions: [extensions.ca(), extensions.permittedDomain('corp.test')] });
   const { cert, key } = issue('pd0', { issuer: anchor, extensions: [] });

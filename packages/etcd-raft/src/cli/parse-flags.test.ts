@@ -189,6 +189,13 @@ describe('configuration', () => {
     expect(configure(`--initial-advertise-peer-urls=${urls}`, ...args).localAddress).toBe(address);
   });
 
+  test.each(['', 'peer-'])('--%sauto-tls warns when it ignores client authentication', (side) => {
+    for (const flag of ['client-cert-auth', 'trusted-ca-file=ca.pem']) {
+      expect(configure(`--${side}auto-tls`, `--${side}${flag}`).warnings.join()).toMatch('anyone can connect');
+    }
+    expect(configure(`--${side}auto-tls`).warnings.join()).not.toMatch('anyone can connect');
+  });
+
   test('Unix sockets have a path instead of an address', () => {
     const urls = ['unix:///run/a.sock', 'unixs://b.sock:1'].join();
     const { clientTls, member } = configure(

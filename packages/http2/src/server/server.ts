@@ -160,8 +160,17 @@ export interface ServerTls extends TlsLimits {
   /**
    * Checks a client whose certificate is trusted. `chain` is that certificate, followed by at least the intermediates
    * that lead to a trust anchor. `address` is the client's IP address. The connection is closed if the promise rejects.
+   *
+   * For revocation, call `related` before the first `await`. It returns the other certificates that the client sent, and
+   * the CAs of `clientCa` above the anchor. They are not verified, so use them only to reject a client.
    */
-  readonly checkClient?: ((chain: readonly X509Certificate[], address: string) => Promise<void>) | undefined;
+  readonly checkClient?:
+    | ((
+        chain: readonly X509Certificate[],
+        address: string,
+        related?: () => readonly X509Certificate[],
+      ) => Promise<void>)
+    | undefined;
   /**
    * Called with the `peer`, `hostName` and `error` of each rejected connection. Clients that disconnect without sending
    * anything are not reported.

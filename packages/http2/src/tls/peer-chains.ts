@@ -1,5 +1,6 @@
 import type { X509Certificate } from 'node:crypto';
 import { isCurrent } from './find-chain.js';
+import { LeakAllowance } from './leak-allowance.js';
 
 type Certificates = readonly X509Certificate[];
 
@@ -26,10 +27,6 @@ interface Remembered {
 }
 
 const maxRemembered = 1_024;
-/** The memory that may be leaked for rejected peers: `maxBytes` at first, and then about one chain a minute. */
-const allowance = { maxBytes: 16 * 1024 * 1024, bytesPerMs: 0.1 };
-/** The memory of a parsed certificate, in addition to twice its encoding. */
-const overheadBytes = 4_096;
 
 /**
  * Finds the chains of peers, and reads their intermediates as rarely as possible, because Node leaks every intermediate
@@ -37,8 +34,8 @@ const overheadBytes = 4_096;
  */
 export class PeerChains {
   readonly #remembered = new Map<string, Remembered>();
-  #allowedBytes = allowance.maxBytes;
-  #filledAt = 0;
+  readonly #forRejected = new LeakAllowance();
+  readonly #forRevocation = new LeakAllowance();
 
   /**
    * Returns the certificate of a trusted peer, followed by issuers that include a whole valid chain. If only OpenSSL
@@ -48,10 +45,10 @@ export class PeerChains {
     const direct = peer.findChain([]);
     if (direct !== undefined) return direct;
     const known = this.#recall(peer, leafKey(peer)) ?? this.#recall(peer, issuerKey(peer));
-    if (known !== undefined && !(known.isStale && this.#mayLeak(peer.now))) return known.chain;
+    if (known !== undefined && !(known.isStale && this.#forRejected.isLeft(peer.now))) return known.chain;
     const anchors = peer.anchors();
     const sent = peer.takeSent();
-    if (known !== undefined) this.#charge(sent);
+    if (known !== undefined) this.#forRejected.charge(sent);
     const found = this.#findAndRemember(peer, sent);
     if (found !== undefined) return found;
     const issuers = possibleIssuers(peer.leaf, [...sent, ...anchors]);
@@ -65,16 +62,29 @@ export class PeerChains {
     if (!isCurrent(peer.leaf, peer.now)) return undefined;
     const entry = this.#remembered.get(leafKey(peer));
     const known = peer.findChain(entry?.issuers ?? []);
-    if ((known !== undefined && entry?.isStale !== true) || !this.#mayLeak(peer.now)) return known;
+    if ((known !== undefined && entry?.isStale !== true) || !this.#forRejected.isLeft(peer.now)) return known;
     const sent = peer.takeSent();
     const found = this.#findAndRemember(peer, sent);
-    if (found === undefined || known !== undefined) this.#charge(sent);
+    if (found === undefined || known !== undefined) this.#forRejected.charge(sent);
     return found;
+  }
+
+  /** Returns the intermediates that a trusted peer sent when they were last read, or none if they never could be. */
+  sentBy(peer: Peer): Certificates {
+    let entry = this.#remembered.get(sentKey(peer));
+    const allowance = entry === undefined ? this.#forRevocation : this.#forRejected;
+    if (entry?.isStale !== false && allowance.isLeft(peer.now)) {
+      entry = { issuers: peer.takeSent(), until: undefined, isStale: false };
+      allowance.charge(entry.issuers);
+    }
+    if (entry !== undefined && entry.issuers.length > 0) this.#remember(sentKey(peer), entry);
+    else this.#remembered.delete(sentKey(peer));
+    return entry?.issuers ?? [];
   }
 
   /** Makes the peer's next connection read its chain again, because a rejected intermediate may get replaced. */
   markStale(peer: Pick<Peer, 'leaf' | 'scope'>): void {
-    for (const key of [leafKey(peer), issuerKey(peer)]) {
+    for (const key of [leafKey(peer), issuerKey(peer), sentKey(peer)]) {
       const entry = this.#remembered.get(key);
       if (entry !== undefined) entry.isStale = true;
     }
@@ -102,22 +112,15 @@ export class PeerChains {
     this.#remembered.set(key, entry);
     if (this.#remembered.size > maxRemembered) this.#remembered.delete(this.#remembered.keys().next().value!);
   }
-
-  #mayLeak(now: number): boolean {
-    const earned = Math.max(0, now - this.#filledAt) * allowance.bytesPerMs;
-    this.#allowedBytes = Math.min(allowance.maxBytes, this.#allowedBytes + earned);
-    this.#filledAt = now;
-    return this.#allowedBytes > 0;
-  }
-
-  #charge(sent: Certificates): void {
-    for (const { raw } of sent) this.#allowedBytes -= 2 * raw.length + overheadBytes;
-  }
 }
 
 /** Only the owner of a certificate can change this entry, because the handshake proves possession of its key. */
 function leafKey({ scope, leaf }: Pick<Peer, 'leaf' | 'scope'>): string {
   return `${scope} leaf ${leaf.fingerprint256}`;
+}
+
+function sentKey(peer: Pick<Peer, 'leaf' | 'scope'>): string {
+  return `${leafKey(peer)} sent`;
 }
 
 /** Certificates of one CA share this entry. It holds only chains that are verified again for each of them. */

@@ -67,6 +67,19 @@ export class TlsContext {
     return presented.length > 1 ? presented : chains().ofTrusted(this.#peer(socket, presented, 'client'));
   }
 
+  /** Returns what a trusted client sent besides its certificate, and the CAs of `ca` that continue its chain. */
+  relatedTo(socket: TLSSocket, chain: readonly X509Certificate[]): readonly X509Certificate[] {
+    const peer = this.#peer(socket, chain, 'client');
+    const all = [...chain, ...chains().sentBy(peer)];
+    for (const one of all) {
+      if (all.some((other) => one.checkIssued(other))) continue;
+      const issuers = new Set(peer.anchors().filter((anchor) => one.checkIssued(anchor)));
+      // Of several issuers, one may have replaced another that is revoked.
+      if (issuers.size === 1) all.push(...issuers);
+    }
+    return all.slice(chain.length);
+  }
+
   /** Returns CAs that include all issuers of a trusted server. */
   serverIssuers(socket: TLSSocket, presented: readonly X509Certificate[]): readonly X509Certificate[] {
     return (presented.length > 1 ? presented : chains().ofTrusted(this.#peer(socket, presented, 'server'))).slice(1);

@@ -14,8 +14,8 @@ export interface GrpcListenerDeps extends PortListenerDeps {
 /**
  * Creates a listener that serves gRPC and HTTP/1.1 on one port.
  *
- * The protocol is detected from a connection's first bytes, or from ALPN under TLS, where http/1.1 wins if it is
- * offered. `listen` rejects with a `TikvError` of code CONFIG for invalid options, and with Node's error if the address
+ * The protocol is detected from a connection's first bytes, or from ALPN under TLS, where h2 wins except with
+ * grpc-js. `listen` rejects with a `TikvError` of code CONFIG for invalid options, and with Node's error if the address
  * cannot be bound.
  * @example
  * ```ts

@@ -70,7 +70,6 @@ async function answersOf(
       ...(size === 1
         ? [await runHttp(httpList, { name: 'http', url: `http://${endpoint}`, flags: ['--http1.1'] })]
         : []),
-      // If a client offers both protocols, our server picks HTTP/1.1 and etcd picks HTTP/2.
       await runHttp(httpList, {
         name: 'https',
         url,

@@ -1,5 +1,5 @@
-import { tags } from './der-reader.js';
-import type { DerReader } from './der-reader.js';
+import { tags } from '@tikv-client/http2/internal';
+import type { DerReader } from '@tikv-client/http2/internal';
 
 /** The bytes per character of each string type, by tag. UTF8String has 0. */
 const stringWidths = new Map([

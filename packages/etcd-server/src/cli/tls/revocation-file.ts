@@ -1,7 +1,7 @@
 import { X509Crl } from '@peculiar/x509';
 import type { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { elementBounds, tags } from './der-reader.js';
+import { elementBounds, tags } from '@tikv-client/http2/internal';
 import { parseRevocationList, readIssuerAndSerial } from './revocation-list.js';
 import type { RevocationList } from './revocation-list.js';
 

@@ -1,4 +1,4 @@
-import { DerReader, tags } from './der-reader.js';
+import { DerReader, tags } from '@tikv-client/http2/internal';
 import { readNameKey } from './distinguished-name.js';
 
 /** One certificate revocation list (CRL). */

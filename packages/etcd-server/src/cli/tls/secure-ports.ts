@@ -58,6 +58,12 @@ export function securePorts(
       warnings.push(`${url}: scheme is http or unix while key and cert files are present; ignoring key and cert files`);
     }
   }
+  if (isOwn && (isTrue(values[`${side}client-cert-auth`]) || values[`${side}trusted-ca-file`] !== '')) {
+    warnings.push(
+      `--${side}auto-tls ignores --${side}client-cert-auth and --${side}trusted-ca-file, so anyone can connect ` +
+        `without a certificate; to require one, set --${side}cert-file and --${side}key-file`,
+    );
+  }
   if (isOwn && Number(values['self-signed-cert-validity']) === 0) {
     throw new FlagError('selfSignedCertValidity is invalid,it should be greater than 0');
   }

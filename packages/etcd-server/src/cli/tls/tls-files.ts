@@ -4,6 +4,7 @@ import { rootCertificates } from 'node:tls';
 import { isAllowed, notAllowedError, requireOrigin } from './client-rules.js';
 import type { ClientRules, HostNames } from './client-rules.js';
 import { RevocationFile } from './revocation-file.js';
+import { systemTrust } from './system-trust.js';
 
 /**
  * The TLS settings of the client ports or of the peer ports. Files are given as paths, and an empty path counts as
@@ -52,6 +53,7 @@ export function serverTls(files: TlsFiles, hostNames: HostNames, onRejected: Ser
 /** Returns the TLS options for outgoing connections to a port with the same settings. */
 export function channelTls({ cert, key, clientCert, clientKey, ...files }: TlsFiles): ChannelTls {
   const { clients, isOwn, limits, serverName, trustedCa } = files;
+  let system: string | undefined;
   return {
     get cert() {
       return contentOf(clientCert === '' ? cert : clientCert);
@@ -60,7 +62,7 @@ export function channelTls({ cert, key, clientCert, clientKey, ...files }: TlsFi
       return contentOf(clientKey === '' ? key : clientKey);
     },
     get ca() {
-      return contentOf(trustedCa);
+      return trustedCa === '' && !isOwn ? (system ??= systemTrust(process)) : contentOf(trustedCa);
     },
     // Members are each other's clients and servers, and the same names are allowed for both.
     checkServer: (certificate) => (isAllowed(certificate, clients) ? undefined : notAllowedError(certificate, clients)),
@@ -102,11 +104,12 @@ function clientCheck({ clients, revoked }: TlsFiles, hostNames: HostNames): Serv
   const { checksOrigin, hosts, names } = clients;
   if (!checksOrigin && revoked === '' && hosts.length === 0 && names.length === 0) return undefined;
   const list = revoked === '' ? undefined : new RevocationFile(revoked);
-  return async (chain, address) => {
+  return async (chain, address, related) => {
+    const revocable = list === undefined ? [] : [...chain, ...(related?.() ?? [])];
     const certificate = chain[0]!;
     if (!isAllowed(certificate, clients)) throw notAllowedError(certificate, clients);
     if (checksOrigin) await requireOrigin(certificate, address, hostNames);
-    await list?.check(chain);
+    await list?.check(revocable);
   };
 }
 

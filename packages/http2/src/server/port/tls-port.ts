@@ -117,7 +117,8 @@ export class TlsPort {
     const { checkClient } = this.#tls;
     if (checkClient === undefined) return undefined;
     const chain = context.clientChain(socket, presented);
-    return new Promise<void>((resolve) => resolve(checkClient(chain, host))).catch((rejection: unknown) => {
+    const related = () => context.relatedTo(socket, chain);
+    return new Promise<void>((resolve) => resolve(checkClient(chain, host, related))).catch((rejection: unknown) => {
       context.rejectChain(leaf, 'client');
       throw rejection;
     });
