@@ -27,7 +27,7 @@ test.each(['23.11.1', '24.17.0', '25.9.0', '26.5.0'])('Node %s finds no certific
   expect(peerCertificate(socketWith({}), defectsOf(version))).toBeUndefined();
 });
 
-test.each([
+test.each<[string, object]>([
   ['no handle', {}],
   ['no verifyError', { ssl: {} }],
   ['an unknown result', { ssl: { verifyError: () => undefined } }],
