@@ -117,9 +117,6 @@ catalogs:
     pino:
       specifier: ^10.4.0
       version: 10.4.0
-    pino-roll:
-      specifier: ^4.0.0
-      version: 4.0.0
     playwright-core:
       specifier: 1.66.1
       version: 1.66.1
@@ -239,9 +236,6 @@ importers:
       pino:
         specifier: ^10.4.0
         version: 10.4.0
-      pino-roll:
-        specifier: ^4.0.0
-        version: 4.0.0
       prom-client:
         specifier: ^15.1.3
         version: 15.1.3
@@ -1266,9 +1260,6 @@ importers:
       pino:
         specifier: 'catalog:'
         version: 10.4.0
-      pino-roll:
-        specifier: 'catalog:'
-        version: 4.0.0
       smol-toml:
         specifier: 'catalog:'
         version: 1.9.1
@@ -4365,9 +4356,6 @@ packages:
   csv-parse@7.0.3:
     resolution: {integrity: sha512-YFd3QM/yo17vH91L1IOZuvl09zM0zEEtdfTcOCKWcMdM++MNaQSyp09slXyFCLaPXvHstQFx/xC8myiFHSMUvw==}
 
-  date-fns@4.4.0:
-    resolution: {integrity: sha512-+1UMbeh68lH1SegH83CGWwpb6OHHbpSgr3+s5Eww5M4CAgswBpoWS0AjTOfEJ33HiYKz1hdj/KTFprzXHmq/6w==}
-
   debug@4.4.3:
     resolution: {integrity: sha512-RGwwWnwQvkVfavKVt22FGLw+xYSdzARwm0ru6DhTVA3umU5hZc28V3kO4stgYryrTlLpuvgI9GiijltAjNbcqA==}
     engines: {node: '>=6.0'}
@@ -5318,9 +5306,6 @@ packages:
 
   pino-abstract-transport@3.0.0:
     resolution: {integrity: sha512-wlfUczU+n7Hy/Ha5j9a/gZNy7We5+cXp8YL+X+PG8S0KXxw7n/JXA3c46Y0zQznIJ83URJiwy7Lh56WLokNuxg==}
-
-  pino-roll@4.0.0:
-    resolution: {integrity: sha512-axI1aQaIxXdw1F4OFFli1EDxIrdYNGLowkw/ZoZogX8oCSLHUghzwVVXUS8U+xD/Savwa5IXpiXmsSGKFX/7Sg==}
 
   pino-std-serializers@7.1.0:
     resolution: {integrity: sha512-BndPH67/JxGExRgiX1dX0w1FvZck5Wa4aal9198SrRhZjH3GxKQUKIBnYJTdj2HDN3UQAS06HlfcSbQj2OHmaw==}
@@ -8358,8 +8343,6 @@ snapshots:
 
   csv-parse@7.0.3: {}
 
-  date-fns@4.4.0: {}
-
   debug@4.4.3(supports-color@7.2.0):
     dependencies:
       ms: 2.1.3
@@ -9508,11 +9491,6 @@ snapshots:
   pino-abstract-transport@3.0.0:
     dependencies:
       split2: 4.2.0
-
-  pino-roll@4.0.0:
-    dependencies:
-      date-fns: 4.4.0
-      sonic-boom: 4.2.1
 
   pino-std-serializers@7.1.0: {}
 

@@ -60,7 +60,6 @@ catalog:
   oxlint-tsgolint: 7.0.2007
   playwright-core: 1.66.1
   pino: ^10.4.0
-  pino-roll: ^4.0.0
   prom-client: ^15.1.3
   protobufjs: ^8.8.1
   publint: 0.3.25

@@ -38,6 +38,6 @@ export async function withCommandIo(
     logger.error('end', { error: String(error) });
     throw error;
   } finally {
-    await log.close();
+    log.close();
   }
 }

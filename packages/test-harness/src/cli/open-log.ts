@@ -1,9 +1,8 @@
-import { mkdirSync } from 'node:fs';
-import { dirname } from 'node:path';
 import type { LogFields, Logger } from '@tikv-client/runtime';
 import type { Secrets } from '@tikv-client/sql-session/internal';
 import type { logLevels } from '../config/settings.js';
 import { identifiers } from './mask-result.js';
+import { NumberedLog } from './numbered-log.js';
 import { UsageError } from './usage-error.js';
 
 export interface LogOptions {
@@ -14,23 +13,16 @@ export interface LogOptions {
   readonly size: string;
 }
 
-/** Older files that are kept besides the current one. */
-const keptFiles = 5;
+const unitBytes: Readonly<Record<string, number>> = { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 };
 
 /** Opens a rotating log of JSON lines, with secrets masked in every field. Throws UsageError. */
 export async function openLog(
   { file, level, size }: LogOptions,
   secrets: Secrets,
-): Promise<{ logger: Logger; close(): Promise<void> }> {
-  const [{ default: pino }, { default: roll }] = await Promise.all([import('pino'), import('pino-roll')]);
-  let stream: Awaited<ReturnType<typeof roll>>;
-  try {
-    mkdirSync(dirname(file), { recursive: true });
-    stream = await roll({ file, size, limit: { count: keptFiles } });
-  } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    throw new UsageError(`--log-file: ${file} cannot be written (${code ?? message})`, { cause: error });
-  }
+): Promise<{ logger: Logger; close(): void }> {
+  const { default: pino } = await import('pino');
+  const maxBytes = Number.parseFloat(size) * (unitBytes[size.slice(-1)] ?? 1);
+  const stream = orUsageError(file, () => new NumberedLog(file, maxBytes));
   const log = pino(
     {
       level,
@@ -48,11 +40,15 @@ export async function openLog(
     };
   return {
     logger: { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') },
-    close: () =>
-      new Promise((resolve, reject) => {
-        stream.once('close', () => resolve());
-        stream.once('error', reject);
-        stream.end();
-      }),
+    close: () => orUsageError(file, () => stream.close()),
   };
+}
+
+function orUsageError<T>(file: string, access: () => T): T {
+  try {
+    return access();
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    throw new UsageError(`--log-file: ${file} cannot be written (${code ?? message})`, { cause: error });
+  }
 }
