@@ -1,7 +1,7 @@
 // Checks turbo.json against what builds and tests read, and runs turbo on one small package. Needs a build.
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { appendFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, posix } from 'node:path';
 import { root } from './commands.mjs';
@@ -19,7 +19,9 @@ try {
   const problems = tasks.flatMap((task) => {
     if (task.directory === '') return hasScript(task) ? [`${task.taskId} repeats the work of all members`] : [];
     if (task.task === 'test') return testProblems(task, inputsOf(task, tasks));
-    return task.task === 'build' && hasScript(task) ? buildProblems(task, inputsOf(task, tasks)) : [];
+    return task.task === 'build' && hasScript(task)
+      ? missingInputs(task, ['tools/bundle.mjs'], inputsOf(task, tasks))
+      : [];
   });
   assert.ok(problems.length === 0, `turbo.json does not match the workspace:\n${problems.join('\n')}`);
   checkChanges(join(scratch, 'copy'));
@@ -37,26 +39,6 @@ function inputsOf(task, tasks) {
   }
   const paths = [...reached].flatMap((one) => Object.keys(one.inputs).map((file) => posix.join(folderOf(one), file)));
   return [...new Set(paths)];
-}
-
-/** A build must depend on exactly the packages whose code is in its output. esbuild names each file in a comment. */
-function buildProblems(task, inputs) {
-  const dist = join(root, task.directory, 'dist');
-  const scripts = readdirSync(dist, { recursive: true }).filter((file) => /\.c?js$/.test(file));
-  const comments = scripts.flatMap(
-    (file) => readFileSync(join(dist, file), 'utf8').match(/^\/\/ packages\/\S+/gm) ?? [],
-  );
-  const packagesOf = (paths) => new Set(paths.flatMap((path) => /packages\/[^/]+(?=\/src\/)/.exec(path) ?? []));
-  const [bundled, declared] = [packagesOf(comments), packagesOf(inputs)];
-  return [
-    ...[...bundled]
-      .filter((one) => !declared.has(one))
-      .map((one) => `${task.taskId} bundles ${one}: add it to dependsOn`),
-    ...[...declared]
-      .filter((one) => !bundled.has(one))
-      .map((one) => `${task.taskId} depends on ${one} without bundling it`),
-    ...missingInputs(task, ['tools/bundle.mjs'], inputs),
-  ];
 }
 
 function testProblems(task, inputs) {
@@ -112,20 +94,25 @@ function checkChanges(copy) {
   const before = builds();
   const hashes = new Set(before.map(({ hash }) => hash));
   const everyPackage = before.map(folderOf);
+  const withDependents = (folder) => {
+    const { packages } = queryTurbo(copy, 'run', 'build', '--dry=json', `--filter=...{./${folder}}`);
+    return before.filter((task) => packages.includes(task.package)).map(folderOf);
+  };
   const changes = [
     // The changed file, all packages that are rebuilt, some members that are tested, and some that are not.
     [
       'packages/backoff/src/new.ts',
-      ['packages/backoff'],
+      withDependents('packages/backoff'),
       ['packages/backoff', 'packages/rawkv', 'e2e'],
       ['packages/raft'],
     ],
-    ['packages/raft/src/new.ts', ['packages/raft'], ['packages/test-harness'], ['packages/rawkv']],
+    ['packages/raft/src/new.ts', withDependents('packages/raft'), ['packages/test-harness'], ['packages/rawkv']],
     ['packages/backoff/src/new.test.ts', [], ['packages/backoff'], ['packages/rawkv', 'e2e']],
     ['packages/http2/test/new.ts', [], ['packages/http2', 'packages/etcd-server'], ['packages/backoff']],
     ['docs/etcd-client/errors.md', [], ['packages/etcd-client', 'e2e'], ['packages/etcd3']],
     ['vitest.config.ts', [], everyPackage, []],
     ['tools/bundle.mjs', everyPackage, everyPackage, []],
+    ['tools/emit-types.mjs', everyPackage, everyPackage, []],
     ['package.json', everyPackage, everyPackage, []],
   ];
   for (const [file, rebuilt, tested, untested] of changes) {
@@ -167,7 +154,7 @@ function checkProducts() {
   }
 }
 
-/** Builds and tests `backoff` with an empty cache. A second build must come from the cache. */
+/** Builds and tests `backoff` with an empty cache. A second build must come from the cache, with the declarations. */
 function checkRun(cache) {
   const run = (...tasks) => {
     const [program, ...args] = turbo('run', ...tasks, '--filter=@tikv-client/backoff', `--cache-dir=${cache}`);
@@ -176,8 +163,18 @@ function checkRun(cache) {
     assert.ok(status === 0, `turbo run ${tasks.join(' ')} failed:\n${stdout}${stderr}`);
     return stdout;
   };
-  assert.match(run('build', 'test'), /[1-9]\d* passed, 0 failed/);
-  assert.match(run('build'), /Cached:\s+1 cached, 1 total/);
+  const declarations = ['types/index.d.ts', 'types-cjs/index.d.cts'].map((file) =>
+    join(root, 'packages/backoff/dist', file),
+  );
+  const runs = [
+    [['build', 'test'], /[1-9]\d* passed, 0 failed/],
+    [['build'], /Cached:\s+([1-9]\d*) cached, \1 total/],
+  ];
+  for (const [tasks, output] of runs) {
+    for (const file of declarations) rmSync(file, { force: true });
+    assert.match(run(...tasks), output);
+    for (const file of declarations) assert.ok(existsSync(file), `turbo run ${tasks.join(' ')} did not write ${file}`);
+  }
 }
 
 function hasScript({ command }) {

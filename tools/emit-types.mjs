@@ -1,9 +1,10 @@
 // Checks the types of the whole workspace in one program and writes each package's declarations, as ES modules and as CommonJS.
 // With `--no-check` it reads the packages' sources alone and only writes the declarations, which takes a fraction of the time.
+// `node ../../tools/emit-types.mjs .` writes those of the current package, also without a check.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
@@ -11,14 +12,17 @@ const emitted = mkdtempSync(join(tmpdir(), 'types-'));
 try {
   const tsc = join(root, 'node_modules/typescript-native/bin/tsc');
   const flags = ['--noEmit', 'false', '--declaration', '--emitDeclarationOnly', '--rootDir', root, '--outDir', emitted];
-  const project = process.argv.includes('--no-check')
-    ? ['-p', join(root, 'tools/install/tsconfig.packages.json'), '--noCheck']
-    : ['-p', join(root, 'tsconfig.json')];
+  const [argument] = process.argv.slice(2);
+  const folder = argument === undefined || argument === '--no-check' ? undefined : resolve(argument);
+  const project =
+    argument === undefined
+      ? ['-p', root]
+      : ['-p', folder ?? join(root, 'tools/install/tsconfig.packages.json'), '--noCheck'];
   const { status } = spawnSync(process.execPath, [tsc, ...project, ...flags], {
     stdio: 'inherit',
   });
   process.exitCode = status ?? 1;
-  if (status === 0) readdirSync(join(root, 'packages')).forEach(collect);
+  if (status === 0) (folder === undefined ? readdirSync(join(root, 'packages')) : [basename(folder)]).forEach(collect);
 } finally {
   rmSync(emitted, { recursive: true, force: true });
 }
