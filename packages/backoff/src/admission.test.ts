@@ -59,3 +59,14 @@ test('a waiting call ends at its deadline, abort or close, and takes no place', 
   ];
   expect(await all(calls)).toEqual([0, 0, expect.any(DeadlineExceededError), 'aborted', 'early', 10, 'closed']);
 });
+
+test('calls that are stuck do not keep out a series of calls with short timeouts', async () => {
+  const { clock, call, all } = setUp();
+  await all([clock.sleep(5_000)]);
+  const series = async (): Promise<unknown[]> => [await call(1, 1_200), await call(1, 1_200), await call(1, 1_200)];
+  expect(await all([call(60_000), call(60_000), series()])).toEqual([
+    0,
+    0,
+    [expect.any(DeadlineExceededError), 800, 0],
+  ]);
+});

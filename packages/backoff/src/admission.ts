@@ -26,6 +26,8 @@ export class Admission {
   /** A new iterator for each admission would skip the deleted entries again, which takes quadratic time. */
   #oldest: Iterator<Waiter> | undefined;
   #stall: Timer | undefined;
+  /** When the last free place was taken. A stall counts from then, because waiters may time out before it ends. */
+  #fullAt = 0;
 
   constructor(clock: Clock, maxActive: number) {
     this.#clock = clock;
@@ -34,7 +36,10 @@ export class Admission {
 
   /** Returns `undefined` if the call may start now, or else a promise for its turn. Call `leave` when it ends. */
   enter(limits: CallLimits): Promise<void> | undefined {
-    if (this.#active.size < this.#maxActive) return void this.#active.add(limits);
+    if (this.#active.size < this.#maxActive) {
+      this.#activate(limits);
+      return undefined;
+    }
     const { deadline, signal } = limits;
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
@@ -72,10 +77,15 @@ export class Admission {
       if (limits.deadline <= this.#clock.monotonic()) {
         reject(late());
       } else {
-        this.#active.add(limits);
+        this.#activate(limits);
         resolve();
       }
     }
+  }
+
+  #activate(limits: CallLimits): void {
+    this.#active.add(limits);
+    if (this.#active.size === this.#maxActive) this.#fullAt = this.#clock.monotonic();
   }
 
   #take(waiter: Waiter): Waiter {
@@ -90,7 +100,8 @@ export class Admission {
   }
 
   #watchStall(): void {
-    this.#stall = this.#clock.setTimer(maxStallMs, () => {
+    const leftMs = Math.max(0, this.#fullAt + maxStallMs - this.#clock.monotonic());
+    this.#stall = this.#clock.setTimer(leftMs, () => {
       this.#active.clear();
       this.#admit();
       if (this.#waiting.size > 0) this.#watchStall();
