@@ -21,7 +21,7 @@ export interface SqlErrorFields {
  * The error for a failed statement or connection.
  *
  * Failures detected by the client use the numbers of MySQL's own clients: 2003 server unreachable, 2005 unknown host,
- * 2006 connection already closed, 2013 connection lost, 2026 TLS handshake failed.
+ * 2006 connection already closed, 2013 connection lost, 2026 TLS handshake failed, 2061 login needs TLS.
  */
 export class SqlError extends Error {
   override readonly name = 'SqlError';

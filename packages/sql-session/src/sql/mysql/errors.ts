@@ -9,6 +9,9 @@ interface DriverError extends Error {
 
 const lost = new Set(['PROTOCOL_CONNECTION_LOST', 'ECONNRESET', 'EPIPE', 'ETIMEDOUT', 'ECONNABORTED']);
 
+const needsTls =
+  'this login needs TLS to protect the password: add ?tls=required to the URL, or ?tls=insecure to accept a certificate without verifying it';
+
 /** Converts a mysql2 error to a SqlError with the server's error number, or the one that MySQL's own clients use. */
 export function toSqlError(failure: unknown, statement: string, where: 'connecting' | 'running'): unknown {
   if (!(failure instanceof Error) || failure instanceof SqlError) return failure;
@@ -16,6 +19,9 @@ export function toSqlError(failure: unknown, statement: string, where: 'connecti
   const fields = { statement, cause: failure };
   if (sqlState !== undefined && errno !== undefined)
     return new SqlError({ ...fields, errno, sqlState, serverMessage: sqlMessage ?? message });
+  // Recent releases of mysql2 do not fetch the server's RSA key without TLS. Their advice names the driver's options.
+  if (code === 'PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED')
+    return new SqlError({ ...fields, errno: 2061, sqlState: 'HY000', serverMessage: needsTls });
   const client = (number: number): SqlError =>
     new SqlError({
       ...fields,
