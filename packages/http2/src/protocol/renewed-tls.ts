@@ -83,19 +83,33 @@ export class RenewedTls<Made> {
 
   #makeOf(pems: Pems): Made {
     try {
-      // OpenSSL silently skips a CA that it cannot read, and then rejects every peer.
-      if (pems.ca !== undefined) new X509Certificate(pems.ca);
-      const { cert, key } = pems;
-      if (
-        cert !== undefined &&
-        key !== undefined &&
-        !new X509Certificate(cert).checkPrivateKey(createPrivateKey(key))
-      ) {
-        throw new Error('private key does not match public key');
-      }
+      checkPems(pems);
       return this.#make(pems);
     } catch (cause) {
       throw new ConfigError('tls', cause instanceof Error ? cause.message : String(cause), { cause });
     }
+  }
+}
+
+function checkPems({ ca, cert, key }: Pems): void {
+  // OpenSSL silently skips a CA that it cannot read, and then rejects every peer.
+  if (ca !== undefined) parseOrThrow(() => new X509Certificate(ca), 'cannot parse the CA certificate');
+  if (cert === undefined || key === undefined) return;
+  const certificate = parseOrThrow(() => new X509Certificate(cert), 'cannot parse the certificate');
+  const privateKey = parseOrThrow(
+    () => createPrivateKey(key),
+    key.includes('ENCRYPTED')
+      ? 'the private key is encrypted: decrypt it with `openssl pkey`'
+      : 'cannot parse the private key',
+  );
+  if (!certificate.checkPrivateKey(privateKey)) throw new Error('private key does not match public key');
+}
+
+/** Adds `problem` to OpenSSL's error, which does not name the input that it rejected. */
+function parseOrThrow<Parsed>(parse: () => Parsed, problem: string): Parsed {
+  try {
+    return parse();
+  } catch (cause) {
+    throw new Error(`${problem} (${cause instanceof Error ? cause.message : String(cause)})`, { cause });
   }
 }

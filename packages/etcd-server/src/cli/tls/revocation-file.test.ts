@@ -184,3 +184,9 @@ test('a second list inside one PEM block admits no client', async () => {
   const both = Buffer.concat([await listOf(root, '77'), await listOf(issuing, '1001')]);
   await expect(checkFile([leaf], pemOf(both))).rejects.toThrow('damaged');
 });
+
+test('the error for a certificate in place of a list names the file', async () => {
+  await expect(checkFile([leaf], Buffer.from(root.certificate.toString()))).rejects.toThrow(
+    /^cannot parse the CRL file .*revoked\.crl: /,
+  );
+});

@@ -2,6 +2,7 @@ import { X509Crl } from '@peculiar/x509';
 import type { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { elementBounds, tags } from '@tikv-client/http2/internal';
+import { messageOf } from '@tikv-client/runtime/internal';
 import { parseRevocationList, readIssuerAndSerial } from './revocation-list.js';
 import type { RevocationList } from './revocation-list.js';
 
@@ -22,7 +23,11 @@ export class RevocationFile {
   async check(certificates: readonly X509Certificate[]): Promise<void> {
     const bytes = await readFile(this.#path);
     if (this.#bytes?.equals(bytes) !== true) {
-      this.#lists = splitLists(bytes).map(parseRevocationList);
+      try {
+        this.#lists = splitLists(bytes).map(parseRevocationList);
+      } catch (cause) {
+        throw new Error(`cannot parse the CRL file ${this.#path}: ${messageOf(cause)}`, { cause });
+      }
       this.#bytes = bytes;
     }
     const found = certificates.find((one, at) => this.#isRevoked(one, at === 0));
