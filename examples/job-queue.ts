@@ -38,7 +38,8 @@ export function claim(client: TikvClient, now: number, forMs: number): Promise<C
       }
       return undefined;
     },
-    { mode: 'pessimistic' },
+    // A pessimistic transaction cannot be serializable, which may be the client's default.
+    { mode: 'pessimistic', isolation: 'snapshot' },
   );
 }
 

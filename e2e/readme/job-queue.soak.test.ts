@@ -21,3 +21,13 @@ test('32 workers of the job queue finish each job once, with at most 1.5 attempt
     },
     { txn: { onePhaseCommit: true, asyncCommit: true } },
   ));
+
+test('the job queue works on a client whose default is serializable', async () =>
+  withTxn(
+    async ({ client }) => {
+      await client.runTransaction(async (txn) => enqueue(txn, '1', 'task', 0));
+      const job = await claim(client, 0, 1000);
+      expect(job && (await finish(client, job, 'ok'))).toBe(true);
+    },
+    { txn: { isolation: 'serializable' } },
+  ));
