@@ -42,6 +42,13 @@ describe('clients on a connection', () => {
     expect(() => openRawClient(connection, { atomic: false })).toThrow('conflicts with the connection URL');
   });
 
+  test('name the option of openRawClient that an atomic call needs', async () => {
+    await using cluster = await createEmbeddedCluster();
+    await using connection = await connect({ pd: cluster.pdEndpoints });
+    await expect(openRawClient(connection).increment('k', 1n)).rejects.toThrow('{ atomic: true } in openRawClient');
+    expect(await openRawClient(connection, { atomic: true }).increment('k', 1n)).toBe(1n);
+  });
+
   test('are drained and closed with it', async () => {
     await using cluster = await createEmbeddedCluster();
     await using connection = await connect({ pd: cluster.pdEndpoints });

@@ -470,7 +470,10 @@ export class RawClient {
 
   #assertAtomic(call: string): void {
     if (this.#options.atomic) return;
-    throw new InvalidArgumentError(call, 'used on a client with the option raw: { atomic: true }');
+    throw new InvalidArgumentError(
+      call,
+      'used on a client with the option raw: { atomic: true }, or { atomic: true } in openRawClient',
+    );
   }
 
   #limits(options: CallOptions | undefined, names: OptionNames): CallLimits {
