@@ -42,6 +42,20 @@ describe('a callback that returns with calls in flight', () => {
     }),
   );
 
+  test.for([
+    { delayMs: 10, state: 'committing' },
+    { delayMs: 1000, state: 'committed' },
+  ])('suggests a missing await to a write after a timer, once it is $state', async ({ delayMs, state }) =>
+    withTxn(async ({ client, setup }) => {
+      setup.hold = () => setup.sleep(20);
+      const { late } = await client.runTransaction(async (txn) => {
+        txn.put('debit', '5');
+        return { late: failure(setup.sleep(delayMs).then(() => txn.put('credit', '5'))) };
+      });
+      expect((await late).message).toContain(`${state}; look for a missing await`);
+    }),
+  );
+
   test('commits nothing if it has not seen the result of a pessimistic lock', async () =>
     withTxn(async ({ client, setup }) => {
       const call = client.runTransaction(async (txn) => void txn.lockKeys(['a']), { mode: 'pessimistic' });

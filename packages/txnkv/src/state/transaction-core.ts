@@ -95,9 +95,9 @@ export class TransactionCore {
 
 const stateWords: Readonly<Record<TransactionState, string>> = {
   active: 'active',
-  committing: 'a transaction that is committing',
+  committing: 'a transaction that is committing; look for a missing await',
   rollingBack: 'a transaction that is rolling back',
-  committed: 'committed',
+  committed: 'committed; look for a missing await',
   rolledBack: 'rolled back',
   undetermined: 'a transaction whose commit outcome is undetermined; call outcome() to find out',
 };
