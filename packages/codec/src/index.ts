@@ -1,6 +1,6 @@
 // TiKV key encodings: memcomparable bytes and integers, ranges, timestamps, keyspaces.
 export { compareBytes, concatBytes, copyBytes, equalBytes, startsWith } from './bytes.js';
-export type { OwnedBytes } from './bytes.js';
+export type { OwnedBytes } from './owned-bytes.js';
 export { DecodeError, KeyOutOfBoundError } from './decode-error.js';
 export type { Decoded } from './decode-error.js';
 export {

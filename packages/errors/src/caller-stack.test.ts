@@ -1,10 +1,12 @@
+import { stat } from 'node:fs';
 import { types } from 'node:util';
 import { expect, it } from 'vitest';
 import { DeadlineExceededError } from './attempts.js';
 import { withCallerStack, withOuterCallerStack } from './caller-stack.js';
 import { ClosedError } from './usage-errors.js';
 
-const failLater = (error: Error) => new Promise<never>((_resolve, reject) => setImmediate(reject, error));
+/** Rejects in an I/O callback, as a call does when its response arrives. */
+const failLater = (error: Error) => new Promise<never>((_resolve, reject) => stat('.', () => reject(error)));
 const errorOf = (call: Promise<void>) =>
   call.then(
     () => expect.unreachable(),

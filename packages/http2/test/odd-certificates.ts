@@ -109,3 +109,5 @@ export function oddSpec(hasOwnKey: boolean): fc.Arbitrary<CertificateSpec> {
       },
     }));
 }
+
+export { nodeDefects } from '../src/tls/node-defects.js';

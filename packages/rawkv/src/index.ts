@@ -20,3 +20,4 @@ export type {
 } from './arguments/raw-types.js';
 export { openRawClient } from './open-raw-client.js';
 export type { RawConnection } from './open-raw-client.js';
+export type { OwnedBytes } from '@tikv-client/codec';

@@ -58,3 +58,4 @@ export type { BeginOptions } from './client/begin.js';
 export type { TxnClientDeps } from './client/txn-client-deps.js';
 export { openTxnClient } from './client/open-txn-client.js';
 export type { TxnConnection } from './client/open-txn-client.js';
+export type { OwnedBytes } from '@tikv-client/codec';

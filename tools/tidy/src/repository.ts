@@ -64,7 +64,7 @@ export function memberOf(repository: Repository, path: string): Member | undefin
   return repository.members.find((member) => path.startsWith(`${member.folder}/`));
 }
 
-export function isImage(path: string): boolean {
+function isImage(path: string): boolean {
   return path.endsWith('.png');
 }
 

@@ -1,6 +1,7 @@
 import { createHistogram } from 'node:perf_hooks';
+import { systemClock } from '@tikv-client/runtime';
 import { collectDefaultMetrics, Registry } from 'prom-client';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { addProcessMetrics } from './process-metrics.js';
 
 async function lagMs(registry: Registry): Promise<Record<string, number>> {
@@ -17,7 +18,8 @@ test("every one of prom-client's default metrics is there, with its help and typ
 });
 
 test('the lag leaves out the sampling interval, and covers the time since the previous scrape', async () => {
-  const [registry, gaps] = [new Registry(), createHistogram()];
+  const registry = new Registry();
+  const gaps = createHistogram();
   addProcessMetrics(registry, gaps);
   const none = { min: 0, max: 0, mean: 0, stddev: 0, p50: 0, p90: 0, p99: 0 };
   expect(await lagMs(registry)).toEqual(none);
@@ -32,10 +34,10 @@ test('the lag leaves out the sampling interval, and covers the time since the pr
 test("a blocked event loop raises the p99 above the alert's threshold", async () => {
   const registry = new Registry();
   addProcessMetrics(registry);
-  const blocker = setInterval(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 220), 1);
-  try {
-    await vi.waitFor(async () => expect((await lagMs(registry))['p99']).toBeGreaterThan(100), { timeout: 10_000 });
-  } finally {
-    clearInterval(blocker);
+  // The first sample only starts the measurement.
+  for (let turn = 0; turn < 4; turn++) {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 220);
+    await systemClock.sleep(1);
   }
+  expect((await lagMs(registry))['p99']).toBeGreaterThan(100);
 });

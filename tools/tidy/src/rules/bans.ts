@@ -92,6 +92,8 @@ type Report = (node: ts.Node, what: string) => void;
 function checkImport(node: ts.ImportDeclaration, report: Report): void {
   const module = (node.moduleSpecifier as ts.StringLiteral).text;
   if (node.importClause?.phaseModifier === ts.SyntaxKind.TypeKeyword) return;
+  // A histogram reads no clock.
+  if (node.importClause?.getText() === '{ createHistogram }') return;
   if (bannedModules.test(module)) {
     report(node, `"${module}"`);
     return;
@@ -254,7 +256,11 @@ function sleepProblem(node: ts.Node): string | undefined {
   return 'a test waits for a condition in a loop, or moves a simulated clock; it does not sleep';
 }
 
+/** This file holds one public type, which needs `any` to keep released programs compiling. */
+const mayUseAny = 'packages/codec/src/owned-bytes.ts';
+
 function checkTypes(source: Source): Problem[] {
+  if (source.path === mayUseAny) return [];
   const problems: Problem[] = [];
   walk(source, (node) => {
     if (node.kind !== ts.SyntaxKind.AnyKeyword) return;
