@@ -103,8 +103,8 @@ catalogs:
       specifier: 6.44.2
       version: 6.44.2
     mysql2:
-      specifier: ^3.24.5
-      version: 3.24.5
+      specifier: ^3.27.0
+      version: 3.27.0
     oxfmt:
       specifier: 0.78.0
       version: 0.78.0
@@ -231,8 +231,8 @@ importers:
         specifier: ^3.3.1
         version: 3.3.1
       mysql2:
-        specifier: ^3.24.5
-        version: 3.24.5(@types/node@20.19.25)
+        specifier: ^3.27.0
+        version: 3.27.0(@types/node@20.19.25)
       pino:
         specifier: ^10.4.0
         version: 10.4.0
@@ -1123,7 +1123,7 @@ importers:
         version: link:../runtime
       mysql2:
         specifier: 'catalog:'
-        version: 3.24.5(@types/node@20.19.25)
+        version: 3.27.0(@types/node@20.19.25)
       zod:
         specifier: 'catalog:'
         version: 4.6.7
@@ -1284,7 +1284,7 @@ importers:
         version: 4.10.2
       mysql2:
         specifier: 'catalog:'
-        version: 3.24.5(@types/node@20.19.25)
+        version: 3.27.0(@types/node@20.19.25)
       saxes:
         specifier: 'catalog:'
         version: 6.0.0
@@ -1305,7 +1305,7 @@ importers:
         version: link:../runtime
       mysql2:
         specifier: 'catalog:'
-        version: 3.24.5(@types/node@20.19.25)
+        version: 3.27.0(@types/node@20.19.25)
     devDependencies:
       '@tikv-client/sql-session':
         specifier: workspace:^
@@ -5112,18 +5112,14 @@ packages:
     resolution: {integrity: sha512-dkEJPVvun4FryqBmZ5KhDo0K9iDXAwn08tMLDinNdRBNPcYEDiWYysLcc6k3mjTMlbP9KyylvRpd4wFtwrT9rw==}
     engines: {node: ^20.17.0 || >=22.9.0}
 
-  mysql2@3.24.5:
-    resolution: {integrity: sha512-X6Ujsr2QSkkLpkQGjxzpKRAPn9nu4axpR63ntBzquFVEvPOArgbUQ1sJjFKI7hnaYtiVZxa17Z7q18KSubW0IQ==}
+  mysql2@3.27.0:
+    resolution: {integrity: sha512-KpQtTHxL5zxnAgkxeTGxqD7IJozLIXleWLXw814ic07jY/+1N6r2CFjdvzdwGmN8hmKRbkFzWSPigEhpubliLw==}
     engines: {node: '>= 8.0'}
     peerDependencies:
       '@types/node': '>= 8'
 
   mz@2.7.0:
     resolution: {integrity: sha512-z81GNO7nnYMEhrGh9LeymoE4+Yr0Wn5McHIZMK5cfQCl+NDX08sCZgUc9/6MHni9IWuFLm1Z3HTCXu2z9fN62Q==}
-
-  named-placeholders@1.1.6:
-    resolution: {integrity: sha512-Tz09sEL2EEuv5fFowm419c1+a/jSMiBjI9gHxVLrVdbUkkNUUfjsVYs9pVZu5oCon/kmRh9TfLEObFtkVxmY0w==}
-    engines: {node: '>=8.0.0'}
 
   nanoid@3.3.20:
     resolution: {integrity: sha512-uKdg2G3GNCKQn9byYOpxbGqrT2fGO5KRt5J/8b3pok8rT6qxGWF6hxMyJiEYtAf+FVyYuD9hRaDqX5uPFYJ4ZQ==}
@@ -9266,7 +9262,7 @@ snapshots:
 
   mute-stream@3.0.0: {}
 
-  mysql2@3.24.5(@types/node@20.19.25):
+  mysql2@3.27.0(@types/node@20.19.25):
     dependencies:
       '@types/node': 20.19.25
       aws-ssl-profiles: 1.1.2
@@ -9274,7 +9270,6 @@ snapshots:
       iconv-lite: 0.7.3
       long: 5.3.2
       lru.min: 1.1.5
-      named-placeholders: 1.1.6
       sql-escaper: 1.10.5
 
   mz@2.7.0:
@@ -9282,10 +9277,6 @@ snapshots:
       any-promise: 1.3.0
       object-assign: 4.1.1
       thenify-all: 1.6.0
-
-  named-placeholders@1.1.6:
-    dependencies:
-      lru.min: 1.1.5
 
   nanoid@3.3.20: {}
 

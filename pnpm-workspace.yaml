@@ -54,7 +54,7 @@ catalog:
   jsonc-parser: ^3.3.1
   keyv: 5.6.0
   knip: 6.44.2
-  mysql2: ^3.24.5
+  mysql2: ^3.27.0
   oxfmt: 0.78.0
   oxlint: 1.94.0
   oxlint-tsgolint: 7.0.2007

@@ -58,6 +58,16 @@ export const driverCases: readonly SqlCase[] = [
     },
   },
   {
+    id: 'a password that the server has not cached works on loopback without TLS',
+    async run({ server }) {
+      await using connection = await server.connect();
+      await connection.query("CREATE USER fresh@127.0.0.1 IDENTIFIED BY 'first-login'");
+      await connection.query('GRANT ALL ON *.* TO fresh@127.0.0.1');
+      await using other = await openSqlServer(server.address.replace('root@', 'fresh:first-login@'));
+      equal(other.version, server.version);
+    },
+  },
+  {
     id: 'errors have number, state and class',
     async run({ server }) {
       await using connection = await server.connect();

@@ -12,6 +12,8 @@ interface Dialled {
   readonly socket: Socket;
 }
 
+const loopback = /^(localhost|127(\.\d+){3}|::1)$/i;
+
 /** Connects and logs in. With TLS, the certificate is verified before the login is sent. Throws SqlError. */
 export async function dial(address: ServerAddress, { database, signal }: ConnectOptions): Promise<Dialled> {
   signal?.throwIfAborted();
@@ -30,6 +32,8 @@ export async function dial(address: ServerAddress, { database, signal }: Connect
       port: address.port,
       user: address.user,
       password: address.password,
+      // Across a network, anyone on the path could substitute a key and read the password.
+      allowPublicKeyRetrieval: loopback.test(address.host),
       database: database ?? address.database ?? '',
       connectTimeout: address.connectTimeoutMs,
       charset: 'utf8mb4',

@@ -19,7 +19,7 @@ export function toSqlError(failure: unknown, statement: string, where: 'connecti
   const fields = { statement, cause: failure };
   if (sqlState !== undefined && errno !== undefined)
     return new SqlError({ ...fields, errno, sqlState, serverMessage: sqlMessage ?? message });
-  // Recent releases of mysql2 do not fetch the server's RSA key without TLS. Their advice names the driver's options.
+  // mysql2's advice names its own options.
   if (code === 'PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED')
     return new SqlError({ ...fields, errno: 2061, sqlState: 'HY000', serverMessage: needsTls });
   const client = (number: number): SqlError =>
