@@ -38,6 +38,8 @@ export class ImportSession {
     if (words.skip('SELECT', 'VERSION', '(', ')')) return one('VERSION()', this.#data.version);
     if (words.skip('SELECT', 'CONNECTION_ID', '(', ')')) return one('CONNECTION_ID()', this.#id);
     if (/^SELECT @@collation_server$/i.test(statement)) return one('@@collation_server', 'utf8mb4_bin');
+    // mysql2 sends this after a reset or SET NAMES, and closes the connection if it fails.
+    if (/^SELECT @@character_set_client$/i.test(statement)) return one('@@character_set_client', 'utf8mb4');
     if (words.skip('SELECT')) return select(words, (name) => this.#table(name));
     if (words.skip('IMPORT', 'INTO')) {
       const request = parseImport(words);

@@ -53,6 +53,14 @@ test('connections can be pinged and reset, as pools require', async () => {
   await connection.end();
 });
 
+test('a connection stays usable after SET NAMES', async () => {
+  const connection = await createConnection(jobs.url.replace('tidb:', 'mysql:'));
+  await connection.query('SET NAMES utf8mb4');
+  const [rows] = await connection.query('SELECT @@collation_server');
+  expect(rows).toEqual([{ '@@collation_server': 'utf8mb4_bin' }]);
+  await connection.end();
+});
+
 test.each([
   ["FROM '/file.csv' WITH xx=1", 8163],
   ["FROM '/file.csv' WITH detached=1", 8164],
