@@ -67,6 +67,19 @@ test('calls that are stuck do not keep out a series of calls with short timeouts
   expect(await all([call(60_000), call(60_000), series()])).toEqual([
     0,
     0,
-    [expect.any(DeadlineExceededError), 800, 0],
+    [expect.any(DeadlineExceededError), 0, 0],
   ]);
+});
+
+test('a call that an active call awaits does not wait behind the rest of the burst', async () => {
+  const { clock, admission, call, all } = setUp();
+  const outer = async (): Promise<unknown> => {
+    const limits = { deadline: 1_000 };
+    await admission.enter(limits);
+    await clock.sleep(10);
+    const nestedWaitMs = await call(10, 100);
+    admission.leave(limits);
+    return nestedWaitMs;
+  };
+  expect(await all(Array.from({ length: 7 }, outer))).toEqual([0, 0, 0, 0, 0, 0, 0]);
 });

@@ -15,10 +15,54 @@ interface Waiter {
 }
 
 /**
- * Limits the calls that are active at once, and starts the others in order. If all calls of a large burst started
- * together, they would starve the event loop and time out together. A call is identified by its `limits` object.
+ * Limits the calls of a burst that are active at once, and starts the others in order. If all started together, they
+ * would starve the event loop and time out together. A call is identified by its `limits` object.
+ *
+ * Calls of later event-loop iterations do not wait behind a burst, because its active calls may be waiting for them, as
+ * a transaction does for a nested one.
  */
 export class Admission {
+  readonly #clock: Clock;
+  readonly #maxActive: number;
+  /** The queue that new calls enter. */
+  #open: CallQueue;
+  /** The queues that have overflowed, until their last waiter has started. */
+  readonly #bursts = new Set<CallQueue>();
+
+  constructor(clock: Clock, maxActive: number) {
+    this.#clock = clock;
+    this.#maxActive = maxActive;
+    this.#open = new CallQueue(clock, maxActive);
+  }
+
+  /** Returns `undefined` if the call may start now, or else a promise for its turn. Call `leave` when it ends. */
+  enter(limits: CallLimits): Promise<void> | undefined {
+    const turn = this.#open.enter(limits);
+    if (turn !== undefined && !this.#bursts.has(this.#open)) {
+      this.#bursts.add(this.#open);
+      this.#clock.nextTurn(() => (this.#open = new CallQueue(this.#clock, this.#maxActive)));
+    }
+    return turn;
+  }
+
+  /** Ends an active call, and starts the next one of its burst. */
+  leave(limits: CallLimits): void {
+    this.#open.leave(limits);
+    for (const queue of this.#bursts) {
+      if (queue === this.#open) continue;
+      queue.leave(limits);
+      if (!queue.hasWaiters) this.#bursts.delete(queue);
+    }
+  }
+
+  /** Rejects the calls that are waiting. */
+  close(reason: unknown): void {
+    for (const queue of this.#bursts) queue.close(reason);
+  }
+}
+
+/** Keeps at most `maxActive` calls active, unless they stall. */
+class CallQueue {
   readonly #clock: Clock;
   readonly #maxActive: number;
   readonly #active = new Set<CallLimits>();
@@ -34,7 +78,10 @@ export class Admission {
     this.#maxActive = maxActive;
   }
 
-  /** Returns `undefined` if the call may start now, or else a promise for its turn. Call `leave` when it ends. */
+  get hasWaiters(): boolean {
+    return this.#waiting.size > 0;
+  }
+
   enter(limits: CallLimits): Promise<void> | undefined {
     if (this.#active.size < this.#maxActive) {
       this.#activate(limits);
@@ -59,13 +106,11 @@ export class Admission {
     });
   }
 
-  /** Ends an active call, and starts the next one. */
   leave(limits: CallLimits): void {
     this.#active.delete(limits);
     this.#admit();
   }
 
-  /** Rejects the calls that are waiting. */
   close(reason: unknown): void {
     for (const waiter of this.#waiting) this.#take(waiter).reject(reason);
   }
