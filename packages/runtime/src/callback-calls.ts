@@ -68,8 +68,9 @@ export class CallbackCalls {
     const now = clock.monotonic();
     const limits = { ...this.#limits, deadline: now + Math.min(settleMs, (this.#limits.deadline - now) / 2) };
     for (;;) {
-      // The code after a call that has just settled can be any number of microtasks away.
-      await new Promise<void>((resolve) => clock.nextTurn(resolve));
+      // The code after a call that has just settled can be any number of microtasks away. A tick comes after them all,
+      // and unlike `setImmediate` it is not among the timers that test frameworks usually fake.
+      await new Promise<void>((resolve) => process.nextTick(resolve));
       if (this.#inFlight === 0 || clock.monotonic() >= limits.deadline) return this.#writes > before;
       const idle = new Promise<void>((resolve) => (this.#onIdle = resolve));
       const wait = waitWithin(idle, clock, limits, () => new Error('calls are still in flight'));
