@@ -163,6 +163,7 @@ describe('the end of runTransaction', () => {
         expect(await other.txn.getOutcome(error.transaction)).toMatchObject({ kind });
         expect(await error.transaction.outcome()).toMatchObject({ kind });
         expect(inspect(error.transaction)).toBe(`{ startTs: ${error.transaction.startTs}n }`);
+        expect(JSON.stringify(error.transaction)).toBe(`{"startTs":"${error.transaction.startTs}"}`);
       },
       { redactKeys: 'on' },
     ),

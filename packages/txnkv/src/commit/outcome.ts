@@ -63,5 +63,5 @@ export function nameTransaction(
   redact: RedactMode,
 ): void {
   Object.defineProperties(transaction, { outcome: { enumerable: false }, primary: { enumerable: redact === 'off' } });
-  Object.assign(error, { transaction });
+  Object.assign(error, { transaction: jsonReady(transaction) });
 }
