@@ -10,6 +10,7 @@ import {
 } from '@tikv-client/etcd-proto';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { everyEngine, needEngine } from './engines.js';
+import { command } from '../src/server/served-member.js';
 import { anonymous } from '../src/store/auth/auth-table.js';
 import type { Caller } from '../src/store/auth/auth-table.js';
 import { encodeCommand } from '../src/store/command.js';
@@ -133,6 +134,18 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect(alarms).toHaveLength(1);
     await served.call(maintenanceMethods.Alarm, { ...alarms[0], action: 2 });
     await served.call(kvMethods.Put, { key: bytes('e'), value });
+  });
+
+  test('a replay of writes and their compaction does not count against the quota', async () => {
+    await served.close();
+    served = await ServedStore.start({ quotaBytes: 40_960 }, engine);
+    const put = etcdserverpb.PutRequest.fromPartial({ key: bytes('a'), value: new Uint8Array(5_000) });
+    const puts = Array.from({ length: 20 }, () => command('put', put));
+    const compaction = command('compact', etcdserverpb.CompactionRequest.fromPartial({ revision: 21n }));
+    const sizeDuringReplay = served.applyBatch([...puts, compaction]).then(() => served.store.bytes);
+    expect(await served.clock.runUntil(sizeDuringReplay)).toBeGreaterThan(100_000);
+    await served.call(kvMethods.Put, put);
+    expect((await served.call(maintenanceMethods.Alarm, {})).alarms).toEqual([]);
   });
 
   test('a store that members with larger quotas have filled raises the NOSPACE alarm (kubernetes-retired/etcdadm#383)', async () => {

@@ -71,6 +71,8 @@ export function maintenanceHandlers(member: ServedMember, gate: Gate): Required<
         const { signal } = closed;
         const send = async (): Promise<void> => {
           await member.requireAdmin(call);
+          // Otherwise the file would hold records that a compaction has not removed yet.
+          await store.compacted();
           const snapshot = await capability(backend, 'takeSnapshot')(signal);
           // The snapshot can be newer than the users and roles that admitted the call.
           await member.requireAdmin(call).catch((error: unknown) => {

@@ -62,17 +62,14 @@ export class Quota {
 
   async #rejectIfFull(found: Shortage, cost: number, call: CallContext): Promise<void> {
     const { store } = this.#member;
-    let shortage: Shortage | undefined = found;
-    if (found.cause !== 'quota') {
-      // The memory may be about to be freed, by entries that this member has not applied or by a running compaction.
-      await this.#member.catchUp(call);
-      if (!this.#hasAlarm()) await store.compacted();
-      shortage = this.#shortage(store.bytes, cost);
-      if (shortage === undefined) return;
-      // A compaction keeps the tombstones of its own revision. Only a write can make the later revision that frees them.
-      const { revision, compactRevision } = store.state.keys;
-      if (shortage.cause !== 'quota' && compactRevision === revision && !this.#hasAlarm()) return;
-    }
+    // Memory may be about to be freed by entries that this member has not applied, and space by a running compaction.
+    if (found.cause !== 'quota') await this.#member.catchUp(call);
+    if (!this.#hasAlarm()) await store.compacted();
+    const shortage = this.#shortage(store.bytes, cost);
+    if (shortage === undefined) return;
+    // A compaction keeps the tombstones of its own revision. Only a write can make the later revision that frees them.
+    const { revision, compactRevision } = store.state.keys;
+    if (shortage.cause !== 'quota' && compactRevision === revision && !this.#hasAlarm()) return;
     await this.#raise(shortage, call);
     throw new Refusal('no-space');
   }

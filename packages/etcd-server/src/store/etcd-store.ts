@@ -185,8 +185,10 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
 
   /** The allocated size in bytes, to which the quota applies. */
   get bytes(): number {
-    this.#allocatedBytes = Math.max(this.#allocatedBytes, this.bytesInUse);
-    return this.#allocatedBytes;
+    const bytes = Math.max(this.#allocatedBytes, this.bytesInUse);
+    // A replay applies writes faster than its compactions remove them, and reaches a size that the store never had.
+    if (!this.#maintenance.isCompacting) this.#allocatedBytes = bytes;
+    return bytes;
   }
 
   /** An estimate of the memory that the index, leases, checksums and engine hold, counted from their contents. */
