@@ -71,6 +71,10 @@ export async function replaceMember(
     if ((await data.list('')).includes('member') || (await wal?.list(''))?.some((name) => name.endsWith('.wal'))) {
       throw new Error('--replace does not replace the files of etcd: restore into an empty directory');
     }
+    if (await isWalDirectory(data)) {
+      const remedy = `check --data-dir and --wal-dir. If that WAL is obsolete, move ${join(dataDir, logFolder)} away first`;
+      throw new StorageError('foreign', `${dataDir} is the WAL directory of a member: ${remedy}`);
+    }
     if (wal !== undefined && !(await ownsLog(data, wal))) {
       const remedy = `check --data-dir and --wal-dir. If that WAL is obsolete, move ${join(walDir!, logFolder)} away first`;
       throw new StorageError('foreign', `the WAL in ${walDir} does not match a member in ${dataDir}: ${remedy}`);
@@ -113,6 +117,12 @@ export async function replaceMember(
   } finally {
     for (const lock of locks) await lock.release();
   }
+}
+
+/** A WAL directory has the member's identity inside its log, and a data directory has it at the top. */
+async function isWalDirectory(disk: Disk): Promise<boolean> {
+  if ((await disk.list('')).includes(identityFile) || (await hasRestoreMarker(disk))) return false;
+  return (await namesIn(disk, logFolder)).includes(identityFile);
 }
 
 /** Whether the WAL directory is free of any log that another data directory may need. */

@@ -108,7 +108,8 @@ async function restoreFrom(
   if (stateMachine.appliedIndex >= head.index) return;
   if (head.isHeadAlone === true) {
     const message = `the state machine should have persisted entry ${head.index}, but has only applied entry ${stateMachine.appliedIndex}`;
-    throw new StorageError('corrupt', `snapshots: ${message}`, { file: 'snapshots' });
+    const remedy = 'Its files are missing or outdated: put them back, or replace the member';
+    throw new StorageError('corrupt', `snapshots: ${message}. ${remedy}`, { file: 'snapshots' });
   }
   await stateMachine.restore(head.index, chunks);
   if (stateMachine.persist !== undefined) await snapshots.writeHead(head);
