@@ -15,10 +15,18 @@ test.each([
   ['no transaction', [`A: ${create}`], ['A: BEGIN', `A: ${insert}`, 'A: COMMIT', `B: ${insert}`]],
   ['no DDL between transactions', [], ['A: BEGIN', 'A: COMMIT', `B: ${create}`, 'A: BEGIN']],
   ['no insert into a table of the setup', [], [`A: ${insert}`, 'B: BEGIN']],
+  ['an index for two sessions', [`A: ${create}`, 'A: ALTER TABLE t ADD KEY (id)'], ['B: BEGIN', 'C: BEGIN']],
+  ['no ALTER beside the only other session', [`A: ${create}`, `A: ${insert}`], ['A: ALTER TABLE t FORCE', 'B: BEGIN']],
+  ['no index beside the only other session', [`A: ${create}`], ['A: CREATE INDEX i ON t (id)', 'B: BEGIN']],
   ['never the whole schedule', [], [`A: ${create}`, `B: ${create}`]],
 ])('preparation includes %s', (_, first, rest) => {
   const { preparation, steps } = separate(...first, ...rest);
   expect([preparation, steps.lines].map((lines) => lines.map(({ text }) => text))).toEqual([first, rest]);
+});
+
+test('preparation ends before a line that expects an error', () => {
+  const { preparation } = separate(`A: ${create}`, `A: ${insert}`, `A: ${insert} => error 1062`, 'B: BEGIN');
+  expect(preparation).toHaveLength(2);
 });
 
 test.each([

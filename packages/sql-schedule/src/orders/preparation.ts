@@ -1,6 +1,7 @@
 import { tokenize } from '../sandbox/tokenize.js';
 import type { QueryLine, Schedule } from '../syntax/parse-schedule.js';
 import { orderToCompare } from './order-of.js';
+import { sessionsOf } from './run-order.js';
 import type { Order, StatementLine } from './run-order.js';
 
 /** A schedule, divided into what runs first in every order and what is interleaved. */
@@ -16,6 +17,7 @@ export interface PreparedSchedule {
 const begins = /^(?:BEGIN|START TRANSACTION)\b/;
 const disablesAutocommit = /^SET\b.*AUTOCOMMIT (?:: )?= (?:0|OFF|FALSE)\b/;
 const createsTable = /^CREATE (?:OR REPLACE )?(?:GLOBAL )?(?:TEMPORARY )?TABLE\b/;
+const changesTable = /^(?:ALTER|CREATE (?:UNIQUE |FULLTEXT |SPATIAL )?INDEX)\b/;
 
 /** Finds a schedule's preparation. Throws ScheduleSyntaxError if a line cannot be interleaved. */
 export function separatePreparation(written: Schedule): PreparedSchedule {
@@ -23,7 +25,10 @@ export function separatePreparation(written: Schedule): PreparedSchedule {
   const setup = committed(order.setup, 'setup');
   const labelled = order.lines.slice(0, labelledLength(order.lines));
   const rest = order.lines.slice(labelled.length);
-  const count = unlabelledLength(rest);
+  let count = unlabelledLength(rest);
+  // If preparation leaves nothing to interleave, the schedule probably tests its change of a table.
+  const change = rest.slice(0, count).findIndex((line) => changesTable.test(wordsOf(line)));
+  if (change >= 0 && sessionsOf(rest.slice(count)).length < 2) count = change;
   const preparation = [
     ...committed(labelled.filter(isInit), 'init'),
     ...labelled.filter((line) => !isInit(line)),
@@ -39,6 +44,10 @@ export function separatePreparation(written: Schedule): PreparedSchedule {
 
 function isInit({ session }: StatementLine): boolean {
   return session === 'init';
+}
+
+function expectsError({ variants }: StatementLine): boolean {
+  return variants.some(({ expected }) => expected.some(({ type }) => type === 'error'));
 }
 
 /** The number of lines up to the last one of `init` that precedes the work of the other sessions. */
@@ -58,7 +67,7 @@ function unlabelledLength(lines: readonly StatementLine[]): number {
     if (disablesAutocommit.test(words)) withoutAutocommit.add(line.session);
     if (/^(?:SET|USE|SHOW|DESC|DESCRIBE|DROP TABLE IF)\b/.test(words)) continue;
     if (creators.size === 0 && /^(?:CREATE|DROP|SELECT)\b/.test(words)) continue;
-    if (!creators.has(line.session)) return length;
+    if (!creators.has(line.session) || expectsError(line)) return length;
     if (/^(?:CREATE|ALTER|ANALYZE|SPLIT|COMMIT)\b/.test(words)) length = at + 1;
     else if (!/^(?:INSERT|REPLACE|LOAD)\b/.test(words)) return length;
     else if (!withoutAutocommit.has(line.session)) length = at + 1;
