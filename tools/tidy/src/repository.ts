@@ -64,7 +64,11 @@ export function memberOf(repository: Repository, path: string): Member | undefin
   return repository.members.find((member) => path.startsWith(`${member.folder}/`));
 }
 
-function isImage(path: string): boolean {
+/**
+ * Whether a file is an image, which has no text to check.
+ * @public The documentation site imports it, and knip does not read that folder.
+ */
+export function isImage(path: string): boolean {
   return path.endsWith('.png');
 }
 
