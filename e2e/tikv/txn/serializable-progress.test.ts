@@ -39,6 +39,23 @@ describe('serializable contenders', () => {
       }
     }),
   );
+
+  test('a scan checks only the newest contender while it waits for it, and then all the others', async () =>
+    withTxn(async ({ client, setup }) => {
+      const keys = ['a1', 'a3', 'a2'];
+      const rivals: ForeignTxn[] = [];
+      for (const key of keys) {
+        rivals.push(await ForeignTxn.begin(setup, client, key));
+        await rivals.at(-1)!.prewrite({ [key]: '1' }, { minCommitTs: 0n });
+      }
+      const checked = () =>
+        new Set(setup.requests<kvrpcpb.CheckTxnStatusRequest>('KvCheckTxnStatus').map(({ lockTs }) => lockTs));
+      const scan = (await client.begin(serializable)).scan({ start: 'a' });
+      await setup.sleep(200);
+      expect(checked()).toEqual(new Set([rivals.at(-1)!.startTs]));
+      expect(await scan).toEqual([]);
+      expect(checked().size).toBe(keys.length);
+    }));
 });
 
 describe('a validation', () => {

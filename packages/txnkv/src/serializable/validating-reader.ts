@@ -2,7 +2,7 @@ import type { BackoffKind, Backoffer } from '@tikv-client/backoff';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import type { ResolveForReadOptions } from '../lock/resolve-context.js';
 import type { ReadComponents } from '../snapshot/components.js';
-import { SnapshotReader } from '../snapshot/snapshot-reader.js';
+import { ContendingReader } from './contending-reader.js';
 
 /** The pauses are short, because readers are waiting for the validating transaction's own locks. */
 const validationWait: BackoffKind = Object.freeze({
@@ -21,7 +21,7 @@ const validationWait: BackoffKind = Object.freeze({
  * and waits for an older one. Optimistic transactions therefore never wait in a cycle, and the newest contender commits.
  * The oldest could not be favoured, because TiKV treats a newer transaction's rollback record as a write conflict.
  */
-export class ValidatingReader extends SnapshotReader {
+export class ValidatingReader extends ContendingReader {
   readonly #components: ReadComponents;
   readonly #startTs: bigint;
   readonly #lockedError: (key: Uint8Array) => Error;
@@ -35,16 +35,15 @@ export class ValidatingReader extends SnapshotReader {
     this.#lockedError = lockedError;
   }
 
-  protected override async resolve(locks: readonly kvrpcpb.LockInfo[], given: ResolveForReadOptions): Promise<number> {
+  protected override async resolveOwner(
+    locks: readonly kvrpcpb.LockInfo[],
+    given: ResolveForReadOptions,
+  ): Promise<number> {
     const options = { ...given, waitsForPrimary: false };
-    const older = locks.filter(({ lockVersion }) => lockVersion < this.#startTs);
-    const checked = new Set<bigint>();
-    for (const lock of locks) {
-      if (lock.lockVersion < this.#startTs || checked.has(lock.lockVersion)) continue;
-      checked.add(lock.lockVersion);
-      if ((await super.resolve([lock], options)) > 0) throw this.#lockedError(lock.key);
-    }
-    return older.length === 0 ? 0 : super.resolve(older, options);
+    const [first] = locks;
+    if (first === undefined || first.lockVersion < this.#startTs) return super.resolveOwner(locks, options);
+    if ((await super.resolveOwner([first], options)) > 0) throw this.#lockedError(first.key);
+    return 0;
   }
 
   protected override async waitFor({ key }: kvrpcpb.LockInfo, maxMs: number, backoffer: Backoffer): Promise<void> {

@@ -24,6 +24,7 @@ import type { LockKeysOptions, LockWaitOptions, LockSettings, LockedKey } from '
 import { lockKeysOptionNames, lockWaitOptionNames, resolveLockSettings } from '../pessimistic/lock-options.js';
 import type { PessimisticLocks } from '../pessimistic/pessimistic-locks.js';
 import { until } from '../lock/until.js';
+import { ContendingReader } from '../serializable/contending-reader.js';
 import type { ReadComponents } from '../snapshot/components.js';
 import { ReadView } from '../snapshot/read-view.js';
 import { SnapshotReader } from '../snapshot/snapshot-reader.js';
@@ -514,12 +515,8 @@ export class Transaction {
 
   get #view(): ReadView {
     const { components, core } = this.#own;
-    return (this.#reads ??= new ReadView(
-      components,
-      new SnapshotReader(components, core.startTs),
-      core.buffer,
-      core.reads,
-    ));
+    const Reader = core.reads === undefined ? SnapshotReader : ContendingReader;
+    return (this.#reads ??= new ReadView(components, new Reader(components, core.startTs), core.buffer, core.reads));
   }
 
   #limits(options: CallOptions | undefined, names = callOptionNames): CallLimits {
