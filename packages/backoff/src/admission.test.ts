@@ -64,17 +64,13 @@ test('calls that are stuck do not keep out a series of calls with short timeouts
   const { clock, call, all } = setUp();
   await all([clock.sleep(5_000)]);
   const series = async (): Promise<unknown[]> => [await call(1, 1_200), await call(1, 1_200), await call(1, 1_200)];
-  expect(await all([call(60_000), call(60_000), series()])).toEqual([
-    0,
-    0,
-    [expect.any(DeadlineExceededError), 0, 0],
-  ]);
+  expect(await all([call(60_000), call(60_000), series()])).toEqual([0, 0, [expect.any(DeadlineExceededError), 0, 0]]);
 });
 
 test('a call that an active call awaits does not wait behind the rest of the burst', async () => {
   const { clock, admission, call, all } = setUp();
   const outer = async (): Promise<unknown> => {
-    const limits = { deadline: 1_000 };
+    const limits = { deadline: 1_000, signal: undefined };
     await admission.enter(limits);
     await clock.sleep(10);
     const nestedWaitMs = await call(10, 100);

@@ -114,7 +114,7 @@ test('--replace refuses the WAL of another data directory', async () => {
     await expectRefusal(restore({ ...real, dataDir }, '--replace'), 'does not match a member in');
   }
   for (const walDir of [real.dataDir, undefined]) {
-    await expectRefusal(restore({ dataDir: real.walDir, walDir }, '--replace'), 'is the WAL directory of a member');
+    await expectRefusal(restore({ dataDir: real.walDir!, walDir }, '--replace'), 'is the WAL directory of a member');
   }
   expect(await filesIn(root)).toEqual(before);
 });

@@ -44,7 +44,11 @@ export async function readIdentity(disk: Disk, folder = ''): Promise<StoredIdent
     if (hasChecksum && fields.crc !== checksumOf(fields)) throw new Error('checksum mismatch');
     if (fields.originCrc !== originChecksumOf(fields)) throw new Error('checksum mismatch');
   } catch (cause) {
-    throw new StorageError('corrupt', `${path} cannot be read: put the file back, or replace the member`, { file: path, offset: 0, cause });
+    throw new StorageError('corrupt', `${path} cannot be read: put the file back, or replace the member`, {
+      file: path,
+      offset: 0,
+      cause,
+    });
   } finally {
     await file.close();
   }
