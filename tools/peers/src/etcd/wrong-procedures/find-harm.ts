@@ -58,13 +58,13 @@ async function prepare(machines: readonly Machine[], folder: string, etcdctl: st
     return false;
   });
   const [b, c] = machines.filter((machine) => machine !== a) as [Machine, Machine];
-  return { a, b, c, monday: join(folder, 'monday'), tuesday: join(folder, 'tuesday') };
+  return { a, b, c, monday: join(folder, 'monday'), tuesday: join(folder, 'tuesday'), acknowledged: [] };
 }
 
 /** Writes and reads through every member. Each read must have the right day, and every write that preceded it. */
 async function watch({ serving = ['a', 'b'], served = 'today' }: Procedure, scene: Scene): Promise<Set<Harm>> {
   const harms = new Set<Harm>();
-  const acknowledged: string[] = [];
+  const { acknowledged } = scene;
   const probe = async (machine: Machine, key: string): Promise<boolean> => {
     const earlier = [...acknowledged];
     const [isWritten, keys] = await Promise.all([machine.put(key, 'x'), machine.read()]);

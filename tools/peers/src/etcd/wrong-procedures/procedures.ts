@@ -14,6 +14,8 @@ export interface Scene {
   /** The backups that were saved while `day` had these values. */
   readonly monday: string;
   readonly tuesday: string;
+  /** The keys that every later read must return. */
+  readonly acknowledged: string[];
 }
 
 export interface Procedure {
@@ -134,8 +136,11 @@ export const procedures: readonly Procedure[] = [
   },
   {
     title: '--force-new-cluster is used beside a live majority',
-    async run({ c }) {
+    async run({ a, c, acknowledged }) {
       await c.kill();
+      // The majority takes writes until it hears from the member. Without this one, that harm would depend on a race.
+      await eventually('a write', () => a.put('meanwhile', 'x'));
+      acknowledged.push('meanwhile');
       await c.start({ 'force-new-cluster': 'true' });
     },
     isUndetectable: true,
