@@ -6,7 +6,7 @@ import type { Clock, Logger } from '@tikv-client/runtime';
 import { clientNameOf } from '../client-name.js';
 import { peerOf } from '../peer-of.js';
 import type { Handlers, HttpHandler, HttpRequestHead, HttpResponse } from '../server.js';
-import { serveUpgrades } from './upgrades.js';
+import { Upgrades } from './upgrades.js';
 
 export interface HttpFrontOptions {
   readonly maxBodyBytes: number;
@@ -24,7 +24,9 @@ export async function createHttpFront(
   // From Node 22 on, an `import` of `node:http` also loads undici, which takes tens of milliseconds.
   // Node 21 and 22.0 to 22.2 have no `getBuiltinModule`.
   const { createServer } = process.getBuiltinModule?.('node:http') ?? (await import('node:http'));
-  const server = createServer({ maxHeaderSize: maxHeadBytes }, (request, response) => {
+  const upgrades = upgrade === undefined ? undefined : new Upgrades(upgrade, headOf, deps.logger);
+  const settings = { maxHeaderSize: maxHeadBytes, shouldUpgradeCallback: upgrades?.shouldUpgrade };
+  const server = createServer(settings, (request, response) => {
     serve(handler, options, request, response).catch((error: unknown) => {
       deps.logger.warn('an HTTP handler failed', { url: request.url, error });
       if (response.headersSent) response.destroy();
@@ -52,9 +54,9 @@ export async function createHttpFront(
   });
   const onHead = ({ socket }: IncomingMessage): void => void socket.emit(headSeen);
   server.on('request', onHead);
-  if (upgrade !== undefined) {
+  if (upgrades !== undefined) {
     server.on('upgrade', onHead);
-    serveUpgrades(server, upgrade, headOf, deps.logger);
+    upgrades.serve(server);
   }
   server.on('clientError', (error: NodeJS.ErrnoException, socket) => {
     if (error.code?.startsWith('HPE_') === true) {
