@@ -122,7 +122,7 @@ async function atTimes(times: readonly number[], task: Task, onError: (error: un
   const tasks: Promise<unknown>[] = [];
   for (const [index, ms] of times.entries()) {
     const dueAt = start + ms;
-    while (performance.now() < dueAt) await sleep(dueAt - performance.now());
+    while (performance.now() < dueAt) await sleep(Math.max(0, dueAt - performance.now()));
     tasks.push(task(index, dueAt).catch(onError));
   }
   await Promise.all(tasks);
