@@ -19,10 +19,13 @@ test('a burst of transactions starts in part, and all finish although each await
   const calls = Array.from({ length: 2100 }, (_, index) =>
     client.runTransaction(async () => {
       started += 1;
+      await simulated.clock.sleep(500);
       return client.runTransaction(async () => index);
     }),
   );
-  await simulated.clock.advance(1000);
+  await simulated.clock.advance(400);
   expect(started).toBe(2048);
+  await simulated.clock.advance(600);
+  expect(started).toBe(2100);
   expect(await simulated.run(Promise.all(calls))).toEqual(calls.map((_, index) => index));
 });
