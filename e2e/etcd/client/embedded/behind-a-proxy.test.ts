@@ -70,6 +70,13 @@ describe('a proxy that passes each call to the next member', () => {
     expect(calls).toHaveLength(times);
   });
 
+  test('a read that ends while the members are probed is not sent again', async () => {
+    const { client, clock, run, calls } = await roundRobin([2_200, frozen]);
+    await run(client.range('a'));
+    await run(clock.sleep(10_000));
+    expect(calls).toHaveLength(1);
+  });
+
   test('a write is sent once', async () => {
     const { client, run, calls } = await roundRobin([frozen, 0, 0]);
     await expect(run(client.put('a', 'b'))).rejects.toMatchObject({ name: 'UndeterminedError' });

@@ -126,9 +126,10 @@ export class Attempts<Req, Res> {
     this.#controller?.abort(reason);
   }
 
-  /** Releases the caller's signal, and stops whatever a hedged call has left running. */
+  /** Releases the caller's signal and the response, and stops whatever a hedged call has left running. */
   end(): void {
     removeAbortListener(this.#call.limits.signal, this.#onSignal);
+    this.onLateOutcome = undefined;
     if (this.#overdue !== undefined) this.abort(new Error('the call has finished'));
   }
 

@@ -41,7 +41,7 @@ interface Call {
   readonly path: string;
   /** When the oldest request without a response was sent, or `Infinity` if there is none. */
   waitingSince: number;
-  /** Cancels the call. It is set only if the call may move. */
+  /** Cancels the call. It is set only while the call may move. */
   cancel: (() => void) | undefined;
   isMoved: boolean;
 }
@@ -162,6 +162,7 @@ class FailoverChannel implements Channel {
   #end(call: Call, status: Status | undefined): Status | undefined {
     const { connection } = call;
     connection.calls.delete(call);
+    call.cancel = undefined;
     if (connection !== this.#current) this.#closeIfDrained(connection);
     else if (status !== undefined && this.#castsDoubt(call, status)) this.#search.start();
     return call.isMoved && status?.code === StatusCode.CANCELLED ? movedStatus : status;

@@ -14,9 +14,8 @@ export interface HedgingDeps {
 interface Waiting {
   dueAt: number;
   readonly waitMs: number;
-  /** The functions that cancel the request and its copies. */
-  readonly cancels: (() => void)[];
-  readonly sendCopy: () => void;
+  /** Cleared when the wait ends, because V8 can keep a deleted entry of a `Set` alive until a full collection. */
+  sendCopies: (() => void) | undefined;
 }
 
 /** Two requests in a row reach different members of a round robin, so one bad member cannot get both. */
@@ -54,36 +53,44 @@ export class ProxyHedging {
     const { clock, stallMs } = this.#deps;
     if (stallMs === Infinity) return channel.unary(path, request, given, done);
     let isOver = false;
+    /** The functions that cancel the request and its copies, once there are copies. */
+    let cancels: (() => void)[] | undefined;
     const finish: UnaryDone = (failure, response) => {
       if (isOver) return;
       isOver = true;
-      this.#waiting.delete(call);
-      if (call.cancels.length > 1) for (const cancel of call.cancels) cancel();
+      this.#endWait(call);
+      cancels?.forEach((cancelOne) => cancelOne());
       done(failure, response);
     };
     const onMetadata: RpcOptions['onMetadata'] = (metadata) => {
-      this.#waiting.delete(call);
+      this.#endWait(call);
       given.onMetadata?.(metadata);
     };
-    const sendCopy = (): void => {
+    const sendCopies = (): void => {
       const onCopy: UnaryDone = (failure, response) => {
         const kind = failure && judgeStatus(failure, channel.address, false).kind;
         if (kind === undefined || kind === 'refuse') finish(failure, response);
       };
-      call.cancels.push(channel.unary(path, request, given, onCopy));
+      cancels ??= [cancel];
+      for (let copy = 0; copy < copiesAtOnce; copy++) cancels.push(channel.unary(path, request, given, onCopy));
+      if (cancels.length > maxCopies) this.#endWait(call);
     };
     const now = clock.monotonic();
     const waitMs = Math.min(stallMs, (given.deadline - now) / 2);
-    const call: Waiting = { dueAt: now + waitMs, waitMs, cancels: [], sendCopy };
+    const call: Waiting = { dueAt: now + waitMs, waitMs, sendCopies };
     this.#waiting.add(call);
     this.#wakeAt(call.dueAt);
     const cancel = channel.unary(path, request, { ...given, onMetadata }, finish);
-    call.cancels.push(cancel);
     return cancel;
   }
 
   close(): void {
     this.#timer?.cancel();
+  }
+
+  #endWait(call: Waiting): void {
+    this.#waiting.delete(call);
+    call.sendCopies = undefined;
   }
 
   #wakeAt(time: number): void {
@@ -105,11 +112,7 @@ export class ProxyHedging {
     if (this.#probe === undefined || now - this.#probe.at >= probeValidMs)
       this.#probe = { at: now, result: reachesSeveralMembers(this.#channel, this.#deps) };
     if (!(await this.#probe.result)) return;
-    for (const call of due) {
-      if (!this.#waiting.has(call)) continue;
-      for (let copy = 0; copy < copiesAtOnce; copy++) call.sendCopy();
-      if (call.cancels.length > maxCopies) this.#waiting.delete(call);
-    }
+    for (const call of due) call.sendCopies?.();
   }
 }
 

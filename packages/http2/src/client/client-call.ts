@@ -38,7 +38,7 @@ const maxRetries = 8;
 /** The base of unary and streaming calls. A call has one stream at a time and a deadline, and ends exactly once. */
 abstract class ClientCall implements Runnable<CallHost>, SessionCall, CallStreamEvents {
   readonly #path: string;
-  protected readonly options: RpcOptions;
+  protected options: RpcOptions;
   readonly #onOver: (call: Runnable<CallHost>) => void;
   protected stream: CallStream | undefined;
   #host: CallHost | undefined;
@@ -145,6 +145,8 @@ abstract class ClientCall implements Runnable<CallHost>, SessionCall, CallStream
   }
 }
 
+const endedOptions: RpcOptions = { deadline: Infinity };
+
 /** A call with one request and one response. */
 export class UnaryCall extends ClientCall {
   /** A copy of the request, because the call may be queued or retried. */
@@ -185,6 +187,11 @@ export class UnaryCall extends ClientCall {
     const done = this.#done;
     this.#done = undefined;
     const response = this.#response;
+    // V8 keeps the discarded tables of a long-lived `Map` or `Set`, and the calls in them, until a full collection. An
+    // ended call therefore drops its references, so that the response and the caller's state can be collected young.
+    this.#response = undefined;
+    this.stream = undefined;
+    this.options = endedOptions;
     if (status.code !== StatusCode.OK) guarded(() => done?.(status, undefined));
     else if (response !== undefined) guarded(() => done?.(undefined, response));
     else
