@@ -79,3 +79,12 @@ test('a call that an active call awaits does not wait behind the rest of the bur
   };
   expect(await all(Array.from({ length: 7 }, outer))).toEqual([0, 0, 0, 0, 0, 0, 0]);
 });
+
+test('a later call does not wait behind calls that have taken exactly the last place', async () => {
+  const { clock, call, all } = setUp();
+  const later = async (atMs: number, takesMs: number): Promise<unknown> => {
+    await clock.sleep(atMs);
+    return call(takesMs, 1_000);
+  };
+  expect(await all([later(5, 60_000), later(10, 60_000), later(100, 1)])).toEqual([0, 0, 0]);
+});

@@ -26,7 +26,7 @@ export class Admission {
   readonly #maxActive: number;
   /** The queue that new calls enter. */
   #open: CallQueue;
-  /** The queues that have overflowed, until their last waiter has started. */
+  /** The queues that have filled up, until their last waiter has started. */
   readonly #bursts = new Set<CallQueue>();
 
   constructor(clock: Clock, maxActive: number) {
@@ -38,7 +38,7 @@ export class Admission {
   /** Returns `undefined` if the call may start now, or else a promise for its turn. Call `leave` when it ends. */
   enter(limits: CallLimits): Promise<void> | undefined {
     const turn = this.#open.enter(limits);
-    if (turn !== undefined && !this.#bursts.has(this.#open)) {
+    if (this.#open.isFull && !this.#bursts.has(this.#open)) {
       this.#bursts.add(this.#open);
       this.#clock.nextTurn(() => (this.#open = new CallQueue(this.#clock, this.#maxActive)));
     }
@@ -78,12 +78,16 @@ class CallQueue {
     this.#maxActive = maxActive;
   }
 
+  get isFull(): boolean {
+    return this.#active.size >= this.#maxActive;
+  }
+
   get hasWaiters(): boolean {
     return this.#waiting.size > 0;
   }
 
   enter(limits: CallLimits): Promise<void> | undefined {
-    if (this.#active.size < this.#maxActive) {
+    if (!this.isFull) {
       this.#activate(limits);
       return undefined;
     }
@@ -116,7 +120,7 @@ class CallQueue {
   }
 
   #admit(): void {
-    while (this.#waiting.size > 0 && this.#active.size < this.#maxActive) {
+    while (this.#waiting.size > 0 && !this.isFull) {
       this.#oldest ??= this.#waiting.values();
       const { limits, resolve, reject } = this.#take(this.#oldest.next().value as Waiter);
       if (limits.deadline <= this.#clock.monotonic()) {
@@ -130,7 +134,7 @@ class CallQueue {
 
   #activate(limits: CallLimits): void {
     this.#active.add(limits);
-    if (this.#active.size === this.#maxActive) this.#fullAt = this.#clock.monotonic();
+    if (this.isFull) this.#fullAt = this.#clock.monotonic();
   }
 
   #take(waiter: Waiter): Waiter {
