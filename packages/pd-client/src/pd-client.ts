@@ -268,8 +268,11 @@ export interface PdClient {
 
   /** Undefined when PD does not know the store or has removed it. */
   getStore(id: bigint, options?: PdCallOptions): Promise<metapb.Store | undefined>;
-  /** The statistics of a store's last heartbeat, such as its disk space. Undefined when PD has none. */
-  getStoreStats(id: bigint, options?: PdCallOptions): Promise<pdpb.StoreStats | undefined>;
+  /**
+   * The statistics of a store's last heartbeat, such as its disk space. Undefined when PD has none. Only a custom
+   * implementation can lack this method.
+   */
+  getStoreStats?(id: bigint, options?: PdCallOptions): Promise<pdpb.StoreStats | undefined>;
   /** All stores, except removed ones. */
   getAllStores(options?: PdCallOptions): Promise<metapb.Store[]>;
 

@@ -69,7 +69,7 @@ export class CallbackCalls {
     const limits = { ...this.#limits, deadline: now + Math.min(settleMs, (this.#limits.deadline - now) / 2) };
     for (;;) {
       // The code after a call that has just settled can be any number of microtasks away. A tick comes after them all,
-      // and unlike `setImmediate` it is not among the timers that test frameworks usually fake.
+      // and unlike `setImmediate` it is real wherever sockets work, also under fake timers.
       await new Promise<void>((resolve) => process.nextTick(resolve));
       if (this.#inFlight === 0 || clock.monotonic() >= limits.deadline) return this.#writes > before;
       const idle = new Promise<void>((resolve) => (this.#onIdle = resolve));

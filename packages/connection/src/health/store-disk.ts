@@ -41,7 +41,7 @@ export async function readStoreDisk(
     statusAddress === '' ? undefined : http?.(`${tls ? 'https' : 'http'}://${statusAddress}/config`, running);
   const limits = { deadline: Math.min(deadline, clock.monotonic() + statusPortMs), signal };
   const [stats, config] = await Promise.all([
-    pd.getStoreStats(id, { deadline, ...(signal && { signal }) }).catch(() => undefined),
+    pd.getStoreStats?.(id, { deadline, ...(signal && { signal }) }).catch(() => undefined),
     runWithin(getConfig, clock, limits, () => new Error('timed out')).catch(() => undefined),
   ]);
   return stats && diskOf(stats, config ?? '');
