@@ -22,6 +22,12 @@ describe('a callback that returns with calls in flight', () => {
         for (let i = 0; i < 50; i += 1) await txn.get('debit');
       },
     ],
+    [
+      'other writes, without any read',
+      async (txn) => {
+        for (let i = 0; i < 50; i += 1) await Promise.resolve(txn.put(`item/${i}`, '1'));
+      },
+    ],
     ['batchGet', (txn) => txn.batchGet(['b'])],
     ['scan', (txn) => txn.scan({})],
     ['count', (txn) => txn.prefix('b').count()],

@@ -11,7 +11,6 @@ export class CallbackCalls {
   readonly #clock: Clock;
   readonly #limits: CallLimits;
   #inFlight = 0;
-  #hasCalled = false;
   #writes = 0;
   #onIdle: (() => void) | undefined;
   #commit: Promise<unknown> | undefined;
@@ -29,7 +28,6 @@ export class CallbackCalls {
 
   /** Counts a call as in flight until it settles. */
   async track<T>(call: Promise<T>): Promise<T> {
-    this.#hasCalled = true;
     this.#inFlight += 1;
     try {
       return await call;
@@ -62,13 +60,12 @@ export class CallbackCalls {
    * leaves the commit at least half of the remaining time.
    */
   async writesFollow(): Promise<boolean> {
-    if (!this.#hasCalled) return false;
     const clock = this.#clock;
     const before = this.#writes;
     const now = clock.monotonic();
     const limits = { ...this.#limits, deadline: now + Math.min(settleMs, (this.#limits.deadline - now) / 2) };
     for (;;) {
-      // The code after a call that has just settled can be any number of microtasks away. A tick comes after them all,
+      // The code after an `await`, even of a plain write, can be many microtasks away. A tick comes after them all,
       // and unlike `setImmediate` it is real wherever sockets work, also under fake timers.
       await new Promise<void>((resolve) => process.nextTick(resolve));
       if (this.#inFlight === 0 || clock.monotonic() >= limits.deadline) return this.#writes > before;

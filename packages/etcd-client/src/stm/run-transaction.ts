@@ -98,8 +98,7 @@ async function runAttempt<T>(
     const call = async (signal: AbortSignal): Promise<T> => fn(attempt, signal);
     // Do not wait for a callback that ignores its signal.
     const untilAborted = (signal: AbortSignal) => waitWithin(call(signal), clock, { deadline: Infinity, signal }, late);
-    // The callback counts as a call, because code that it did not await can write without having read.
-    result = await calls.track(runWithin(untilAborted, clock, limits, late));
+    result = await runWithin(untilAborted, clock, limits, late);
     // The callback has caught the error, so its result may depend on a read that failed.
     if (attempt.compacted !== undefined) return { retryCause: attempt.compacted };
     // A read that finishes from here on has not influenced the result, so it must not cause a conflict.
