@@ -49,6 +49,9 @@ export async function runSnapshot(io: CommandProcess): Promise<number> {
   try {
     if (run === undefined) throw new UsageError(`expected save, restore or status, got ${JSON.stringify(action)}`);
     flags = snapshotFlags(rest);
+    if (run === save && flags.options.check === 'true') {
+      throw new UsageError('save would overwrite the file. To check a backup, run snapshot restore FILE --check');
+    }
   } catch (error) {
     io.writeError(`Error: ${(error as Error).message}\n${snapshotUsageLine}`);
     return 2;
@@ -136,6 +139,7 @@ async function restore(flags: SnapshotFlags, io: CommandProcess, signal: AbortSi
     const kept = await replaceMember({ dataDir, walDir }, write, { openDisk, stamp, signal, logger });
     for (const path of kept) io.writeOut(`Kept the old data in ${path}\n`);
     if (kept.length === 0) io.writeOut(`There was no member to replace in ${dataDir}\n`);
+    if (!given.has('initial-cluster')) io.writeOut('Without --initial-cluster, the member is a cluster of its own\n');
   } else {
     await write({ dataDir, walDir });
   }

@@ -64,7 +64,8 @@ export function snapshotFlags(args: readonly string[]): SnapshotFlags {
       throw new UsageError(`unknown flag ${flag}${nearest === undefined ? '' : `, did you mean --${nearest}?`}`);
     }
     const value = match[3] ?? (switches.includes(name) ? 'true' : args[++at]);
-    if (value === undefined) throw new UsageError(`${flag} needs a value`);
+    // After an empty shell variable, `--check` would become a value, and the restore would write.
+    if (value === undefined || value === '--check') throw new UsageError(`${flag} needs a value`);
     if ((name === 'check' || name === 'replace') && value !== 'true' && value !== 'false') {
       throw new UsageError(`--${name} must be true or false, got ${JSON.stringify(value)}`);
     }

@@ -10,7 +10,7 @@ import { needEngine } from '../../../etcd-server/test/engines.js';
 import { replaceMember } from '../../src/cli/replace-member.js';
 import type { MemberFolders } from '../../src/cli/replace-member.js';
 import { runSnapshot } from '../../src/cli/run-snapshot.js';
-import { Command } from './command.js';
+import { Command, endpointOf } from './command.js';
 import { memberHome, stop } from './member-home.js';
 
 test.for([
@@ -23,12 +23,31 @@ test.for([
   await stop(await startWithBackup(folders));
   const command = restore(folders, '--replace');
   expect([await command.exitCode, command.lines]).toEqual([0, []]);
+  expect(command.out).toContain('cluster of its own');
   expect(await valueIn(folders)).toBe('saved');
 
   const [dataDir = '', log] = Array.from(command.out.matchAll(/^Kept the old data in (.*)/gm), ([, path]) => path!);
   expect(dataDir).toMatch(/one[/\\]data\.\d+$/);
   if (log !== undefined) await cp(log, join(dataDir, 'log'), { recursive: true });
   expect(await valueIn({ dataDir, walDir: undefined })).toBe('current');
+});
+
+test('save --check does not overwrite the backup that it was meant to check', async () => {
+  const { backup, foldersOf, startWithBackup } = await memberHome();
+  const server = await startWithBackup(foldersOf('one', false));
+  const before = await readFile(backup);
+  const command = new Command(
+    runSnapshot,
+    'snapshot',
+    'save',
+    backup,
+    '--check',
+    '--endpoints',
+    await endpointOf(server),
+  );
+  const exitCode = await command.exitCode;
+  await stop(server);
+  expect([exitCode, before.equals(await readFile(backup))]).toEqual([2, true]);
 });
 
 test('--replace rejects both directories of a running member', async () => {
@@ -119,7 +138,7 @@ test('--replace accepts missing directories, and rejects those of etcd', async (
   await stop(await startWithBackup(foldersOf('one', false)));
   const command = restore(foldersOf('empty', true), '--replace');
   expect(await command.exitCode).toBe(0);
-  expect(command.out).toMatch(/^There was no member to replace in .*\nRestored/);
+  expect(command.out).toMatch(/^There was no member to replace in .*\nWithout .*\nRestored/);
   for (const [name, path] of Object.entries({ a: 'data/member', b: 'wal/0.wal' })) {
     await mkdir(join(root, name, path), { recursive: true });
     const rejected = restore(foldersOf(name, true), '--replace');

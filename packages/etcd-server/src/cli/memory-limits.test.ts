@@ -11,6 +11,8 @@ test.for([
   ['"--max-old-space-size=256"', 256],
   ['--max-old-space-size=256 --max_old_space_size=512', 512],
   ['--max-old-space-size=4096', 1000],
+  ['--max-old-space-size-percentage=2.5', 200],
+  ['--max-old-space-size-percentage 5 --max-old-space-size=256', 400],
 ] as const)('with the options "%s", the heap limit is %d MiB', ([options, expected]) => {
   expect(memoryLimitsOf({ ...machine, nodeOptions: options.split(' ') }).heapLimitBytes).toBe(expected * mib);
 });

@@ -20,12 +20,16 @@ const oldGenerationShare = 0.9;
 /** Returns the limits of a process, by default this one. Stored data lives in V8's old generation. */
 export function memoryLimitsOf(memory: ProcessMemory = thisProcess()): MemoryLimits {
   const { nodeOptions, heapSizeLimit, constrained, total } = memory;
+  const memoryLimitBytes = Math.min(total, constrained || Infinity);
   // V8 does not report the old generation's limit, and the young generation's size differs between versions.
-  const given = nodeOptions.map((word) => /^"?--max[-_]old[-_]space[-_]size="?(\d+)/.exec(word)?.[1]);
-  const givenBytes = Number(given.findLast((mib) => mib !== undefined) ?? 0) * 1024 * 1024;
+  const last = (option: RegExp): number => Number([...nodeOptions.join(' ').matchAll(option)].at(-1)?.[1] ?? 0);
+  // Node prefers the percentage if it has both.
+  const givenBytes =
+    Math.floor((memoryLimitBytes * last(/--max[-_]old[-_]space[-_]size[-_]percentage[= ]"?([\d.]+)/g)) / 100) ||
+    last(/--max[-_]old[-_]space[-_]size="?(\d+)/g) * 1024 * 1024;
   return {
     heapLimitBytes: Math.min(heapSizeLimit, givenBytes || Math.floor(heapSizeLimit * oldGenerationShare)),
-    memoryLimitBytes: Math.min(total, constrained || Infinity),
+    memoryLimitBytes,
   };
 }
 
