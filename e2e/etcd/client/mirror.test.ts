@@ -144,3 +144,16 @@ test(
     client.close();
   }),
 );
+
+test(
+  'overwritten values do not count against the size limit of a mirror',
+  inTime(async () => {
+    const mirror = await reader.mirror('g/', text(), { maxBytes: 2_000 });
+    const errors: unknown[] = [];
+    mirror.onStatusChange((_, error) => errors.push(error));
+    for (const value of ['1', '2', '3']) await writer.put('g/k', value);
+    await until(etcd.clock, () => mirror.get('k') === '3');
+    expect(errors).toEqual([]);
+    mirror.close();
+  }),
+);

@@ -176,6 +176,7 @@ test.each(['8.5', 'main'] as const)('the holds command lists and removes holds o
     expect((await tikv('holds --remove exp')).code).toBe(3);
     expect((await tikv('holds --remove gc_worker')).code).toBe(2);
     const removed = await tikv('holds --remove export --json');
+    expect(removed.stderr).toContain('sets its hold again');
     expect(jsonLines(removed.stdout)).toMatchObject([{ id: 'export', timestamp: String(timestamp) }]);
     expect(await client.admin.holds()).toEqual([]);
   }),

@@ -94,6 +94,7 @@ test.each(generations)('holds are listed oldest first until they expire or are r
     expect(Number(holds[0]?.ttlSeconds)).toBeCloseTo(595, -1);
     expect(await admin.removeHold(odd)).toMatchObject([{ id: odd }]);
     expect(await admin.removeHold('none')).toEqual([]);
+    await expect(admin.removeHold('')).rejects.toMatchObject({ field: 'id' });
     expect(await admin.holds()).toMatchObject([{ id: 'z' }]);
   }),
 );

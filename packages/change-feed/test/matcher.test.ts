@@ -159,3 +159,7 @@ describe('Matcher', () => {
     expect([changes, matcher.bytes, matcher.isIncomplete]).toEqual([['a=v'], 0, false]);
   });
 });
+
+test('the key of a commit that waits for the end of the scan counts against the buffer', () => {
+  expect(match([commit('k'.repeat(4_000), 11, 12, 'v')]).matcher.bytes).toBeGreaterThan(4_000);
+});

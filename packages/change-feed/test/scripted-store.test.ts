@@ -1,109 +1,10 @@
-import assert from 'node:assert/strict';
-import { createKeyspaceCodec, encodeBytes } from '@tikv-client/codec';
-import { cdcMethods, cdcpb, metapb } from '@tikv-client/kvproto';
-import type { DeepPartial } from '@tikv-client/kvproto';
-import { createRegionCache } from '@tikv-client/region-cache';
-import type { RegionInfo, RegionLoader } from '@tikv-client/region-cache';
-import { SeededRandom, SimulatedClock, silentLogger } from '@tikv-client/runtime';
-import type { MinimalChannel, StreamHandlers } from '@tikv-client/transport';
+import { encodeBytes } from '@tikv-client/codec';
+import { ConfigError } from '@tikv-client/errors';
+import { cdcpb } from '@tikv-client/kvproto';
 import { expect, test } from 'vitest';
-import { createFeedSource } from '../src/index.js';
-import type { ChangeFeed, FeedScan, FeedSource } from '../src/index.js';
+import type { FeedScan } from '../src/index.js';
 import { commit, committed, initialized } from './rows.js';
-
-/** One region on one store, whose events the test writes. */
-class ScriptedStore {
-  readonly clock = new SimulatedClock();
-  readonly requests: cdcpb.ChangeDataRequest[] = [];
-  readonly retries: string[] = [];
-  connections = 0;
-  safePoint = 0n;
-  #handlers: StreamHandlers | undefined;
-
-  /** Runs `script` with a feed of the keys from `a` to `c` after timestamp 10, whose region is initialized. */
-  static async run(
-    script: (store: ScriptedStore, feed: ChangeFeed, source: FeedSource) => Promise<void>,
-  ): Promise<void> {
-    const store = new ScriptedStore();
-    const world = { clock: store.clock, random: new SeededRandom(1), logger: silentLogger };
-    const cache = createRegionCache({}, { loader: loader(), ...world });
-    const source = createFeedSource({
-      ...world,
-      cache,
-      clusterId: 7n,
-      codec: createKeyspaceCodec({ apiVersion: 'v1', mode: 'txn' }),
-      connect: () => store.#connect(),
-      getTimestamp: async () => 10n,
-      gc: { safePoint: async () => store.safePoint, protect: async () => {}, unprotect: async () => {} },
-      observer: { onRetry: (reason) => store.retries.push(reason), onBatch: () => {}, onPause: () => {} },
-      timeoutMs: 1000,
-    });
-    const main = async (): Promise<void> => {
-      const starting = source.watch({ start: Buffer.from('a'), end: Buffer.from('c') });
-      await store.registered(1);
-      store.rows(initialized);
-      await script(store, await starting, source);
-    };
-    await store.clock.runUntil(
-      main().finally(() => cache.close()),
-      { limitMs: 600_000 },
-    );
-  }
-
-  async registered(count: number): Promise<void> {
-    while (this.requests.length < count) await this.clock.sleep(100);
-  }
-
-  send(bytes: Uint8Array): void {
-    assert.equal(this.#handlers?.onMessage(bytes), undefined, 'a promise would apply backpressure');
-  }
-
-  event(event: DeepPartial<cdcpb.Event>['event'], requestId = this.requests.at(-1)?.requestId ?? 0n): void {
-    this.#message({ events: [{ regionId: 1n, requestId, event }] });
-  }
-
-  rows(...entries: cdcpb.Event_Row[]): void {
-    this.event({ $case: 'entries', entries: { entries } });
-  }
-
-  resolve(ts: bigint): void {
-    this.#message({ resolvedTs: { regions: [1n, 99n], ts } });
-  }
-
-  #message(message: DeepPartial<cdcpb.ChangeDataEvent>): void {
-    this.send(cdcMethods.EventFeed.response.encode(cdcpb.ChangeDataEvent.fromPartial(message)));
-  }
-
-  #connect(): MinimalChannel {
-    this.connections += 1;
-    return {
-      address: 'store:1',
-      state: 'ready',
-      unary: () => expect.unreachable(),
-      close: () => {},
-      stream: (_path, _options, handlers) => {
-        this.#handlers = handlers;
-        const send = (bytes: Uint8Array): boolean => this.requests.push(cdcpb.ChangeDataRequest.decode(bytes)) > 0;
-        return { send, end: () => expect.unreachable(), cancel: () => {} };
-      },
-    };
-  }
-}
-
-function loader(): RegionLoader {
-  const leader = metapb.Peer.fromPartial({ id: 2n, storeId: 3n });
-  const meta = metapb.Region.fromPartial({ id: 1n, regionEpoch: { version: 4n, confVer: 5n }, peers: [leader] });
-  const region: RegionInfo = { meta, leader, downPeers: [], pendingPeers: [], buckets: undefined };
-  const store = metapb.Store.fromPartial({ id: 3n, address: 'store:1' });
-  const [one, all] = [async () => region, async () => [region]];
-  const regions = { getRegion: one, getPrevRegion: one, getRegionById: one, scanRegions: all, batchScanRegions: all };
-  return { ...regions, getStore: async () => store, getAllStores: async () => [store] };
-}
-
-async function nextKeys(feed: ChangeFeed): Promise<string[]> {
-  for await (const { changes } of feed) return changes.map(({ key }) => Buffer.from(key).toString());
-  return [];
-}
+import { ScriptedStore, nextKeys } from './scripted-store.js';
 
 test('a registration has the form that every supported store accepts', () =>
   ScriptedStore.run(async ({ requests }) => {
@@ -135,7 +36,7 @@ test.each<[string, number, (store: ScriptedStore) => void]>([
     misbehave(store);
     await store.registered(2);
     expect(store.clock.monotonic() - start).toBeGreaterThanOrEqual(minWaitMs);
-    expect([store.retries, store.connections, store.requests[1]?.checkpointTs]).toEqual([[reason], 2, 20n]);
+    expect([store.retries, store.dialled.length, store.requests[1]?.checkpointTs]).toEqual([[reason], 2, 20n]);
     store.event({ $case: 'entries', entries: { entries: [committed('a-stale', 21, 22, 'v')] } }, 1n);
     store.rows(committed('a', 21, 22, 'v'), committed('b', 21, 22, 'v'), initialized);
     store.resolve(30n);
@@ -207,3 +108,80 @@ test('after a late change, a consumer invalidates its position at once, and then
     store.rows(initialized);
     expect([await outcome, calls.at(-1)]).toEqual([done, 'lateChange']);
   }));
+
+test.each<[string, string, (store: ScriptedStore) => void]>([
+  ['silence', 'follower:1', () => {}],
+  ['a broken stream', 'follower:1', (store) => store.send(Uint8Array.of(0x0a, 0x7f))],
+  ['a commit without its value', 'leader:1', (store) => store.rows(commit('b', 21, 22, ''))],
+])('after %s, the feed connects to %s', (_fault, address, misbehave) =>
+  ScriptedStore.run(async (store) => {
+    misbehave(store);
+    await store.registered(2);
+    expect(store.dialled).toEqual(['leader:1', address]);
+  }),
+);
+
+test('a congested store causes no region lookup', () =>
+  ScriptedStore.run(async (store) => {
+    store.event({ $case: 'error', error: { congested: {} } });
+    await store.registered(2);
+    expect(store.regionLookups).toBe(1);
+  }));
+
+test('an event of a region without a registration is ignored', () =>
+  ScriptedStore.run(async (store, feed) => {
+    store.message({ events: [{ regionId: 99n, requestId: 1n, event: { $case: 'error', error: { notLeader: {} } } }] });
+    store.rows(committed('a', 21, 22, 'v'));
+    store.resolve(30n);
+    expect(await nextKeys(feed)).toEqual(['a']);
+  }));
+
+test('a lookup that no retry can fix ends the feed', () =>
+  ScriptedStore.run(async (store, feed) => {
+    store.unsupported = new ConfigError('apiVersion', 'does not match the cluster');
+    store.event({ $case: 'error', error: { regionNotFound: {} } });
+    await expect(nextKeys(feed)).rejects.toBe(store.unsupported);
+  }));
+
+test('a start below the safe point is rejected before any store scans', () =>
+  ScriptedStore.run(async (store, feed, source) => {
+    store.safePoint = 6n;
+    const starting = source.watch({ start: Buffer.from('a'), end: Buffer.from('c') }, { after: 5n });
+    await expect(starting).rejects.toMatchObject({ code: 'TXN_ABORTED_BY_GC' });
+    expect([store.requests.length, source.debugSnapshot()]).toEqual([1, [feed.debugSnapshot()]]);
+  }));
+
+test('the time limit of a scan counts from its own request', () =>
+  ScriptedStore.run(async (store) => {
+    for (let ts = 11n; ts < 40n; ts += 1n) await store.clock.sleep(10_000).then(() => store.resolve(ts));
+    store.event({ $case: 'error', error: { regionNotFound: {} } });
+    await store.clock.sleep(60_000);
+    expect(store.retries).toEqual(['regionNotFound']);
+  }));
+
+test.each([
+  ['regionNotFound', [0, 0, 1]],
+  ['congested', [0, 0, 0]],
+])("repeated %s gives %j warnings about keys that begin with 'r'", (reason, expected) =>
+  ScriptedStore.run(async (store) => {
+    const counts = [];
+    for (const registration of [2, 3, 4]) {
+      store.event({ $case: 'error', error: { [reason]: {} } });
+      counts.push(store.warnings.filter((warning) => warning.includes("begin with 'r'")).length);
+      await store.registered(registration);
+      store.rows(initialized);
+    }
+    expect(counts).toEqual(expected);
+  }),
+);
+
+test('old values count against the buffer, and a full buffer closes the stream at once', () =>
+  ScriptedStore.run(
+    async (store, feed) => {
+      store.rows(committed('a', 11, 12, 'v', 'o'.repeat(40_000)));
+      store.resolve(21n);
+      store.rows(committed('b', 21, 22, 'v', 'o'.repeat(40_000)));
+      expect(feed.debugSnapshot()).toMatchObject({ paused: true, streams: 0 });
+    },
+    { bufferBytes: 65_536 },
+  ));
