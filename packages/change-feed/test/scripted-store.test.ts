@@ -185,3 +185,14 @@ test('old values count against the buffer, and a full buffer closes the stream a
     },
     { bufferBytes: 65_536 },
   ));
+
+test('a scan is checked against the safe point even if the first lookup fails', () =>
+  ScriptedStore.run(async (store, feed) => {
+    store.event({ $case: 'error', error: { notLeader: {} } });
+    await store.registered(2);
+    store.safePoint = 11n;
+    store.safePointErrors.push(new Error('PD is down'));
+    store.rows(committed('a', 21, 22, 'v'), initialized);
+    store.resolve(30n);
+    await expect(nextKeys(feed)).rejects.toMatchObject({ code: 'TXN_ABORTED_BY_GC' });
+  }));

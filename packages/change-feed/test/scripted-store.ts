@@ -22,6 +22,9 @@ export class ScriptedStore {
   /** The error of the version check before each registration. */
   unsupported: Error | undefined;
   safePoint = 0n;
+  /** The errors of the next lookups of the safe point. */
+  readonly safePointErrors: Error[] = [];
+  readonly holds = new Set<string>();
   #handlers: StreamHandlers | undefined;
 
   /** Runs `script` with a feed of the keys from `a` to `c` after timestamp 10, whose region is initialized. */
@@ -43,7 +46,12 @@ export class ScriptedStore {
         if (store.unsupported) throw store.unsupported;
       },
       getTimestamp: async () => 10n,
-      gc: { safePoint: async () => store.safePoint, protect: async () => {}, unprotect: async () => {} },
+      gc: {
+        safePoint: async () =>
+          store.safePointErrors.length > 0 ? Promise.reject(store.safePointErrors.shift()) : store.safePoint,
+        protect: async (id) => void store.holds.add(id),
+        unprotect: async (id) => void store.holds.delete(id),
+      },
       observer: { onRetry: (reason) => store.retries.push(reason), onBatch: () => {}, onPause: () => {} },
       timeoutMs: 1000,
     });

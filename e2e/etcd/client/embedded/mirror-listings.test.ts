@@ -12,6 +12,11 @@ const { Watch } = watchMethods;
 type Listing = () => DeepPartial<etcdserverpb.RangeResponse>;
 
 const header = { clusterId: 1n, revision: 5n };
+const kvOf = (key: string, value: string, modRevision = 5n) => ({
+  key: Buffer.from(`m/${key}`),
+  value: Buffer.from(value),
+  modRevision,
+});
 const empty: Listing = () => ({ header });
 const otherCluster: Listing = () => ({ header: { ...header, clusterId: 2n } });
 const olderRevision: Listing = () => ({ header: { ...header, revision: 4n } });
@@ -25,6 +30,7 @@ async function setUp(...listings: Listing[]) {
   const network = new MemoryNetwork({ clock });
   const run = <T>(work: Promise<T>) => clock.runUntil(work, { limitMs: 600_000 }) as Promise<T>;
   const listedAt: number[] = [];
+  let send: (fields: DeepPartial<etcdserverpb.WatchResponse>) => unknown;
   await run(
     network.listen(
       {
@@ -41,7 +47,8 @@ async function setUp(...listings: Listing[]) {
               const { requestUnion: request } = Watch.request.decode(bytes);
               if (request?.$case !== 'createRequest') return;
               const { watchId } = request.createRequest;
-              stream.send(Watch.response.encode(Watch.response.fromPartial({ watchId, created: true, header })));
+              send = (fields) => stream.send(Watch.response.encode(Watch.response.fromPartial({ watchId, ...fields })));
+              send({ created: true, header });
             },
           }),
         },
@@ -53,7 +60,8 @@ async function setUp(...listings: Listing[]) {
   const client = createEtcdClient({ endpoints: 'member:2379' }, deps);
   onTestFinished(() => client.close());
   return {
-    open: () => run(client.mirror('m/', json())),
+    open: (maxBytes?: number) => run(client.mirror('m/', json(), { maxBytes })),
+    sendEvents: (...kvs: ReturnType<typeof kvOf>[]) => send({ events: kvs.map((kv) => ({ kv })) }),
     listedAt,
     network,
     wait: (ms: number) => run(clock.sleep(ms)),
@@ -90,7 +98,29 @@ test.each([
   expect(Math.max(...pauses)).toBeLessThan(maxMs + 50);
 });
 
-test('a logged mirror shows its invalid keys', async () => {
-  const { open } = await setUp(() => ({ header, kvs: [{ key: Buffer.from('m/bad'), value: Buffer.from('{') }] }));
-  expect(inspect(await open())).toContain("invalid: [ 'bad' ]");
+test('a logged mirror shows its invalid keys and its error', async () => {
+  const { open } = await setUp(() => ({ header, kvs: [kvOf('bad', '{')] }));
+  const mirror = await open();
+  mirror.close();
+  expect(inspect(mirror)).toMatch(/error: '.*closed',\s+invalid: \[ 'bad' \]/);
+});
+
+test('of one batch of events, a mirror reports only those after its listing', async () => {
+  const [listed, later] = [kvOf('a', '1', 6n), kvOf('b', '2', 7n)];
+  const { open, sendEvents, wait } = await setUp(() => ({ header: { ...header, revision: 6n }, kvs: [listed] }));
+  const mirror = await open();
+  const changed: string[] = [];
+  mirror.onChange((changes) => changed.push(...changes.map(({ key }) => key)));
+  sendEvents(listed, later);
+  await wait(100);
+  const visited: unknown[] = [];
+  mirror.forEach((value, key) => visited.push(key, value));
+  expect([changed, [...mirror.keys()], visited]).toEqual([['b'], ['a', 'b'], ['a', 1, 'b', 2]]);
+});
+
+test('a listing stops at the page whose keys exceed the size limit', async () => {
+  const { open, listedAt } = await setUp(() => ({ header, kvs: [kvOf('k'.repeat(2_000), '1')], more: true }), empty);
+  await expect(open(0)).rejects.toMatchObject({ field: 'maxBytes' });
+  await expect(open(2_000)).rejects.toMatchObject({ kind: 'mirrorTooLarge' });
+  expect(listedAt).toHaveLength(1);
 });
