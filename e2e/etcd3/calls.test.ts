@@ -7,6 +7,16 @@ import { useSimulatedCluster } from './simulated.js';
 const { etcd, connect, run, pass, warnings } = useSimulatedCluster();
 
 describe('a call', () => {
+  test('for the number in a missing key returns null', async () => {
+    expect(await run(connect().get('missing').number())).toBeNull();
+  });
+
+  test('treats a bytes field that is null as empty', async () => {
+    const client = connect();
+    await run(client.kv.put({ key: Buffer.from('k'), value: null as never }));
+    expect(await run(client.get('k'))).toBe('');
+  });
+
   test('survives the loss of any member', async () => {
     const client = connect();
     await run(client.put('k').value('v'));

@@ -11,6 +11,12 @@ import { collect, useSimulatedCluster } from './simulated.js';
 const { etcd, connect, run, pass, until } = useSimulatedCluster();
 
 describe('a lease', () => {
+  test('needs a TTL of at least one second', async () => {
+    const client = connect();
+    for (const ttl of [0, 0.5, -1, NaN]) expect(() => client.lease(ttl)).toThrow(RangeError);
+    await run(client.lease(1).grant());
+  });
+
   test('is renewed immediately and then periodically, until it is released', async () => {
     const client = connect();
     const lease = client.lease(6);

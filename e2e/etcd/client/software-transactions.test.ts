@@ -277,3 +277,16 @@ describe('a typed view', () => {
     }),
   );
 });
+
+test(
+  "a key that is read and written counts once towards etcd's limit of 128 comparisons",
+  inTime(async () => {
+    const keys = Array.from({ length: 65 }, (_, index) => `once/${index}`);
+    const update = async (txn: SoftwareTransaction): Promise<void> => {
+      await Promise.all(keys.map((key) => txn.get(key)));
+      for (const key of keys) txn.put(key, 'v');
+    };
+    await client.runTransaction(update, { isolation: 'serializableSnapshot' });
+    expect(Object.keys(await contents('once/'))).toHaveLength(keys.length);
+  }),
+);

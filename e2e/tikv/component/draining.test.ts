@@ -50,3 +50,11 @@ test('close waits no longer than its timeout, and a second close without drainin
     await expect(client.close({ drainMs: -1 })).rejects.toMatchObject({ code: 'INVALID_ARGUMENT', field: 'drainMs' });
   }
 });
+
+test('close waits for a call to PD', async () => {
+  const simulated = await Simulated.start({ stores: 1 });
+  const client = await simulated.client();
+  const served = simulated.outcome(() => client.pd.getStore(1n));
+  await simulated.run(client.close({ drainMs }));
+  expect((await simulated.run(served)).error).toBeUndefined();
+});

@@ -88,3 +88,10 @@ test('a later call does not wait behind calls that have taken exactly the last p
   };
   expect(await all([later(5, 60_000), later(10, 60_000), later(100, 1)])).toEqual([0, 0, 0]);
 });
+
+test('a waiting call fails at its deadline, before a place is free', async () => {
+  const { clock, call, all } = setUp();
+  const start = clock.monotonic();
+  const calls = [call(100), call(100), call(1, 5).then((error) => [error, clock.monotonic() - start])];
+  expect(await all(calls)).toEqual([0, 0, [expect.any(DeadlineExceededError), 5]]);
+});

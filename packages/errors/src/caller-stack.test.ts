@@ -30,6 +30,7 @@ it('names only its own caller when one error fails two calls', async () => {
   ]);
   expect([first, second].map(({ stack }) => stack?.match(/signUp|checkOut/g))).toEqual([['signUp'], ['checkOut']]);
   expect(second).toBeInstanceOf(DeadlineExceededError);
+  expect(second.constructor).toBe(DeadlineExceededError);
   expect(types.isNativeError(second)).toBe(true);
   expect(JSON.stringify(second)).toBe(JSON.stringify(first));
 });

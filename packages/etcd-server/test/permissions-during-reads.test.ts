@@ -1,4 +1,11 @@
-import { authMethods, etcdserverpb as rpc, kvMethods, leaseMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
+import {
+  authMethods,
+  authpb,
+  etcdserverpb as rpc,
+  kvMethods,
+  leaseMethods,
+  maintenanceMethods,
+} from '@tikv-client/etcd-proto';
 import type { Metadata } from '@tikv-client/transport';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { command } from '../src/server/served-member.js';
@@ -70,4 +77,22 @@ test('a snapshot that is taken after authentication was enabled is closed, and n
   stream.send({});
   expect([(await stream.end()).message, stream.waiting]).toEqual(['etcdserver: user name is empty', 0]);
   expect(close).toHaveBeenCalledOnce();
+});
+
+test.each([
+  ['READ', ['fulfilled', 'rejected']],
+  ['WRITE', ['rejected', 'fulfilled']],
+  ['READWRITE', ['fulfilled', 'fulfilled']],
+] as const)('with a %s permission, a range and a put are %j', async (type, expected) => {
+  const user = { name: 'app', password: 'secret' };
+  const perm = { permType: authpb.Permission_Type[type], key, rangeEnd: new Uint8Array(0) };
+  await served.call(authMethods.UserAdd, user);
+  await served.call(authMethods.RoleAdd, { name: 'app' });
+  await served.call(authMethods.RoleGrantPermission, { name: 'app', perm });
+  await served.call(authMethods.UserGrantRole, { user: 'app', role: 'app' });
+  await served.call(authMethods.AuthEnable, {});
+  const app: Metadata = [['token', (await served.call(authMethods.Authenticate, user)).token]];
+  const [range] = await Promise.allSettled([served.call(kvMethods.Range, { key }, app)]);
+  const [put] = await Promise.allSettled([served.call(kvMethods.Put, { key }, app)]);
+  expect([range.status, put.status]).toEqual(expected);
 });

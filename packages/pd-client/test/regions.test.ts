@@ -1,8 +1,8 @@
 import { PdError } from '@tikv-client/errors';
-import { metapb } from '@tikv-client/kvproto';
+import { metapb, pdMethods } from '@tikv-client/kvproto';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { Transport } from '@tikv-client/transport';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createPdClient } from '../src/index.js';
 import type { RegionInfo } from '../src/index.js';
 import { createWorld } from './harness.js';
@@ -214,5 +214,15 @@ test('a lookup that could not be sent does not block later ones', async () => {
   isBroken = false;
   pd.failures.clear();
   expect((await run(client.getRegion(key('e'), { timeoutMs: 20_000 })))?.meta.id).toBe(4n);
+  client.close();
+});
+
+test('a batch scan requests buckets only with needBuckets', async () => {
+  const { connect, run } = await splitWorld();
+  const client = await connect();
+  const received = vi.spyOn(pdMethods.BatchScanRegions.request, 'decode');
+  onTestFinished(() => received.mockRestore());
+  for (const options of [{ needBuckets: true }, {}]) await run(client.batchScanRegions([range('a', 'b')], 1, options));
+  expect(received.mock.results).toMatchObject([{ value: { needBuckets: true } }, { value: { needBuckets: false } }]);
   client.close();
 });

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { fstatSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SimulatedClock } from '@tikv-client/runtime';
@@ -93,6 +93,7 @@ test('a log file keeps the output of all starts, and only an unrequested exit is
   server.start();
   await server.kill();
   expect(crashes).toEqual(['exited with 3', 'exited with 3']);
+  expect(isOpenInThisProcess(logFile)).toBe(false);
 });
 
 function stateOf(pid: string): string {
@@ -115,3 +116,15 @@ test('a simple shell command leaves no process after it is killed', async () => 
     rmSync(folder, { recursive: true });
   }
 });
+
+function isOpenInThisProcess(path: string): boolean {
+  const file = statSync(path, { bigint: true });
+  return Array.from({ length: 256 }).some((_, descriptor) => {
+    try {
+      const { dev, ino } = fstatSync(descriptor, { bigint: true });
+      return dev === file.dev && ino === file.ino;
+    } catch {
+      return false;
+    }
+  });
+}

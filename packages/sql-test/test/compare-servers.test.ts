@@ -160,3 +160,9 @@ describe('a server that fails when the read follows the write', () => {
     expect((await compareServers(new LockingServer(), failing, text)).verdict).toBe('different');
   });
 });
+
+test('the saved schedule expects the value that differs, in place of its placeholder', async () => {
+  const server = (value: number) => responding(read, () => valueOf(value));
+  const { groups } = await compareServers(server(1), server(2), `A: ${read} => $v`);
+  expect(groups[0]?.schedule).toContain(`A: ${read} => 1\n`);
+});

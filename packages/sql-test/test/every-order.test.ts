@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { systemClock } from '@tikv-client/runtime';
+import { SimulatedClock, systemClock } from '@tikv-client/runtime';
 import { parseSchedule, runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
 import type { SqlResult, SqlServer } from '@tikv-client/sql-session';
 import { describe, expect, test } from 'vitest';
@@ -482,4 +482,13 @@ describe('memory does not grow with the number of orders', () => {
     // Compiled code adds about 150 bytes per order over this stretch. One retained connection name per session adds 350.
     expect((heap[1]! - heap[0]!) / 1000).toBeLessThan(350);
   });
+});
+
+test('a search that does not stop after an interruption is a clean-up failure', async () => {
+  const [clock, interrupt] = [new SimulatedClock(), new AbortController()];
+  const search = (): Promise<void> => new Promise(() => interrupt.abort());
+  const stuck = { ...twoServerTest('both', parseSchedule(writers), { maxOrders: 1, save: () => 'file' }), search };
+  const running = runOrdersTest(stuck, new LockingServer(), { signal: interrupt.signal }, { clock });
+  const result = await clock.runUntil(running, { limitMs: 600_000 });
+  expect(result?.cleanupFailures).toEqual([expect.stringContaining('may have left its schemas')]);
 });

@@ -83,6 +83,10 @@ test('a channel option that is null has its default', () => {
   expect(convert({ grpcOptions })).toEqual(convert({}));
 });
 
+test('a channel option that is undefined has its default', () => {
+  expect(convert({ grpcOptions: { 'grpc.keepalive_time_ms': undefined } })).toEqual(convert({}));
+});
+
 /** Returns the warnings of two clients with the same options. */
 function warningsOf(options: object, env = {}): string[] {
   const warnings: string[] = [];

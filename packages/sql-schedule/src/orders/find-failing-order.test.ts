@@ -1,7 +1,10 @@
 import { ScriptedServer } from '@tikv-client/sql-session/internal';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { runSchedule, ScheduleError } from '../run/run-schedule.js';
+import { parseSchedule } from '../syntax/parse-schedule.js';
 import { findFailingOrder } from './find-failing-order.js';
+import type { Order } from './run-order.js';
+import { shrinkOrder } from './shrink-order.js';
 
 /** A server with one counter, which starts at 10 in every new schema. */
 function counter(): ScriptedServer {
@@ -62,4 +65,28 @@ test.each([
   ['A: SELECT 1\nB: [drop]\nfinally: SELECT 1 => 1', 'line 2: only plain statements can be interleaved'],
 ])('%j is rejected', async (text, why) => {
   await expect(findFailingOrder(counter(), text)).rejects.toThrow(why);
+});
+
+function orderOf(text: string): Order {
+  const lines = parseSchedule(text).lines.filter((line) => line.type === 'statement');
+  return { setup: [], lines, always: [], finally: [] };
+}
+
+test('shrinking stops at its limit of runs', async () => {
+  const reproduce = vi.fn<() => Promise<undefined>>(async () => undefined);
+  await shrinkOrder(orderOf('a: SELECT 1\nb: SELECT 2\n'.repeat(10)), 'failed', reproduce, 6);
+  expect(reproduce).toHaveBeenCalledTimes(6);
+});
+
+test('shrinking does not pair COMMIT with a statement that only contains the word BEGIN', async () => {
+  const needed = "SELECT 'begin'";
+  const reproduce = async ({ lines }: Order) => lines.some(({ sql }) => sql === needed) || undefined;
+  const [{ lines }] = await shrinkOrder(orderOf(`a: BEGIN\na: ${needed}\na: COMMIT`), true, reproduce);
+  expect(lines.map(({ sql }) => sql)).toEqual([needed]);
+});
+
+test.each(['BEGIN', 'START  TRANSACTION'])('shrinking keeps the COMMIT of a %s that is needed', async (begin) => {
+  const reproduce = async ({ lines }: Order) => lines[0]?.sql === begin || undefined;
+  const [{ lines }] = await shrinkOrder(orderOf(`a: ${begin}\na: SELECT 1\na: COMMIT`), true, reproduce);
+  expect(lines.map(({ sql }) => sql)).toEqual([begin, 'COMMIT']);
 });

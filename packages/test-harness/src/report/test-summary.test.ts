@@ -3,6 +3,7 @@ import type { StatementRecord, TestResult } from '@tikv-client/sql-test';
 import { SaxesParser } from 'saxes';
 import { expect, test } from 'vitest';
 import type { TestRunResult } from '../run/tests/run-result.js';
+import { sourceLines } from './failure-trace.js';
 import { renderJunit } from './junit.js';
 import { formatTestSummary } from './test-summary.js';
 import { testTimeline } from './timeline/test-timeline.js';
@@ -181,4 +182,13 @@ test.each([
     expected: '5',
     actual: '1',
   });
+});
+
+test('a failure outside any step has only its place as its source', () => {
+  expect(sourceLines({ kind: 'error', message: 'm', steps: [], place: 'a.js:7' })).toEqual(['at a.js:7']);
+});
+
+test('the timeline names a cause only for a run that was stopped', () => {
+  expect(testTimeline(run([])).facts.map(([name]) => name)).toEqual(['seed', 'started', 'duration', 'rerun']);
+  expect(testTimeline({ ...run([]), failure: 'no server' }).facts[0]).toEqual(['stopped by', 'no server']);
 });
