@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { createKeyspaceCodec, encodeBytes } from '@tikv-client/codec';
+import { createKeyspaceCodec } from '@tikv-client/codec';
 import { cdcMethods, cdcpb, metapb } from '@tikv-client/kvproto';
 import type { DeepPartial } from '@tikv-client/kvproto';
 import { createRegionCache } from '@tikv-client/region-cache';
