@@ -17,7 +17,7 @@ function renew(ownKeyspaceId: number | undefined, ...errors: Error[]) {
         barriers.push([keyspaceId, timestamp]);
       },
     },
-    updateServiceGcSafePoint: vi.fn(async ({ safePoint }: { safePoint: bigint }) => safePoint + 1n),
+    updateServiceGcSafePoint: vi.fn<PdClient['updateServiceGcSafePoint']>(async ({ safePoint }) => safePoint + 1n),
   };
   const hold = new ProcessHold(pd as unknown as PdClient, 'process', 60_000, ownKeyspaceId);
   return { pd, barriers, outcome: hold.renew((floor) => floor, {}).catch((error: unknown) => error) };
