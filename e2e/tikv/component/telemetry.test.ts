@@ -9,7 +9,7 @@ import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { systemClock } from '@tikv-client/runtime';
 import { createTikvClient } from 'tikv-client';
 import type { TikvClient, TikvClientDeps, TraceCategory } from 'tikv-client';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 
 let cluster: EmbeddedCluster;
 beforeAll(async () => {
@@ -58,6 +58,15 @@ async function write(client: TikvClient, keys: readonly string[], options: objec
 }
 
 describe('a meter', () => {
+  test('causes no warning about listeners', async () => {
+    const warn = vi.spyOn(process, 'emitWarning');
+    onTestFinished(() => warn.mockRestore());
+    const client = await connect({ meter: meterOf().meter });
+    await client.raw.get('key');
+    await client.health();
+    expect(warn.mock.calls.map(String).join()).not.toContain('MaxListenersExceededWarning');
+  });
+
   test('sees the changes, lag and memory of an open change feed', async () => {
     const own = await createEmbeddedCluster({ stores: 1, cdcResolvedTsIntervalMs: 20 });
     onTestFinished(() => own.close());

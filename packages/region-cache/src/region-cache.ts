@@ -1,5 +1,6 @@
 import type { metapb } from '@tikv-client/kvproto';
 import { ClosedError, PdError, TikvError } from '@tikv-client/errors';
+import { shareSignal } from '@tikv-client/runtime';
 import type { Clock, Logger, Random, Timer } from '@tikv-client/runtime';
 import { boundedWait } from './load/bounded-wait.js';
 import type { Flight } from './load/flights.js';
@@ -85,6 +86,8 @@ export class RegionCache {
       deps.random,
     );
     const { index, stores, closing } = this;
+    // Gauges, feeds and lookups all listen to it.
+    shareSignal(closing);
     this.#lookups = new Lookups(resolved, { ...deps, index, stores, closing });
     if (resolved.refreshIntervalMs > 0) void this.#keepFresh();
     else this.#scheduleCollector();
