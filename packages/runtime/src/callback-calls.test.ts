@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { CallbackCalls } from './callback-calls.js';
 import { SimulatedClock } from './simulated/simulated-clock.js';
 
@@ -12,4 +12,26 @@ test('a write that is many microtasks away is seen on a clock that stands still,
   void forgotten();
   await Promise.resolve();
   expect(await calls.writesFollow()).toBe(true);
+});
+
+test('the wait ends while `process.nextTick` is fake, as it is under Jest', async () => {
+  const calls = new CallbackCalls(new SimulatedClock(), { deadline: Infinity, signal: undefined });
+  const fake = vi.spyOn(process, 'nextTick').mockImplementation(() => undefined);
+  const writesFollow = calls.writesFollow();
+  fake.mockRestore();
+  expect(await writesFollow).toBe(false);
+});
+
+test('the wait ends if `process.nextTick` was fake only while the module loaded', async () => {
+  const { nextTick } = process;
+  // Only the module's own use is dropped, because loading it needs real ticks.
+  let isLoaded = false;
+  const fake = vi.spyOn(process, 'nextTick').mockImplementation((...args) => {
+    if (!isLoaded) nextTick(...args);
+  });
+  const loaded = (await import(`./callback-calls.ts${'?again'}`)) as { CallbackCalls: typeof CallbackCalls };
+  fake.mockRestore();
+  isLoaded = true;
+  const calls = new loaded.CallbackCalls(new SimulatedClock(), { deadline: Infinity, signal: undefined });
+  expect(await calls.writesFollow()).toBe(false);
 });

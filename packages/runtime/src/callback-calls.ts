@@ -6,6 +6,17 @@ import { waitWithin } from './wait.js';
 /** The longest wait for the calls that a callback left in flight. */
 const settleMs = 1000;
 
+const { nextTick: nextTickAtLoad } = process;
+
+/**
+ * Calls `fn` once or twice, after all pending microtasks. Test runners fake `setImmediate`, and Jest also `nextTick`.
+ * Either its current value or the one at load time can be the fake.
+ */
+function afterMicrotasks(fn: () => void): void {
+  process.nextTick(fn);
+  if (process.nextTick !== nextTickAtLoad) nextTickAtLoad(fn);
+}
+
 /** Tracks the calls that one run of a `runTransaction` callback makes, to find a forgotten `await`. */
 export class CallbackCalls {
   readonly #clock: Clock;
@@ -65,9 +76,8 @@ export class CallbackCalls {
     const now = clock.monotonic();
     const limits = { ...this.#limits, deadline: now + Math.min(settleMs, (this.#limits.deadline - now) / 2) };
     for (;;) {
-      // The code after an `await`, even of a plain write, can be many microtasks away. A tick comes after them all,
-      // and unlike `setImmediate` it is real wherever sockets work, also under fake timers.
-      await new Promise<void>((resolve) => process.nextTick(resolve));
+      // The code after an `await`, even of a plain write, can be many microtasks away.
+      await new Promise<void>(afterMicrotasks);
       if (this.#inFlight === 0 || clock.monotonic() >= limits.deadline) return this.#writes > before;
       const idle = new Promise<void>((resolve) => (this.#onIdle = resolve));
       const wait = waitWithin(idle, clock, limits, () => new Error('calls are still in flight'));
