@@ -7,7 +7,14 @@ import { createTelemetry } from '@tikv-client/telemetry';
 import { openTxnClient } from '@tikv-client/txnkv';
 import { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } from '@opentelemetry/sdk-trace-base';
 import { createTikvClient, text } from 'tikv-client';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
+
+test("the full client's administration works while a test has replaced its `txn`", async () => {
+  await using cluster = await createEmbeddedCluster({ regions: 2 });
+  await using client = await createTikvClient({ pd: cluster.pdEndpoints });
+  vi.spyOn(client, 'txn', 'get').mockReturnValue({} as never);
+  expect(await client.admin.regions({}, { data: 'txn' })).toHaveLength(2);
+});
 
 describe('clients on a connection', () => {
   test('detect API v2, and share their data with the full client', async () => {

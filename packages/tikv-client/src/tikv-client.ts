@@ -77,7 +77,7 @@ export class TikvClient {
     const { rpc, rawMode } = partsOf(this.#connection);
     this.#safeTs = new SafeTimestamps(safeTsSource({ pd, rpc, http, clock }), clock, options.safeTsIntervalMs);
     rawMode.cache.closing.addEventListener('abort', () => this.#safeTs.close());
-    this.admin = openAdminClient(this.#connection, () => this.txn);
+    this.admin = openAdminClient(this.#connection, () => this.#openTxn());
     this.raw = this.#telemetry.openRawClient(this.#connection, options.raw);
   }
 
@@ -86,6 +86,10 @@ export class TikvClient {
    * `ClosedError` after `close`.
    */
   get txn(): TxnClient {
+    return this.#openTxn();
+  }
+
+  #openTxn(): TxnClient {
     this.#txn ??= this.#telemetry.openTxnClient(this.#connection, this.#options.txn);
     return this.#txn;
   }
