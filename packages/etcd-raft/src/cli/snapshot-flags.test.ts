@@ -20,6 +20,8 @@ test.each([
   ['snap.db -x 1', 'unknown flag -x'],
   ['snap.db --user', '--user needs a value'],
   ['snap.db --replace --initial-cluster-token --check', '--initial-cluster-token needs a value'],
+  ['snap.db --initial-cluster-token --check=true', '--initial-cluster-token needs a value'],
+  ['snap.db --name -check', '--name needs a value'],
   ['snap.db -w yaml', '--write-out must be one of simple, json, table, fields, got "yaml"'],
   ['snap.db --bump-revision 1000', '--bump-revision NUMBER and --mark-compacted must be used together'],
   ['snap.db --mark-compacted', '--bump-revision NUMBER and --mark-compacted must be used together'],

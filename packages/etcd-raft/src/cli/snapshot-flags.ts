@@ -65,7 +65,7 @@ export function snapshotFlags(args: readonly string[]): SnapshotFlags {
     }
     const value = match[3] ?? (switches.includes(name) ? 'true' : args[++at]);
     // After an empty shell variable, `--check` would become a value, and the restore would write.
-    if (value === undefined || value === '--check') throw new UsageError(`${flag} needs a value`);
+    if (value === undefined || /^--?check(=|$)/.test(value)) throw new UsageError(`${flag} needs a value`);
     if ((name === 'check' || name === 'replace') && value !== 'true' && value !== 'false') {
       throw new UsageError(`--${name} must be true or false, got ${JSON.stringify(value)}`);
     }

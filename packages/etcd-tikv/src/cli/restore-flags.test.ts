@@ -22,6 +22,8 @@ test.each([
 test.each([
   ['file other', 'expected one FILE, got 2'],
   ['file --store --check', '--store needs a value'],
+  ['file --store --check=true', '--store needs a value'],
+  ['file --store -check', '--store needs a value'],
   ['file --data-dir x', 'not defined: -data-dir'],
   ['file --mark-compacted', 'must be used together'],
   ['file --mark-compacted --bump-revision 1000000000000000', 'up to 15 digits'],

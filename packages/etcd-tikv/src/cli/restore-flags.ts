@@ -112,7 +112,7 @@ function splitArguments(args: readonly string[]): { readonly files: string[]; re
   let isValue = false;
   for (const argument of args) {
     // After an empty shell variable, `--check` would become a value, and the restore would write.
-    if (isValue && argument === '--check') throw new UsageError(`${flags.at(-1)} needs a value`);
+    if (isValue && /^--?check(=|$)/.test(argument)) throw new UsageError(`${flags.at(-1)} needs a value`);
     const isFlag: boolean = !isValue && argument.startsWith('-');
     (isFlag || isValue ? flags : files).push(argument);
     isValue = isFlag && !argument.includes('=') && known[argument.replace(/^--?/, '')]?.kind !== 'boolean';
