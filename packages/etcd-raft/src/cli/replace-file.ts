@@ -14,7 +14,10 @@ export async function replaceFile(
   const existing = await stat(path, { bigint: true }).catch(() => undefined);
   if (existing?.isFile() === false) throw new Error(`${path} is not a regular file`);
   const unfinished = `${path}.${randomBytes(4).toString('hex')}.part`;
-  const file = await open(unfinished, 'wx', 0o600);
+  const file = await open(unfinished, 'wx', 0o600).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ENOENT') throw error;
+    throw new Error(`the directory ${dirname(path)} does not exist`, { cause: error });
+  });
   try {
     await write(file, unfinished);
     await file.sync();

@@ -13,6 +13,11 @@ test('flags may precede and follow the file, and -w is --write-out', () => {
   ]);
 });
 
+test('a value may start with a dash, and after an equals sign even be a flag', () => {
+  const { options } = snapshotFlags(['snap.db', '--initial-cluster-token', '-x7', '--name=--check']);
+  expect(options).toMatchObject({ 'initial-cluster-token': '-x7', name: '--check' });
+});
+
 test.each([
   ['snap.db --endpoint x', 'unknown flag --endpoint, did you mean --endpoints?'],
   ['snap.db --endpionts=x', 'unknown flag --endpionts, did you mean --endpoints?'],
@@ -22,6 +27,9 @@ test.each([
   ['snap.db --replace --initial-cluster-token --check', '--initial-cluster-token needs a value'],
   ['snap.db --initial-cluster-token --check=true', '--initial-cluster-token needs a value'],
   ['snap.db --name -check', '--name needs a value'],
+  ['snap.db --data-dir --replace', '--data-dir needs a value'],
+  ['snap.db --wal-dir --name=one', '--wal-dir needs a value'],
+  [' --name=one', 'FILE is empty'],
   ['snap.db -w yaml', '--write-out must be one of simple, json, table, fields, got "yaml"'],
   ['snap.db --bump-revision 1000', '--bump-revision NUMBER and --mark-compacted must be used together'],
   ['snap.db --mark-compacted', '--bump-revision NUMBER and --mark-compacted must be used together'],

@@ -64,8 +64,10 @@ export function snapshotFlags(args: readonly string[]): SnapshotFlags {
       throw new UsageError(`unknown flag ${flag}${nearest === undefined ? '' : `, did you mean --${nearest}?`}`);
     }
     const value = match[3] ?? (switches.includes(name) ? 'true' : args[++at]);
-    // After an empty shell variable, `--check` would become a value, and the restore would write.
-    if (value === undefined || /^--?check(=|$)/.test(value)) throw new UsageError(`${flag} needs a value`);
+    // After an empty shell variable, the next flag would become the value. Without `--check`, a restore writes.
+    if (value === undefined || (match[3] === undefined && isOption(/^--?([^=]*)/.exec(value)?.[1] ?? ''))) {
+      throw new UsageError(`${flag} needs a value`);
+    }
     if ((name === 'check' || name === 'replace') && value !== 'true' && value !== 'false') {
       throw new UsageError(`--${name} must be true or false, got ${JSON.stringify(value)}`);
     }
@@ -80,6 +82,7 @@ export function snapshotFlags(args: readonly string[]): SnapshotFlags {
   }
   const [file] = files;
   if (file === undefined || files.length > 1) throw new UsageError(`expected one FILE, got ${files.length}`);
+  if (file === '') throw new UsageError('FILE is empty');
   const isTrusted = options['skip-hash-check'] === 'true';
   return { file, options: { ...options, 'write-out': format }, given, bump: bumpOf(options), isTrusted };
 }

@@ -111,11 +111,12 @@ function splitArguments(args: readonly string[]): { readonly files: string[]; re
   const flags: string[] = [];
   let isValue = false;
   for (const argument of args) {
-    // After an empty shell variable, `--check` would become a value, and the restore would write.
-    if (isValue && /^--?check(=|$)/.test(argument)) throw new UsageError(`${flags.at(-1)} needs a value`);
+    const name = /^--?([^=]*)/.exec(argument)?.[1] ?? '';
+    // After an empty shell variable, the next flag would become the value. Without `--check`, a restore writes.
+    if (isValue && Object.hasOwn(known, name)) throw new UsageError(`${flags.at(-1)} needs a value`);
     const isFlag: boolean = !isValue && argument.startsWith('-');
     (isFlag || isValue ? flags : files).push(argument);
-    isValue = isFlag && !argument.includes('=') && known[argument.replace(/^--?/, '')]?.kind !== 'boolean';
+    isValue = isFlag && !argument.includes('=') && known[name]?.kind !== 'boolean';
   }
   return { files, flags };
 }

@@ -1,5 +1,6 @@
 // The flags that several commands share, by help group.
 import { InvalidArgumentError, Option } from 'commander';
+import type { Command } from 'commander';
 import { CommandError } from '../command-error.js';
 import { keyFormats, valueFormats } from '../format/formats.js';
 import { parseTimestamp } from '../format/quantities.js';
@@ -26,6 +27,21 @@ export function singleFlag(syntax: string, help: string): Option {
     if (previous !== undefined) throw new InvalidArgumentError('The flag is given twice. Run one command for each.');
     return text;
   });
+}
+
+/** Fails if a flag took another flag of the command as its value, as `--prefix $UNSET --raw` does. */
+export function rejectFlagAsValue(command: Command, args: readonly string[]): void {
+  const optionOf = (word: string | undefined): Option | undefined =>
+    word === undefined ? undefined : command.options.find(({ long, short }) => word === long || word === short);
+  for (const [at, word] of args.entries()) {
+    if (word === '--') return;
+    const next = args[at + 1];
+    if (optionOf(word)?.required === true && optionOf(next?.split('=', 1)[0]) !== undefined) {
+      command.error(
+        `error: ${word} needs a value. If you mean the value ${next}, write ${optionOf(word)?.long}=${next}`,
+      );
+    }
+  }
 }
 
 export function rawFlag(verb: string): Option {

@@ -5,6 +5,7 @@ import type { CommandIo } from '../context/io.js';
 import { StdoutClosedError, writeMessage } from '../context/printer.js';
 import { escapeMessage } from '../format/escape.js';
 import { describeFailure } from './describe-failure.js';
+import { rejectFlagAsValue } from './flags.js';
 import { createProgram } from './program.js';
 import type { Invocation } from './program.js';
 
@@ -56,7 +57,9 @@ function parse(args: readonly string[], io: CommandIo): Invocation | undefined {
     getErrHelpWidth: () => helpWidth,
   };
   try {
-    createProgram(io.version ?? 'unknown', output, (parsed) => (invocation = parsed)).parse(args, { from: 'user' });
+    createProgram(io.version ?? 'unknown', output, (parsed) => (invocation = parsed))
+      .hook('preAction', (_, command) => rejectFlagAsValue(command, args))
+      .parse(args, { from: 'user' });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode !== 0) return undefined;
