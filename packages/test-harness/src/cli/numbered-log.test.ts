@@ -31,9 +31,10 @@ test('a run continues the last file of the same log', () => {
   expect(log('h.log', 'de')).toEqual({ 'h.1.log': 'ab', 'h.2.log': 'cd', 'h.3.log': 'e', 'x.7.log': '' });
 });
 
-test('a run keeps its last six files, and those that it did not write to', () => {
+test('a run keeps its last six files, and those that it did not create', () => {
   log('h.log', 'abc');
-  expect(Object.keys(log('h.log', 'd'.repeat(15))).toSorted()).toEqual([1, 4, 5, 6, 7, 8, 9].map((n) => `h.${n}.log`));
+  const kept = [1, 2, 4, 5, 6, 7, 8, 9].map((n) => `h.${n}.log`);
+  expect(Object.keys(log('h.log', 'd'.repeat(15))).toSorted()).toEqual(kept);
 });
 
 test('close reports a failed write', () => {

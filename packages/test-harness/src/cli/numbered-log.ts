@@ -1,12 +1,12 @@
 import { appendFileSync, closeSync, fstatSync, mkdirSync, openSync, readdirSync, unlinkSync } from 'node:fs';
 import { basename, dirname, extname, sep } from 'node:path';
 
-/** The number of files that a run keeps, including the current one. */
+/** The number of its own files that a run keeps, including the current one. */
 const keptFiles = 6;
 
 /**
  * A log in numbered files: `harness.log` becomes `harness.1.log`, `harness.2.log` and so on. It continues the file with the
- * highest number, and deletes only files that it has written to.
+ * highest number, and deletes only files that hold nothing but its own lines.
  */
 export class NumberedLog {
   readonly #stem: string;
@@ -65,7 +65,7 @@ export class NumberedLog {
     const path = `${this.#stem}${this.#number}${this.#extension}`;
     const descriptor = openSync(path, 'a');
     this.#bytes = Number(fstatSync(descriptor, { bigint: true }).size);
-    this.#written.push(path);
+    if (this.#bytes === 0) this.#written.push(path);
     try {
       for (const old of this.#written.splice(0, this.#written.length - keptFiles)) unlinkSync(old);
     } catch {
