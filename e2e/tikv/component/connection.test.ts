@@ -5,6 +5,7 @@ import { ClosedError } from '@tikv-client/errors';
 import { openRawClient } from '@tikv-client/rawkv';
 import { createTelemetry } from '@tikv-client/telemetry';
 import { openTxnClient } from '@tikv-client/txnkv';
+import { metrics } from '@opentelemetry/api';
 import { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } from '@opentelemetry/sdk-trace-base';
 import { createTikvClient, text } from 'tikv-client';
 import { describe, expect, test, vi } from 'vitest';
@@ -99,6 +100,9 @@ describe('clients on a connection', () => {
     await expect(connect({ pd }, { telemetry: {} as never })).rejects.toThrow('createTelemetry');
     const connecting = connect({ pd, apiVersion: 'v2' });
     await using connection = await connecting;
+    const telemetry = createTelemetry({ meter: metrics.getMeter('test') });
+    expect(() => telemetry.openRawClient(connecting as never)).toThrow('await connect()');
+    expect(() => telemetry.openTxnClient(connecting as never)).toThrow('await connect()');
     for (const open of [openRawClient, openTxnClient, openAdminClient]) {
       expect(() => open(connecting as never)).toThrow('await connect()');
       expect(() => open(connection, null as never)).toThrow(/must be an? (object|function)/);

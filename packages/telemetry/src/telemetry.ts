@@ -87,16 +87,23 @@ export class Telemetry {
   openRawClient(connection: RawConnection, options: RawClientOptions = {}): RawClient {
     const { meter } = this;
     if (meter === undefined) return openRawClient(connection, options);
+    checkConnection(connection?.attachRaw);
     return connection.attachRaw(options, (merged, deps) => new ObservedRawClient(merged, deps, meter));
   }
 
   /** Like `openTxnClient` of `txnkv`, but the client's calls are measured and traced. */
   openTxnClient(connection: TxnConnection, options: TxnClientOptions = {}): TxnClient {
+    checkConnection(connection?.attachTxn);
     return connection.attachTxn(options, (merged, deps) => {
       const oracle = this.meter === undefined ? deps.oracle : observedOracle(deps.oracle, this.meter, this.#clock);
       return createTxnClient(merged, { ...deps, oracle, observe: this.#ofTransactions() });
     });
   }
+}
+
+function checkConnection(attach: unknown): void {
+  if (typeof attach !== 'function')
+    throw new ConfigError('connection', 'must be the result of await connect() of @tikv-client/connection');
 }
 
 /**
