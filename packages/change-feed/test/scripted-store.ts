@@ -8,7 +8,7 @@ import { SeededRandom, SimulatedClock, silentLogger } from '@tikv-client/runtime
 import type { MinimalChannel, StreamHandlers } from '@tikv-client/transport';
 import { expect } from 'vitest';
 import { createFeedSource } from '../src/index.js';
-import type { ChangeFeed, FeedSource, WatchOptions } from '../src/index.js';
+import type { ChangeFeed, FeedLocks, FeedSource, WatchOptions } from '../src/index.js';
 import { initialized } from './rows.js';
 
 /** One region with a leader and a follower, whose events the test writes. */
@@ -19,6 +19,8 @@ export class ScriptedStore {
   readonly warnings: string[] = [];
   readonly dialled: string[] = [];
   regionLookups = 0;
+  /** Whether PD reports the follower as the leader. */
+  hasLeaderMoved = false;
   /** The error of the version check before each registration. */
   unsupported: Error | undefined;
   safePoint = 0n;
@@ -31,11 +33,12 @@ export class ScriptedStore {
   static async run(
     script: (store: ScriptedStore, feed: ChangeFeed, source: FeedSource) => Promise<void>,
     options?: Pick<WatchOptions, 'bufferBytes'>,
+    locks?: FeedLocks,
   ): Promise<void> {
     const store = new ScriptedStore();
     const logger = { ...silentLogger, warn: (message: string) => void store.warnings.push(message) };
     const world = { clock: store.clock, random: new SeededRandom(1), logger };
-    const cache = createRegionCache({}, { loader: loader(() => (store.regionLookups += 1)), ...world });
+    const cache = createRegionCache({}, { loader: loader(store), ...world });
     const source = createFeedSource({
       ...world,
       cache,
@@ -56,7 +59,7 @@ export class ScriptedStore {
       timeoutMs: 1000,
     });
     const main = async (): Promise<void> => {
-      const starting = source.watch({ start: Buffer.from('a'), end: Buffer.from('c') }, options);
+      const starting = source.watch({ start: Buffer.from('a'), end: Buffer.from('c'), locks }, options);
       await store.registered(1);
       store.rows(initialized);
       await script(store, await starting, source);
@@ -107,7 +110,7 @@ export class ScriptedStore {
   }
 }
 
-function loader(onLookup: () => void): RegionLoader {
+function loader(script: ScriptedStore): RegionLoader {
   const leader = metapb.Peer.fromPartial({ id: 2n, storeId: 3n });
   const meta = metapb.Region.fromPartial({
     id: 1n,
@@ -119,7 +122,10 @@ function loader(onLookup: () => void): RegionLoader {
     { id: 3n, address: 'leader:1' },
     { id: 7n, address: 'follower:1' },
   ].map((store) => metapb.Store.fromPartial(store));
-  const one = async () => (onLookup(), region);
+  const one = async (): Promise<RegionInfo> => {
+    script.regionLookups += 1;
+    return script.hasLeaderMoved ? { ...region, leader: meta.peers[1] } : region;
+  };
   const all = async () => [await one()];
   const regions = { getRegion: one, getPrevRegion: one, getRegionById: one, scanRegions: all, batchScanRegions: all };
   return {

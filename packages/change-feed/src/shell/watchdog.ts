@@ -79,8 +79,10 @@ export class Watchdog {
     const { cache, logger } = this.#deps;
     const limits = { deadline: now + lookupTimeoutMs, signal: this.#signal };
     try {
-      cache.invalidate(scan.region, 'other');
-      const leader = (await cache.locateForScan(toBytes(scan.registration.part.start), limits)).leaderReplica?.store;
+      const start = toBytes(scan.registration.part.start);
+      // An earlier check has replaced the scan's own entry in the cache.
+      cache.invalidate(cache.tryLocate(start) ?? scan.region, 'other');
+      const leader = (await cache.locateForScan(start, limits)).leaderReplica?.store;
       if (leader === undefined || leader.id === stream.store.id || stream.isClosed || stream.oldestScan !== scan)
         return;
       const message = `the scan of region ${scan.region.id} is silent, and its leader has moved to store ${leader.id}`;
