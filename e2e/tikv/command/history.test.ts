@@ -1,7 +1,17 @@
 // The command running concurrently with garbage collection.
 import type { RpcInterceptor, TikvClient } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
-import { afterRequest, brokenPipe, fill, interruptedAfter, jsonLines, scratchFile, setUp } from './run-command.js';
+import { connectV2, keyspaceApi, startV2 } from '../api-v2/keyspaces.js';
+import {
+  afterRequest,
+  brokenPipe,
+  commandFor,
+  fill,
+  interruptedAfter,
+  jsonLines,
+  scratchFile,
+  setUp,
+} from './run-command.js';
 import { onSimulatedTime } from './simulated-command.js';
 
 const passed = { code: 1, stderr: expect.stringContaining('safe point') };
@@ -162,6 +172,16 @@ describe('the hold of a dump', () => {
     ]);
     expect(await client.admin.holds()).toHaveLength(1);
   });
+});
+
+test('the holds command names the keyspace of a hold', async () => {
+  const cluster = await startV2();
+  const config = { gc_management_type: 'keyspace_level' };
+  await keyspaceApi(cluster.pdEndpoints[0], 'POST', '', { name: 'shop', config });
+  const { admin, keyspace, pd } = await connectV2(cluster, 'shop');
+  await admin.protectHistory({ id: 'export', timestamp: await pd.getTimestamp(), ttlSeconds: 60n });
+  const { stdout } = await commandFor(`tikv://${cluster.pdEndpoints.join()}`)('holds');
+  expect(stdout).toMatch(new RegExp(`^export\\S* +keyspace ${keyspace?.id} `, 'm'));
 });
 
 test.each(['8.5', 'main'] as const)('the holds command lists and removes holds on %s', (version) =>

@@ -115,6 +115,14 @@ describe('FeedState', () => {
     expect(() => state.accept(ready(state), rows)).toThrow(/cannot hold .* raise bufferBytes/);
   });
 
+  test('a full buffer drops only the commits that do not fit', () => {
+    const state = stateOf();
+    const registration = ready(state);
+    state.accept(registration, [committed('a', 11, 12, big), committed('b', 13, 14, 'v'), committed('c', 15, 16, big)]);
+    state.resolve(registration, 20n);
+    expect(take(state)).toEqual([['a=6000 bytes', 'b=v'], 15n]);
+  });
+
   test('delivers every change once and in order, under random registrations, scans and pauses', () => {
     let pauses = 0;
     for (let seed = 0; seed < 60; seed += 1) {

@@ -160,6 +160,10 @@ describe('Matcher', () => {
   });
 });
 
+test('an outcome above the ceiling is not held for the end of the scan', () => {
+  expect(match([rollback('k', 100)]).matcher.bytes).toBe(0);
+});
+
 test('the key of a commit that waits for the end of the scan counts against the buffer', () => {
   expect(match([commit('k'.repeat(4_000), 11, 12, 'v')]).matcher.bytes).toBeGreaterThan(4_000);
 });

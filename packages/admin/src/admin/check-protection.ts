@@ -16,9 +16,8 @@ export function checkProtection(protection: HistoryProtection): void {
 
 /** @throws InvalidArgumentError */
 export function checkProtectionId(id: unknown): void {
-  // `gc_worker` is the collector's own service safe point, which a protection must not move.
-  if (typeof id !== 'string' || !/^[\w.-]+$/.test(id) || id === 'gc_worker') {
-    throw InvalidArgumentError.of('id', "a name of letters, digits, '.', '_' and '-', other than 'gc_worker'", id);
+  if (typeof id !== 'string' || !/^[\w.-]+$/.test(id)) {
+    throw InvalidArgumentError.of('id', "a name of letters, digits, '.', '_' and '-'", id);
   }
   checkHoldId(id);
 }
