@@ -184,6 +184,9 @@ test('a user authenticates, and is limited to its permissions', async () => {
     auth: { username: 'ada', password: 'hunter2', callOptions: { deadline: new Date(0) } },
   });
   await expect(late.get('mine').exec()).rejects.toBeInstanceOf(ours.GRPCDeadlineExceededError);
+  const root = connect(ours, { auth: { username: 'root', password: 'secret' } });
+  await root.user('ada').removeRole('r');
+  await expect(ada.get('mine').exec()).rejects.toBeInstanceOf(ours.EtcdPermissionDeniedError);
 });
 
 // Over a socket, the confirmation of a watch and its first events can arrive in one read.

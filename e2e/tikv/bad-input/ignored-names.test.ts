@@ -19,7 +19,7 @@ test('the TiKV client warns once about each name that it ignores', async () => {
     const lifecycleHooks = { pre: () => {}, after: () => {}, calls: 0 };
     await (await client.begin({ lifecycleHooks })).rollback();
     await client.runTransaction(async () => undefined, { context: { syncLog: true, a: 1 } as object });
-    await (await client.beginPipelined({ context: { b: 1 } as object })).rollback();
+    await (await client.beginPipelined({ flushKeys: 10, timeoutMs: 5000, context: { b: 1 } as object })).rollback();
     const { timestamp } = await client.snapshot({ context: { c: 1 } as object });
     const protection = { id: 'backup', timestamp, ttlSeconds: 60n, everywhere: true };
     await client.admin.protectHistory(protection);

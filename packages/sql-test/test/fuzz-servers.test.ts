@@ -30,6 +30,18 @@ test('schedules share tables and connections, and leave neither behind', async (
   expect(server.log.findLast((line) => line.includes('DATABASE'))).toContain('DROP');
 });
 
+test('a run in which every step fails on both servers is inconclusive', async () => {
+  const failing = () =>
+    new ScriptedServer((sql) =>
+      /^(CREATE|DROP|USE|SET|TRUNCATE|DELETE FROM t$|INSERT .*\), \()/.test(sql) ? undefined : failure(1142),
+    );
+  const result = await fuzzServers(failing(), failing(), { schedules: 3, workers: 1 });
+  expect(result).toMatchObject({
+    verdict: 'inconclusive',
+    summary: expect.stringMatching(/^inconclusive in 3/) as string,
+  });
+});
+
 test('schedules use only the levels and locks that both servers have', async () => {
   const server = new ScriptedServer();
   await fuzzServers(server, Object.assign(new ScriptedServer(), { product: 'tidb', has: () => false }), {

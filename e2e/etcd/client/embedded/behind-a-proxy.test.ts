@@ -129,6 +129,7 @@ describe('a proxy that assigns its own watch IDs', () => {
     ['never acknowledges a later watch', 'b', 500_000],
     ['loses its member', 'b', 'rpc error: code = Unavailable desc = error reading from server: EOF'],
     ['passes on a timeout', 'b', 'etcdserver: request timed out'],
+    ['has no leader', 'b', 'etcdserver: no leader'],
   ])('each watch gets its own events if it %s', async (_, victim, treatment) => {
     const once = [treatment];
     const { client, run } = await watchProxy((key) => (key === victim ? (once.pop() ?? 0) : 0));

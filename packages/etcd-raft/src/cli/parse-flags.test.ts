@@ -1,6 +1,7 @@
 import { durationMs, featureGates, FlagError, idleFlags, parseFlagsOf } from '@tikv-client/etcd-server/internal/cli';
 import { readFile } from 'node:fs/promises';
 import { describe, expect, test } from 'vitest';
+import { discoveryOf } from './discovery/discovery-flags.js';
 import { flags, flagTable } from './flags.js';
 import { serverConfig } from './server-config.js';
 import { usage } from './usage.js';
@@ -17,6 +18,15 @@ describe('flags', () => {
     [['--name', 'a', '--name=b'], 'b'],
   ])('%j names the member %s', (args, name) => {
     expect(read(args).values.name).toBe(name);
+  });
+
+  test('discovery uses plain text unless TLS is requested, as in etcd', () => {
+    const registry = (...more: string[]) =>
+      discoveryOf(read(['--discovery-token=t', '--discovery-endpoints=a:1', ...more]).values);
+    expect([registry(), registry('--discovery-insecure-transport=false')]).toMatchObject([
+      { isSecure: false },
+      { isSecure: true },
+    ]);
   });
 
   test('a boolean stands alone or has its value after an equals sign', () => {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { needEngine } from '../../../etcd-server/test/engines.js';
-import { openEngine } from './open-engine.js';
+import { isEngineFile, openEngine } from './open-engine.js';
 
 /** The folder's name contains the word "lock", and RocksDB's messages contain the path. */
 async function newFolder(): Promise<string> {
@@ -29,4 +29,9 @@ test.for<[string, (folder: string) => Promise<void>]>([
   const folder = await newFolder();
   await damage(folder);
   await expect(openEngine('rocksdb', folder)).rejects.toThrow(/RocksDB could not be opened: .*lock-service/);
+});
+
+test("an operator's copies of RocksDB's files are not the engine's", () => {
+  const own = ['CURRENT', 'LOG.old.17', 'MANIFEST-000005', '000012.sst'];
+  expect(own.flatMap((name) => [name, `${name}.bak`, `old-${name}`]).filter(isEngineFile)).toEqual(own);
 });

@@ -18,6 +18,7 @@ test.each([
   ['an index for two sessions', [`A: ${create}`, 'A: ALTER TABLE t ADD KEY (id)'], ['B: BEGIN', 'C: BEGIN']],
   ['no ALTER beside the only other session', [`A: ${create}`, `A: ${insert}`], ['A: ALTER TABLE t FORCE', 'B: BEGIN']],
   ['no index beside the only other session', [`A: ${create}`], ['A: CREATE INDEX i ON t (id)', 'B: BEGIN']],
+  ['rows that mention ALTER', [`A: ${create}`, 'A: INSERT INTO t VALUES (@alter)'], ['B: BEGIN']],
   ['never the whole schedule', [], [`A: ${create}`, `B: ${create}`]],
 ])('preparation includes %s', (_, first, rest) => {
   const { preparation, steps } = separate(...first, ...rest);

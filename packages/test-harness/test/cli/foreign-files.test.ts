@@ -33,6 +33,15 @@ test('each command keeps the foreign files beside its output, and replaces its o
   expect(readdirSync(folder).filter((name) => name.startsWith('bug.smallest-'))).toEqual(['bug.smallest-2.txt']);
 });
 
+test('a run without a search keeps the saved schedule of an earlier search', async () => {
+  await using server = await startImportServer();
+  write('plain.txt', schedule);
+  await call('run @plain.txt --interleavings 5', { TIDB_URL: server.url });
+  const saved = read('plain.smallest.txt');
+  await call('run @plain.txt', { TIDB_URL: server.url });
+  expect(read('plain.smallest.txt')).toBe(saved);
+});
+
 test('a saved schedule is kept once the user has edited it', async () => {
   await using server = await startImportServer();
   write('edited.txt', schedule);
