@@ -38,6 +38,7 @@ describe.each([
   { release: '0.3', folder: 'written-by-444ff038', savedAs: 'timestamp' },
   { release: '0.4', folder: 'written-by-0e85b169', savedAs: 'token' },
   { release: '0.5', folder: 'written-by-851244ba', savedAs: 'token' },
+  { release: '0.6', folder: 'written-by-5bc2bc4c', savedAs: 'token' },
 ])('data written by $release', ({ folder, savedAs }) => {
   const read = (file: string) => readFileSync(pathOf(folder, file), 'utf8');
 
@@ -78,6 +79,7 @@ describe.each([
 test.for([
   ['0.4', 'written-by-0e85b169'],
   ['0.5', 'written-by-851244ba'],
+  ['0.6', 'written-by-5bc2bc4c'],
 ] as const)('a snapshot that a front end of %s saved restores with its keys, leases and users', async ([, folder]) => {
   const { url: pd } = await setUp();
   const restore = new Command(runSnapshot, 'snapshot', 'restore', pathOf(folder, 'etcd-store.db'), `--pd=${pd}`);

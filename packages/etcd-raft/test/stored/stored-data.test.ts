@@ -58,6 +58,7 @@ describe.each([
   ['0.3', 'written-by-444ff038'],
   ['0.4', 'written-by-0e85b169'],
   ['0.5', 'written-by-851244ba'],
+  ['0.6', 'written-by-5bc2bc4c'],
 ])('data written by %s', (_release, folderName) => {
   const fixtures = fileURLToPath(new URL(folderName, import.meta.url));
 
