@@ -20,7 +20,9 @@ function jsonLines(text: string): unknown[] {
 
 /** The outcome of each test and the result of each statement, without timings and the random part of schema names. */
 function outcomes(file: string) {
-  return (JSON.parse(read(file)) as TestRunResult).tests.map(({ id, outcome, statements }) => ({
+  // Tests run concurrently, and are listed as they end.
+  const tests = (JSON.parse(read(file)) as TestRunResult).tests.toSorted((a, b) => a.id.localeCompare(b.id));
+  return tests.map(({ id, outcome, statements }) => ({
     id,
     outcome,
     statements: statements.map(({ session, statement, fingerprint, errno, rows, affectedRows }) => ({
