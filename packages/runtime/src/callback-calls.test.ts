@@ -23,14 +23,12 @@ test('the wait ends while `process.nextTick` is fake, as it is under Jest', asyn
 });
 
 test('the wait ends if `process.nextTick` was fake only while the module loaded', async () => {
-  const { nextTick } = process;
-  // Only the module's own use is dropped, because loading it needs real ticks.
+  const nextTick = process.nextTick.bind(process);
+  // The fake drops ticks only afterwards, because loading needs real ones.
   let isLoaded = false;
-  const fake = vi.spyOn(process, 'nextTick').mockImplementation((...args) => {
-    if (!isLoaded) nextTick(...args);
-  });
+  process.nextTick = (...args) => (isLoaded ? undefined : nextTick(...args));
   const loaded = (await import(`./callback-calls.ts${'?again'}`)) as { CallbackCalls: typeof CallbackCalls };
-  fake.mockRestore();
+  process.nextTick = nextTick;
   isLoaded = true;
   const calls = new loaded.CallbackCalls(new SimulatedClock(), { deadline: Infinity, signal: undefined });
   expect(await calls.writesFollow()).toBe(false);

@@ -6,15 +6,15 @@ import { waitWithin } from './wait.js';
 /** The longest wait for the calls that a callback left in flight. */
 const settleMs = 1000;
 
-const { nextTick: nextTickAtLoad } = process;
+const nextTickAtLoad = process.nextTick.bind(process);
 
 /**
- * Calls `fn` once or twice, after all pending microtasks. Test runners fake `setImmediate`, and Jest also `nextTick`.
+ * Calls `fn` twice, after all pending microtasks. Test runners fake `setImmediate`, and Jest also `nextTick`.
  * Either its current value or the one at load time can be the fake.
  */
 function afterMicrotasks(fn: () => void): void {
   process.nextTick(fn);
-  if (process.nextTick !== nextTickAtLoad) nextTickAtLoad(fn);
+  nextTickAtLoad(fn);
 }
 
 /** Tracks the calls that one run of a `runTransaction` callback makes, to find a forgotten `await`. */

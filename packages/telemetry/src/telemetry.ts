@@ -87,13 +87,13 @@ export class Telemetry {
   openRawClient(connection: RawConnection, options: RawClientOptions = {}): RawClient {
     const { meter } = this;
     if (meter === undefined) return openRawClient(connection, options);
-    checkConnection(connection?.attachRaw);
+    checkConnection(connection, 'attachRaw');
     return connection.attachRaw(options, (merged, deps) => new ObservedRawClient(merged, deps, meter));
   }
 
   /** Like `openTxnClient` of `txnkv`, but the client's calls are measured and traced. */
   openTxnClient(connection: TxnConnection, options: TxnClientOptions = {}): TxnClient {
-    checkConnection(connection?.attachTxn);
+    checkConnection(connection, 'attachTxn');
     return connection.attachTxn(options, (merged, deps) => {
       const oracle = this.meter === undefined ? deps.oracle : observedOracle(deps.oracle, this.meter, this.#clock);
       return createTxnClient(merged, { ...deps, oracle, observe: this.#ofTransactions() });
@@ -101,8 +101,8 @@ export class Telemetry {
   }
 }
 
-function checkConnection(attach: unknown): void {
-  if (typeof attach !== 'function')
+function checkConnection<T>(connection: T | undefined, method: keyof T): void {
+  if (typeof connection?.[method] !== 'function')
     throw new ConfigError('connection', 'must be the result of await connect() of @tikv-client/connection');
 }
 
