@@ -5,7 +5,7 @@ import { ScriptedStore } from './scripted-store.js';
 
 function locksOf(resolveAbandoned: FeedLocks['resolveAbandoned'] = async () => false) {
   return {
-    resolveAbandoned: vi.fn(resolveAbandoned),
+    resolveAbandoned: vi.fn<FeedLocks['resolveAbandoned']>(resolveAbandoned),
     checkPrewrite: vi.fn<FeedLocks['checkPrewrite']>(async () => true),
   };
 }
