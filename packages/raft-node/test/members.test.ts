@@ -61,6 +61,19 @@ test('a member that is added after the log was truncated gets a snapshot that in
   await cluster.close();
 });
 
+test('a new member publishes itself at once, although its first attempt is inside the snapshot that it gets', async () => {
+  const cluster = new LedgerCluster(1, { snapshotCount: 1, snapshotCatchUpEntries: 1 });
+  await cluster.start();
+  const leader = cluster.members[0]!.node!;
+  for (const line of 'abcde') await cluster.run(leader.propose(bytes(line)));
+  await cluster.run(leader.addMember({ peerUrls: ['http://m2:2380'], isLearner: true }));
+  const second = await join(cluster, 'm2');
+  const start = cluster.clock.monotonic();
+  await cluster.run(second.node!.publish([]));
+  expect(cluster.clock.monotonic() - start).toBeLessThan(1_000);
+  await cluster.close();
+});
+
 test('a member that was down while another one joined accepts the new member as its leader', async () => {
   const cluster = new LedgerCluster(3, { snapshotCount: 10, snapshotCatchUpEntries: 1 });
   await cluster.start();

@@ -23,6 +23,7 @@ export interface Leadership {
 }
 
 interface Proposal {
+  readonly kind: ProposalKind;
   readonly request: number;
   readonly call: PendingCall<unknown>;
   readonly entry: Entry;
@@ -94,7 +95,7 @@ export class Proposals implements BatchQueue {
     call.stage = 'queued';
     const request = this.nextRequest();
     const entry = this.session.encode(kind, request, data);
-    const proposal = { request, call: call as PendingCall<unknown>, entry, submission: undefined };
+    const proposal = { kind, request, call: call as PendingCall<unknown>, entry, submission: undefined };
     this.#pending.set(request, proposal);
     this.#bytes += entry.data.length + proposalOverheadBytes;
     this.#queue.push(proposal);
@@ -168,10 +169,17 @@ export class Proposals implements BatchQueue {
     this.resume();
   }
 
-  /** A snapshot from the leader may contain any submitted proposal, so none of them can be repeated. */
+  /**
+   * A snapshot from the leader may contain any submitted proposal, which this member then never sees applied. Only its
+   * attributes are safe to repeat, and it serves no client until they are applied.
+   */
   onSnapshot(): void {
     for (const proposal of this.#pending.values()) {
-      if (proposal.submission !== undefined) proposal.submission = { ...proposal.submission, isTermBound: false };
+      if (proposal.submission === undefined) continue;
+      if (proposal.kind === 'attributes') {
+        proposal.submission = undefined;
+        this.#queue.push(proposal);
+      } else proposal.submission = { ...proposal.submission, isTermBound: false };
     }
   }
 
