@@ -48,6 +48,7 @@ const releases: readonly Release[] = [
   { name: '0.3', commit: '444ff038', programs: (folder) => manualPrograms('444ff038', folder), otherRunners },
   { name: '0.4', commit: '0e85b169', programs: (folder) => manualPrograms('0e85b169', folder), otherRunners },
   { name: '0.5', commit: '851244ba', programs: (folder) => manualPrograms('851244ba', folder), otherRunners },
+  { name: '0.6', commit: '83b27e8b', programs: (folder) => manualPrograms('83b27e8b', folder), otherRunners },
 ];
 
 /** Matches the examples, the release's own test of their output, and the setup code of its README programs. */

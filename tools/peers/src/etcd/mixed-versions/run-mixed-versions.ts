@@ -21,7 +21,8 @@ const releases = [
   { name: '0.2', commit: '6db4c0f5', engines: ['rocksdb'], hasFrontEnd: false },
   { name: '0.3', commit: '444ff038', engines: ['memory'], hasFrontEnd: true },
   { name: '0.4', commit: '0e85b169', engines: ['rocksdb'], hasFrontEnd: true },
-  { name: '0.5', commit: '851244ba', engines: engineNames, hasFrontEnd: true },
+  { name: '0.5', commit: '851244ba', engines: ['memory'], hasFrontEnd: true },
+  { name: '0.6', commit: '83b27e8b', engines: engineNames, hasFrontEnd: true },
 ] as const;
 
 /** Rolling upgrades: members of an earlier release and of this checkout in one cluster, for both etcd servers. */
@@ -36,7 +37,8 @@ export async function runMixedVersions(): Promise<PeerResult> {
       verdicts.push(...(await mixFrontEnds({ name, command: releasedCommand(commit, 'etcd-tikv') })));
     }
   }
-  const { name, commit } = releases.at(-1)!;
+  // The last release that does not record the origin of a restore.
+  const { name, commit } = releases.find((release) => release.name === '0.5')!;
   verdicts.push(...(await upgradeRestored({ name, command: releasedCommand(commit, 'etcd-raft') }, ourProgram())));
   return summary({ name: 'etcd-mixed-versions', about: '' }, releases.map(({ name }) => name).join(', '), verdicts);
 }
