@@ -83,6 +83,10 @@ func operationNamed(ctx context.Context, name string, with load) (call, error) {
 		return transactions(ctx, client, with, 1, true), nil
 	case "txn-10-1pc":
 		return transactions(ctx, client, with, 10, true), nil
+	case "transfers":
+		return transfers(ctx, client, with, false), nil
+	case "transfers-1pc":
+		return transfers(ctx, client, with, true), nil
 	case "contention":
 		return contention(ctx, client, with, false), nil
 	case "contention-1pc":

@@ -59,6 +59,13 @@ const transactions: readonly Comparison[] = [
     contended: true,
     otherProtocols: { ours: 'contention-2pc', theirs: 'contention-1pc' },
   },
+  {
+    operation: 'transfers',
+    title: 'optimistic transfers between ten accounts in four regions',
+    fill: fillTxn,
+    contended: true,
+    otherProtocols: { ours: 'transfers-2pc', theirs: 'transfers-1pc' },
+  },
 ];
 
 export const rawAndReads = benchOf(reads);

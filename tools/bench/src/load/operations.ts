@@ -14,6 +14,7 @@ export interface Load {
 const many = 100;
 /** Keys that all workers of the contention load compete for. */
 const hotKeys = 16;
+const accounts = 10;
 const twoPhases: BeginOptions = { onePhaseCommit: false, asyncCommit: false };
 
 /** The operations that can be measured, by the names that the load generators accept. */
@@ -78,6 +79,8 @@ export const operations: Readonly<Record<string, (client: TikvClient, load: Load
     'txn-10': (client, load) => transactions(client, load, 10),
     'txn-1-2pc': (client, load) => transactions(client, load, 1, twoPhases),
     'txn-10-2pc': (client, load) => transactions(client, load, 10, twoPhases),
+    transfers: (client, load) => transfers(client, load),
+    'transfers-2pc': (client, load) => transfers(client, load, twoPhases),
     contention: (client, load) => contention(client, load),
     'contention-2pc': (client, load) => contention(client, load, twoPhases),
   };
@@ -112,6 +115,20 @@ function contention(client: TikvClient, { value }: Load, options?: BeginOptions)
     await txn.getForUpdate(key);
     txn.put(key, value);
     await txn.commit();
+  };
+}
+
+/** Reads and writes two accounts, usually of different regions. Like the load in Go, it retries until it commits. */
+function transfers(client: TikvClient, { value }: Load, options?: BeginOptions): Operation {
+  const names = Array.from({ length: accounts }, (_, index) => txnKey(index));
+  const untilCommitted = { ...options, maxRetries: 10_000, timeoutMs: 600_000 };
+  return async () => {
+    const from = anyOf(names);
+    const keys = [from, anyOf(names.filter((name) => name !== from))];
+    await client.runTransaction(async (txn) => {
+      await txn.batchGet(keys);
+      for (const key of keys) txn.put(key, value);
+    }, untilCommitted);
   };
 }
 
