@@ -97,6 +97,12 @@ export class ForeignTxn {
     return undefined;
   }
 
+  async rollback(keys: readonly string[]): Promise<void> {
+    for (const [region, its] of this.#byRegion(keys)) {
+      await this.#send(commands.KvBatchRollback, region, { keys: its.map(bytes), startVersion: this.startTs });
+    }
+  }
+
   async heartBeat(adviseLockTtl: bigint): Promise<kvrpcpb.TxnHeartBeatResponse> {
     const primaryLock = bytes(this.primary);
     const request = { primaryLock, startVersion: this.startTs, adviseLockTtl };

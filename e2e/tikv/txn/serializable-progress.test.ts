@@ -2,8 +2,7 @@ import type { kvrpcpb } from '@tikv-client/kvproto';
 import type { TikvClient, Transaction } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import { ForeignTxn } from './foreign-txn.js';
-import { failure, put, values, withTxn } from './txn-setup.js';
-import type { TxnSetup } from './txn-setup.js';
+import { failure, put, timed, values, withTxn } from './txn-setup.js';
 
 const serializable = { isolation: 'serializable' } as const;
 
@@ -13,12 +12,6 @@ async function scanned(client: TikvClient, ...keys: string[]): Promise<Transacti
   await txn.scan({ start: 'a' });
   for (const key of keys) txn.put(key, String(txn.startTs));
   return txn;
-}
-
-/** The result of a call, and its duration in simulated milliseconds. */
-async function timed<T>({ sim: { clock } }: TxnSetup, call: Promise<T>): Promise<[T, number]> {
-  const start = clock.monotonic();
-  return [await call, clock.monotonic() - start];
 }
 
 describe('serializable contenders', () => {

@@ -141,6 +141,12 @@ export async function values(client: TikvClient, ...keys: string[]): Promise<(st
   return (await snapshot.batchGet(keys)).map(text);
 }
 
+/** The result of a call, and its duration in simulated milliseconds. */
+export async function timed<T>({ sim: { clock } }: TxnSetup, call: Promise<T>): Promise<[T, number]> {
+  const start = clock.monotonic();
+  return [await call, clock.monotonic() - start];
+}
+
 /** The error of a call that must fail. */
 export async function failure(call: Promise<unknown>): Promise<Error & { readonly code?: string }> {
   try {

@@ -89,6 +89,8 @@ export class PercolatorModel {
         }
         return {};
       }
+      case 'GetLockWaitInfo':
+        return { entries: [] };
       default:
         throw new Error(`not in the model: ${command}`);
     }

@@ -272,6 +272,8 @@ export class TxnScript {
         const fate = commitVersion === 0n ? 'rolled back' : `committed at ${this.#at(commitVersion)}`;
         return `${keys.length === 0 ? 'all' : list(keys)}; of ${this.#at(startVersion)}, ${fate}`;
       }
+      case 'GetLockWaitInfo':
+        return 'all waiters';
       default:
         throw new Error(`no words for ${command}`);
     }

@@ -33,3 +33,7 @@ export function belowRegion(start: Uint8Array, region: { readonly startKey: Uint
   if (region.startKey.length === 0) return undefined;
   return compareBytes(region.startKey, start) <= 0 ? undefined : region.startKey;
 }
+
+export function boundsContain({ start, end }: KeyBounds, key: Uint8Array): boolean {
+  return compareBytes(start, key) <= 0 && !isEmptyBounds({ start: key, end });
+}

@@ -40,6 +40,7 @@ import type { OpenSnapshotOptions } from '../snapshot/open-snapshot.js';
 import { openSnapshot } from '../snapshot/open-snapshot.js';
 import type { Snapshot } from '../snapshot/snapshot.js';
 import { watchRange } from '../snapshot/watch-range.js';
+import { RangeTurns } from '../serializable/range-turns.js';
 import { NestedCommits } from '../transaction/nested-commits.js';
 import type { RunOptions } from '../transaction/run-transaction.js';
 import { runOptionNames, runTransaction } from '../transaction/run-transaction.js';
@@ -82,6 +83,7 @@ export class TxnClient {
   readonly #confirmApiVersion: TxnClientDeps['confirmApiVersion'];
   readonly #host: TransactionHost;
   readonly #admission: Admission;
+  readonly #turns: RangeTurns;
   readonly #nested = new NestedOptions();
   /** The `runTransaction` calls in progress. */
   #runs = 0;
@@ -91,6 +93,7 @@ export class TxnClient {
     this.#options = resolveTxnClientOptions(options);
     this.#keyspace = deps.keyspace;
     this.#admission = new Admission(deps.clock, maxActiveRuns);
+    this.#turns = new RangeTurns(deps.clock);
     this.#deletionBounds = deps.deletionBounds ?? new DeletionBounds(false, 'TIKV_UNDEFINED_BOUND');
     this.#confirmApiVersion = deps.confirmApiVersion;
     this.#components = createComponents(this.#options, deps);
@@ -164,6 +167,7 @@ export class TxnClient {
       const run = runTransaction({ ...this.#components, retryCause }, fn, {
         begin: (calls) => beginTransaction(this.#host, settings, undefined, limits, retryCause, calls),
         nestedCommits: this.#host.nestedCommits,
+        turns: this.#turns,
         maxRetries,
         limits,
       });

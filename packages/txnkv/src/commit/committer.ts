@@ -1,4 +1,10 @@
-import { AssertionFailedError, InvalidArgumentError, LatchConflictError, UndeterminedError } from '@tikv-client/errors';
+import {
+  AssertionFailedError,
+  InvalidArgumentError,
+  LatchConflictError,
+  ReadConflictError,
+  UndeterminedError,
+} from '@tikv-client/errors';
 import { kvrpcpb } from '@tikv-client/kvproto';
 import type { LatchGuard, LatchScheduler } from '@tikv-client/latch';
 import { jsonReady } from '@tikv-client/runtime';
@@ -24,8 +30,10 @@ import { Prewrite } from './prewrite.js';
 import { splitFirst } from './split-first.js';
 import type { SplitRegions } from './split-first.js';
 import { rollbackKeys } from '../lock/rollback-keys.js';
+import { contendedRange } from '../serializable/contended-range.js';
+import type { Reads } from '../state/read-set.js';
 import { validateReads } from '../serializable/validate-reads.js';
-import { uncoveredReads } from './uncovered-reads.js';
+import { awaitReadsInFlight, uncoveredReads } from './uncovered-reads.js';
 import { withDeadline } from './with-deadline.js';
 
 /** Timeout of background commits and clean-ups, in milliseconds (client-go's budgets). */
@@ -107,6 +115,7 @@ export class Committer {
       assertOwnPrimary(plan);
       core.primary ??= plan.mutations[Math.max(0, plan.primary)]?.key;
       if (plan.mutations.length > 0) {
+        if (core.reads !== undefined) await awaitReadsInFlight(this.#components, core.reads, limits);
         if (startTsCheck === undefined) borrowed?.assertUnused(core.startTs);
         else await startTsCheck.assertUnused(plan.mutations, limits);
         if (latches !== undefined && !core.pessimistic) latch = await this.#latch(latches, plan, limits);
@@ -212,6 +221,10 @@ export class Committer {
     const core = this.#core;
     const { mutations, locked, primary, bytes } = plan;
     const reads = uncoveredReads(core.reads, plan);
+    // The locks of a transaction that is already doomed would only block its rivals.
+    if (reads !== undefined && core.reads?.hasMetLock === true) {
+      await this.#validate(reads, plan, await this.#components.timestamps.fresh(limits), limits);
+    }
     const splitting = splitFirst(this.#components, plan, limits);
     if (splitting !== undefined) await splitting;
     const primaryKey = mutations[primary]?.key;
@@ -255,13 +268,22 @@ export class Committer {
     const keys = this.#keys;
     if (written.kind !== '2pc') return { commitTs: written.commitTs, mode: written.kind, rest: keys };
     commitHeartbeat.onWritten();
-    const validate =
-      reads &&
-      ((at: bigint) => validateReads(this.#components, reads, { startTs: core.startTs, commitTs: at }, limits));
+    const validate = reads && ((at: bigint) => this.#validate(reads, plan, at, limits));
     const commit = { keys, primary: keys.indexOf(primaryKey), constraints, validate };
     const { commitTs, from, to } = await commitPrimary(this.#components, core, commit, limits);
     const rest = to - from === keys.length ? [] : [...keys.slice(0, from), ...keys.slice(to)];
     return { commitTs, mode: '2pc', rest };
+  }
+
+  async #validate(reads: Reads, { mutations }: MutationPlan, commitTs: bigint, limits: CallLimits): Promise<void> {
+    const { startTs, reads: readSet } = this.#core;
+    try {
+      await validateReads(this.#components, reads, { startTs, commitTs }, limits);
+    } catch (error) {
+      if (error instanceof ReadConflictError && readSet !== undefined)
+        readSet.contendedRange = contendedRange(reads, mutations, error.key);
+      throw error;
+    }
   }
 
   /** Returns the error for the first assertion that contradicts its key's existence at the time of locking. */

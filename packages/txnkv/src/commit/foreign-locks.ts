@@ -13,27 +13,29 @@ import type { TransactionCore } from '../state/transaction-core.js';
  *
  * `isOpen` means that an earlier attempt got no response, so a store may already have committed this transaction. The
  * function then waits even for a newer transaction: once the key is free, the retried prewrite reveals the outcome.
+ *
+ * `mayBeDeadlocked` is called before each pause of an optimistic transaction, which gives up if it resolves to true.
  */
 export async function passForeignLocks(
   { resolver, settings }: ReadComponents,
-  { pessimistic, startTs, reads }: TransactionCore,
+  { pessimistic, startTs }: TransactionCore,
   locks: readonly kvrpcpb.LockInfo[],
   target: BatchTarget,
   isOpen = false,
+  mayBeDeadlocked?: () => Promise<boolean>,
 ): Promise<void> {
-  const newer = pessimistic || isOpen ? undefined : locks.find(({ lockVersion }) => lockVersion > startTs);
-  if (newer !== undefined) {
-    const { lockVersion: conflictTs, key, primaryLock: primary } = newer;
-    throw new WriteConflictError(
+  const mayGiveUp = !pessimistic && !isOpen;
+  const conflict = ({ lockVersion: conflictTs, key, primaryLock: primary }: kvrpcpb.LockInfo): Error =>
+    new WriteConflictError(
       { startTs, conflictTs, conflictCommitTs: 0n, key, primary, reason: 'optimistic' },
       { redact: settings.redactKeys },
     );
-  }
-  // A rival that has given up may leave no record on its primary key, which would look like a prewrite in flight until
-  // the TTL ends. Readers wait for a serializable transaction's locks, so it tries its own keys again instead.
-  const options = { ...target, pessimisticRegionResolve: true, waitsForPrimary: reads === undefined };
+  const newer = locks.find(({ lockVersion }) => lockVersion > startTs);
+  if (mayGiveUp && newer !== undefined) throw conflict(newer);
+  const options = { ...target, pessimisticRegionResolve: true, waitsForPrimary: false };
   const { ttlMs } = await resolver.resolveForWrite(locks, startTs, options);
   const [lock] = locks;
   if (ttlMs <= 0 || lock === undefined) return;
-  await target.backoffer().backoffWithMax(backoffKinds.txnLock, ttlMs, keyLockedError(lock, settings.redactKeys));
+  if (mayGiveUp && (await mayBeDeadlocked?.()) === true) throw conflict(lock);
+  await target.backoffer().backoffWithMax(backoffKinds.txnLockFast, ttlMs, keyLockedError(lock, settings.redactKeys));
 }

@@ -37,7 +37,7 @@ export async function resolveAbandonedLocks(
     const { locks, region } = await scanRegionLocks(components, { start: cursor, end }, wanted, context);
     const prewritten = locks.filter(({ lockType }) => !isPessimistic(lockType));
     hasFound ||= prewritten.length > 0;
-    const { ttlMs } = await components.resolver.resolveForWrite(prewritten, 0n, context);
+    const { ttlMs } = await components.resolver.resolveForWrite(prewritten, 0n, { ...context, waitsForPrimary: false });
     const last = locks.length >= pageLimit ? locks.at(-1) : undefined;
     // If a lock is live, skip the rest of the region. A live transaction holds back the region's resolved timestamp
     // anyway, and paging through its locks would only load the store.

@@ -53,6 +53,8 @@ interface Resolution {
   readonly lite: Map<bigint, LiteKeys>;
   /** Async-commit transactions that were recovered as a whole. */
   readonly recovered: Map<bigint, FinalStatus>;
+  /** Live transactions, whose further prewrite locks need no check. */
+  readonly alive: Set<bigint>;
   readonly resolved: Set<bigint>;
   readonly committed: Set<bigint>;
   ttlMs: number | undefined;
@@ -185,6 +187,7 @@ export class LockResolver {
       clean: new Map(),
       lite: new Map(),
       recovered: new Map(),
+      alive: new Set(),
       resolved: new Set(),
       committed: new Set(),
       ttlMs: undefined,
@@ -215,6 +218,8 @@ export class LockResolver {
       primary: equalBytes(lock.key, lock.primaryLock),
       txnSize: lock.txnSize,
     };
+    // Each pessimistic lock is checked, because it may name an outdated primary key.
+    if (!facts.pessimistic && run.alive.has(lock.lockVersion)) return;
     const recovered = run.recovered.get(lock.lockVersion);
     if (recovered !== undefined && !facts.pessimistic) {
       this.#note(lock, recovered, lockVerdict(recovered, facts, caller), run);
@@ -236,6 +241,7 @@ export class LockResolver {
         return;
       }
     }
+    if (status.kind === 'alive' && !facts.pessimistic) run.alive.add(lock.lockVersion);
     const verdict = lockVerdict(status, facts, caller);
     this.#note(lock, status, verdict, run);
     await this.#carryOut(lock, { status, cached, primary: facts.primary }, verdict, run);

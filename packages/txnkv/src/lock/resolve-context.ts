@@ -9,6 +9,8 @@ export interface ResolveContext {
   readonly backoffer: () => Backoffer;
   /**
    * Whether to wait for a primary lock that is not written yet. Otherwise its transaction counts as alive.
+   * The client's own calls pass `false`, and look at the blocked key again. A transaction that has rolled back may leave
+   * no record on its primary key, so this wait can last until the TTL ends although the lock is gone.
    * @default true
    */
   readonly waitsForPrimary?: boolean | undefined;

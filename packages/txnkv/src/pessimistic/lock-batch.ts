@@ -68,6 +68,7 @@ export async function lockBatch(
       ({ ttlMs } = await resolver.resolveForWrite(locks, 0n, {
         ...target,
         pessimisticRegionResolve: true,
+        waitsForPrimary: false,
       }));
       // The TTL limits the store's wait in the next request. It is 0 if the holder was dead, so the store reports any
       // further locks of that transaction without waiting.

@@ -1,10 +1,9 @@
-import { compareBytes } from '@tikv-client/codec';
 import { ReadConflictError } from '@tikv-client/errors';
 import type { CallLimits } from '@tikv-client/runtime';
 import { followSignals } from '@tikv-client/runtime';
 import { textOf } from '../arguments/bytes.js';
 import type { KeyBounds } from '../arguments/key-bounds.js';
-import { isEmptyBounds } from '../arguments/key-bounds.js';
+import { boundsContain } from '../arguments/key-bounds.js';
 import type { ReadComponents } from '../snapshot/components.js';
 import type { ScanPage } from '../snapshot/scan-page.js';
 import { fetchPage, firstCursor } from '../snapshot/scan-page.js';
@@ -31,10 +30,13 @@ export async function validateReads(
 ): Promise<void> {
   const { redactKeys: redact, maxKeyBytes } = components.settings;
   const conflict = (key: Uint8Array, reason: ReadConflictError['reason']): Error => {
-    const range = ranges.find(({ bounds }) => contains(bounds, key))?.scan.range;
+    const range = ranges.find(({ bounds }) => boundsContain(bounds, key))?.scan.range;
     return new ReadConflictError({ startTs, key, range: range && withOpenEnd(range, maxKeyBytes), reason }, { redact });
   };
-  const reader = new ValidatingReader(components, startTs, commitTs, (key) => conflict(key, 'locked'));
+  let scanned: ReadonlySet<string> | undefined;
+  const wasScanned = (key: Uint8Array): boolean =>
+    (scanned ??= new Set(ranges.flatMap(({ entries }) => entries.map(([name]) => name)))).has(textOf(key));
+  const reader = new ValidatingReader(components, startTs, commitTs, (key) => conflict(key, 'locked'), wasScanned);
   const checks = ranges.map(
     (range): Check =>
       (within) =>
@@ -103,10 +105,6 @@ async function changeInRange(
     cursor = page.next;
   }
   return entries[at]?.[0];
-}
-
-function contains({ start, end }: KeyBounds, key: Uint8Array): boolean {
-  return compareBytes(start, key) <= 0 && !isEmptyBounds({ start: key, end });
 }
 
 /** Restores the open end that a reverse scan has replaced with a key above every valid key. */

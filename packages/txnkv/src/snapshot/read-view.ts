@@ -61,10 +61,11 @@ export class ReadView {
       if (written !== undefined) return Promise.resolve(written === tombstone ? undefined : copyOf(written));
       const reading = this.#reader.perCall().get(bytes, limits);
       if (reads === undefined) return reading;
-      return reading.then((value) => {
+      const recorded = reading.then((value) => {
         reads.addPoint(bytes, value);
         return value;
       });
+      return reads.track(recorded, this.#components.clock.monotonic());
     } catch (error) {
       return Promise.reject(error as Error);
     }
@@ -79,14 +80,26 @@ export class ReadView {
     if (buffer === undefined || (buffer.count === 0 && reads === undefined)) return reader.batchGet(wanted, limits);
     const written = wanted.map((key) => buffer.get(key)?.value);
     const missing = wanted.filter((_, i) => written[i] === undefined);
-    const read = missing.length === 0 ? [] : await reader.batchGet(missing, limits);
-    if (reads !== undefined) missing.forEach((key, at) => reads.addPoint(key, read[at]));
+    const read = missing.length === 0 ? [] : await this.#recorded(missing, reader.batchGet(missing, limits), reads);
     let position = 0;
     return written.map((value) => {
       if (value !== undefined) return value === tombstone ? undefined : copyOf(value);
       position += 1;
       return read[position - 1];
     });
+  }
+
+  #recorded(
+    keys: readonly Uint8Array[],
+    reading: Promise<(Uint8Array | undefined)[]>,
+    reads: ReadSet | undefined,
+  ): Promise<(Uint8Array | undefined)[]> {
+    if (reads === undefined) return reading;
+    const recorded = reading.then((values) => {
+      keys.forEach((key, at) => reads.addPoint(key, values[at]));
+      return values;
+    });
+    return reads.track(recorded, this.#components.clock.monotonic());
   }
 
   /** Reads only the snapshot, because buffered writes have no commit timestamp. */
@@ -207,6 +220,8 @@ export class ReadView {
           left -= 1;
           if (left === 0) return;
         }
+        // The end of a page is a result too: no further key exists there.
+        reads?.assertOpen();
         read?.exhausted();
         cursor = page.next;
       }

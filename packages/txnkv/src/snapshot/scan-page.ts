@@ -14,7 +14,7 @@ import { afterRegion, belowRegion, earlierEnd, isEmptyBounds, laterStart } from 
 import type { ReadComponents } from './components.js';
 import type { ReplicaRoute } from './replica-route.js';
 import type { TxnPair } from './snapshot-options.js';
-import type { SnapshotReader } from './snapshot-reader.js';
+import type { BlockedScan, SnapshotReader } from './snapshot-reader.js';
 
 /** A scan in one direction. */
 export interface ScanPlan {
@@ -92,9 +92,15 @@ export async function fetchPage(
         return { pairs, next, isFull: pairs.length >= (keyOnly ? limit : items) };
       },
     );
+    const scan: BlockedScan = {
+      keyOnly,
+      limits,
+      backoffer,
+      meet: (locks) => reader.meetLocks(locks, sentWith, limits, backoffer, false),
+    };
     if (result.locked !== undefined) {
       locked = true;
-      await reader.meetLocks([result.locked], sentWith, limits, backoffer, false);
+      await reader.passRangeLock(result.locked, scan);
       continue;
     }
     const { pairs } = result;
@@ -102,9 +108,7 @@ export async function fetchPage(
     const full = last !== undefined && result.isFull;
     const lastKey = last === undefined ? nothing : keyOf(last);
     const next = !full ? result.next : reverse ? lastKey : nextKey(lastKey);
-    const read = await resolvePairs(components, reader, pairs, keyOnly, limits, async (locks) =>
-      reader.meetLocks(locks, sentWith, limits, backoffer, false),
-    );
+    const read = await resolvePairs(components, reader, pairs, scan);
     await reader.check(limits);
     return { pairs: read, next: next === undefined || isOver(next, plan) ? undefined : copyOf(next) };
   }
@@ -120,17 +124,11 @@ async function resolvePairs(
   components: ReadComponents,
   reader: SnapshotReader,
   pairs: readonly kvrpcpb.KvPair[],
-  keyOnly: boolean,
-  limits: CallLimits,
-  meet: (locks: kvrpcpb.LockInfo[]) => Promise<void>,
+  scan: BlockedScan,
 ): Promise<TxnPair[]> {
   if (pairs.every(({ error }) => error === undefined)) return pairs.map(toPair);
   const locks = pairs.flatMap(({ error }) => (error === undefined ? [] : [lockOf(components, error)]));
-  await meet(locks);
-  const values = await reader.batchGet(
-    locks.map(({ key }) => key),
-    limits,
-  );
+  const values = await reader.readLocked(locks, scan);
   let position = 0;
   const read: TxnPair[] = [];
   for (const pair of pairs) {
@@ -140,7 +138,7 @@ async function resolvePairs(
       const its = values[position];
       position += 1;
       if (lock !== undefined && its !== undefined)
-        read.push({ key: copyOf(lock.key), value: keyOnly ? new Uint8Array(0) : its });
+        read.push({ key: copyOf(lock.key), value: scan.keyOnly ? new Uint8Array(0) : its });
     }
   }
   return read;

@@ -33,6 +33,15 @@ export class MetLock {
   }
 }
 
+/** A scan request that has met locks. */
+export interface BlockedScan {
+  readonly keyOnly: boolean;
+  readonly limits: CallLimits;
+  readonly backoffer: () => Backoffer;
+  /** Calls `meetLocks` for this request. */
+  readonly meet: (locks: readonly kvrpcpb.LockInfo[]) => Promise<void>;
+}
+
 type GetResult = Uint8Array | undefined | MetLock;
 
 const nothing = new Uint8Array(0);
@@ -151,11 +160,28 @@ export class SnapshotReader {
     lite: boolean,
   ): Promise<void> {
     const { deadline, signal } = limits;
-    const ttlMs = await this.resolve(locks, { deadline, signal, backoffer, lite });
+    const ttlMs = await this.resolve(locks, { deadline, signal, backoffer, lite, waitsForPrimary: false });
     // Retry without a backoff if this read, or a concurrent one, has updated the bypassed locks.
     if (ttlMs === 0 && this.#passed.fields !== sentWith) return;
     const [first] = locks;
     if (first !== undefined) await this.waitFor(first, ttlMs > 0 ? ttlMs : Infinity, backoffer());
+  }
+
+  /** Handles the lock of a write in progress, for which a store has rejected a whole scan. */
+  passRangeLock(lock: kvrpcpb.LockInfo, { meet }: BlockedScan): Promise<void> {
+    return meet([lock]);
+  }
+
+  /** Reads the keys that a scan has found locked. */
+  async readLocked(
+    locks: readonly kvrpcpb.LockInfo[],
+    { meet, limits }: BlockedScan,
+  ): Promise<(Uint8Array | undefined)[]> {
+    await meet(locks);
+    return this.batchGet(
+      locks.map(({ key }) => key),
+      limits,
+    );
   }
 
   /** Learns which locks to bypass, and resolves to the shortest remaining TTL of the others, or 0. */

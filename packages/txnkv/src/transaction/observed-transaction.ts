@@ -6,6 +6,7 @@ import type { LockKeysOptions, LockWaitOptions, LockedKey } from '../pessimistic
 import type { ObserveWork } from '../request/observed-work.js';
 import type { TxnReadOptions } from '../snapshot/snapshot-options.js';
 import type { TransactionParts } from './transaction.js';
+import { abandonable } from './abandonable.js';
 import { Transaction } from './transaction.js';
 
 /** A transaction that reports its calls to metrics and tracing. */
@@ -18,11 +19,13 @@ export class ObservedTransaction extends Transaction {
   }
 
   override get(key: Bytes, options?: TxnReadOptions): Promise<Uint8Array | undefined> {
-    return this.#observe({ name: 'get', startTs: this.startTs }, () => super.get(key, options));
+    const read = this.#observe({ name: 'get', startTs: this.startTs }, () => super.get(key, options));
+    return abandonable(this.isolation, read);
   }
 
   override batchGet(keys: readonly Bytes[], options?: TxnReadOptions): Promise<(Uint8Array | undefined)[]> {
-    return this.#observe({ name: 'batchGet', startTs: this.startTs }, () => super.batchGet(keys, options));
+    const read = this.#observe({ name: 'batchGet', startTs: this.startTs }, () => super.batchGet(keys, options));
+    return abandonable(this.isolation, read);
   }
 
   override lockKeys(keys: readonly Bytes[], options?: LockKeysOptions): Promise<LockedKey[]> {

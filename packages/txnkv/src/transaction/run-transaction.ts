@@ -12,6 +12,7 @@ import type { LockComponents } from '../lock/components.js';
 import { withDeadline } from '../commit/with-deadline.js';
 import { lazyBackoffer } from '../request/new-backoffer.js';
 import { until } from '../lock/until.js';
+import type { EndTurn, RangeTurns } from '../serializable/range-turns.js';
 import type { TransactionCore } from '../state/transaction-core.js';
 import type { NestedCommits } from './nested-commits.js';
 import { conflictingCommits } from './nested-commits.js';
@@ -50,6 +51,7 @@ const maxOwnConflicts = 2;
 export interface TransactionRun {
   readonly begin: (calls: CallbackCalls) => Promise<BegunTransaction>;
   readonly nestedCommits: NestedCommits;
+  readonly turns: RangeTurns;
   readonly maxRetries: number;
   readonly limits: CallLimits;
 }
@@ -66,38 +68,47 @@ type Callback<T> = (txn: Transaction, signal: AbortSignal) => Promise<T>;
 export async function runTransaction<T>(
   components: LockComponents,
   fn: Callback<T>,
-  { begin, nestedCommits, maxRetries, limits }: TransactionRun,
+  { begin, nestedCommits, turns, maxRetries, limits }: TransactionRun,
 ): Promise<T> {
   const backoffer = lazyBackoffer(components, noBudget, limits);
   const ownConflicts: bigint[][] = [];
   let runs = 0;
-  for (let retries = 0; ; retries += 1) {
-    const calls = new CallbackCalls(components.clock, limits);
-    const nested: TransactionCore[] = [];
-    let begun: BegunTransaction | undefined;
-    try {
-      begun = await begin(calls);
-      runs += 1;
-      // The first run is not watched, so that transactions without conflicts pay nothing.
-      const callback: Callback<T> =
-        runs === 1 ? fn : (txn, signal) => nestedCommits.watch(txn.startTs, nested, signal, () => fn(txn, signal));
-      return await attempt(callback, begun.txn, calls, components, limits);
-    } catch (error) {
-      const txn = begun?.txn;
-      // The callback's own commit may end in an `UndeterminedError`, which a timeout or abort must not hide.
-      if (txn?.state === 'committing' || txn?.state === 'undetermined') await reportUndetermined(calls, error, limits);
-      if (txn?.state === 'active') await release(txn, components, limits);
-      const again = txn === undefined || txn.state === 'rolledBack';
-      const own = begun === undefined ? [] : conflictingCommits(begun.core, nested, error);
-      if (again && own.length > 0 && ownConflicts.push(own) >= maxOwnConflicts) {
-        throw new NestedTransactionError({ runs, committedAt: ownConflicts.flat() }, { cause: error });
+  let endTurn: EndTurn | undefined;
+  let begun: BegunTransaction | undefined;
+  try {
+    for (let retries = 0; ; retries += 1) {
+      const calls = new CallbackCalls(components.clock, limits);
+      const nested: TransactionCore[] = [];
+      begun = undefined;
+      try {
+        begun = await begin(calls);
+        runs += 1;
+        // The first run is not watched, so that transactions without conflicts pay nothing.
+        const callback: Callback<T> =
+          runs === 1 ? fn : (txn, signal) => nestedCommits.watch(txn.startTs, nested, signal, () => fn(txn, signal));
+        return await attempt(callback, begun.txn, calls, components, limits);
+      } catch (error) {
+        const txn = begun?.txn;
+        // The callback's own commit may end in an `UndeterminedError`, which a timeout or abort must not hide.
+        if (txn?.state === 'committing' || txn?.state === 'undetermined')
+          await reportUndetermined(calls, error, limits);
+        if (txn?.state === 'active') await release(txn, components, limits);
+        const again = txn === undefined || txn.state === 'rolledBack';
+        const own = begun === undefined ? [] : conflictingCommits(begun.core, nested, error);
+        if (again && own.length > 0 && ownConflicts.push(own) >= maxOwnConflicts) {
+          throw new NestedTransactionError({ runs, committedAt: ownConflicts.flat() }, { cause: error });
+        }
+        // Throw the attempt's error before checking for an abort, so that the abort reason cannot hide an
+        // `UndeterminedError`.
+        if (!again || retries >= maxRetries || retryVerdict(error) === 'fail') throw error;
+        limits.signal?.throwIfAborted();
+        await backoffer().backoff(txnRetry, error as Error);
+        const range = begun?.core.reads?.contendedRange;
+        if (range !== undefined) endTurn ??= await turns.take(range, limits, error as Error);
       }
-      // Throw the attempt's error before checking for an abort, so that the abort reason cannot hide an
-      // `UndeterminedError`.
-      if (!again || retries >= maxRetries || retryVerdict(error) === 'fail') throw error;
-      limits.signal?.throwIfAborted();
-      await backoffer().backoff(txnRetry, error as Error);
     }
+  } finally {
+    endTurn?.(begun !== undefined && begun.core.buffer.count > 0);
   }
 }
 

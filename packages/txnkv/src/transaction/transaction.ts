@@ -24,10 +24,9 @@ import type { LockKeysOptions, LockWaitOptions, LockSettings, LockedKey } from '
 import { lockKeysOptionNames, lockWaitOptionNames, resolveLockSettings } from '../pessimistic/lock-options.js';
 import type { PessimisticLocks } from '../pessimistic/pessimistic-locks.js';
 import { until } from '../lock/until.js';
-import { ContendingReader } from '../serializable/contending-reader.js';
+import { transactionReader } from '../serializable/contending-reader.js';
 import type { ReadComponents } from '../snapshot/components.js';
 import { ReadView } from '../snapshot/read-view.js';
-import { SnapshotReader } from '../snapshot/snapshot-reader.js';
 import type {
   SnapshotIterateOptions,
   SnapshotScanOptions,
@@ -38,6 +37,7 @@ import type { CommitOptions } from '../commit/commit-options.js';
 import { commitOptionNames, resolveCommitConstraints } from '../commit/commit-options.js';
 import type { CommitConstraints } from '../commit/commit-constraints.js';
 import { nameTransaction } from '../commit/outcome.js';
+import { abandonable } from './abandonable.js';
 import { LockStatement } from './lock-statement.js';
 import { lockOptimistically } from './optimistic-locks.js';
 import type { TransactionCore, TransactionIsolation, TransactionMode } from '../state/transaction-core.js';
@@ -143,16 +143,16 @@ export class Transaction {
   get(key: Bytes, options?: TxnReadOptions): Promise<OwnedBytes | undefined> {
     try {
       this.#own.core.assertActive();
-      return this.#track(this.#view.get(key, options), options);
+      return abandonable(this.isolation, this.#track(this.#view.get(key, options), options));
     } catch (error) {
       return Promise.reject(error as Error);
     }
   }
 
   /** Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones. */
-  async batchGet(keys: readonly Bytes[], options?: TxnReadOptions): Promise<(OwnedBytes | undefined)[]> {
-    this.#own.core.assertActive();
-    return this.#track(this.#view.batchGet(keys, options), options);
+  batchGet(keys: readonly Bytes[], options?: TxnReadOptions): Promise<(OwnedBytes | undefined)[]> {
+    if (this.state !== 'active') return Promise.reject(this.#own.core.refusal);
+    return abandonable(this.isolation, this.#track(this.#view.batchGet(keys, options), options));
   }
 
   /** Reads the first `limit` pairs of the range, in ascending key order. */
@@ -515,8 +515,7 @@ export class Transaction {
 
   get #view(): ReadView {
     const { components, core } = this.#own;
-    const Reader = core.reads === undefined ? SnapshotReader : ContendingReader;
-    return (this.#reads ??= new ReadView(components, new Reader(components, core.startTs), core.buffer, core.reads));
+    return (this.#reads ??= new ReadView(components, transactionReader(components, core), core.buffer, core.reads));
   }
 
   #limits(options: CallOptions | undefined, names = callOptionNames): CallLimits {

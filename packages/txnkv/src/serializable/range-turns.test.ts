@@ -1,0 +1,28 @@
+import { SimulatedClock } from '@tikv-client/runtime';
+import { expect, test } from 'vitest';
+import { RangeTurns } from './range-turns.js';
+
+const conflict = new Error('the conflict');
+const unlimited = { deadline: Infinity, signal: undefined };
+
+test('turns pass over calls that timed out or were aborted, and leave no timer', async () => {
+  const clock = new SimulatedClock();
+  const turns = new RangeTurns(clock);
+  const startOf = async (range: string, limits = {}): Promise<number> => {
+    const end = await turns.take(range, { ...unlimited, ...limits }, conflict);
+    const start = clock.monotonic();
+    await clock.sleep(100);
+    end(true);
+    return start;
+  };
+  const aborted = { signal: AbortSignal.abort('aborted') };
+  const calls = [startOf('a', aborted), startOf('a'), startOf('a', { deadline: 50 }), startOf('a'), startOf('b')];
+  expect(await clock.runUntil(Promise.allSettled(calls))).toMatchObject([
+    { reason: 'aborted' },
+    { value: 0 },
+    { reason: { code: 'DEADLINE_EXCEEDED', attempts: [{ reason: conflict }] } },
+    { value: 100 },
+    { value: 0 },
+  ]);
+  expect(clock.pendingTimers).toBe(0);
+});

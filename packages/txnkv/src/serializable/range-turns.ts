@@ -1,0 +1,73 @@
+import { DeadlineExceededError } from '@tikv-client/errors';
+import { waitWithin } from '@tikv-client/runtime';
+import type { CallLimits, Clock, Timer } from '@tikv-client/runtime';
+
+/** The longest turn. Its call then continues beside the next one, so a slow or nested callback cannot block the queue. */
+const turnMs = 250;
+
+interface Queue {
+  /** Starts the turn of each waiting call, oldest first. */
+  readonly waiting: Set<() => void>;
+  active: number;
+}
+
+/** Ends a turn. `hasWritten` says whether the call's last attempt had writes. */
+export type EndTurn = (hasWritten: boolean) => void;
+
+/**
+ * Orders one client's retries of transactions that read a range and change it. At most one of them can commit at a
+ * time, and each would wait for the locks of all the others. The queues hold only calls that are in progress.
+ */
+export class RangeTurns {
+  readonly #clock: Clock;
+  readonly #queues = new Map<string, Queue>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** Waits for a turn on the range. A timeout names `conflict` as its cause. */
+  async take(range: string, limits: CallLimits, conflict: Error): Promise<EndTurn> {
+    const clock = this.#clock;
+    const queue = this.#queues.get(range) ?? { waiting: new Set(), active: 0 };
+    this.#queues.set(range, queue);
+    let timer: Timer | undefined;
+    const leave = (): void => {
+      if (timer === undefined) return;
+      timer.cancel();
+      timer = undefined;
+      queue.active -= 1;
+      if (queue.active === 0 && !startNext(queue)) this.#queues.delete(range);
+    };
+    let start = (): void => {};
+    const started = new Promise<void>((resolve) => {
+      start = () => {
+        queue.active += 1;
+        timer = clock.setTimer(turnMs, leave);
+        resolve();
+      };
+    });
+    queue.waiting.add(start);
+    if (queue.active === 0) startNext(queue);
+    const attempts = [{ kind: 'txnRetry', reason: conflict, time: clock.now() }];
+    try {
+      await waitWithin(started, clock, limits, () => new DeadlineExceededError({ what: 'runTransaction', attempts }));
+    } catch (error) {
+      queue.waiting.delete(start);
+      leave();
+      throw error;
+    }
+    return (hasWritten) => {
+      // Calls that no longer write, as when a room is full, do not conflict. Each admits two, which empties the queue.
+      if (!hasWritten && startNext(queue)) startNext(queue);
+      leave();
+    };
+  }
+}
+
+/** Starts the oldest waiting call, and returns whether there was one. */
+function startNext({ waiting }: Queue): boolean {
+  const [start] = waiting;
+  start?.();
+  return start !== undefined && waiting.delete(start);
+}
