@@ -16,6 +16,7 @@ import { feedScenario } from './tikv-feed/feed-scenario.js';
 import { keyspaceFeedFaults, keyspaceFeedScenario } from './tikv-feed/keyspace-scenario.js';
 import { rawFaults, rawScenario } from './tikv-raw/raw-scenario.js';
 import { clientBugs } from './tikv-txn/client-bugs.js';
+import { contentionScenario } from './tikv-txn/contention-scenario.js';
 import { serializableBugs, serializableScenario } from './tikv-txn/serializable-scenario.js';
 import { txnFaults, txnScenario } from './tikv-txn/txn-scenario.js';
 import type { Counter } from './totals.js';
@@ -74,6 +75,12 @@ export const scenarios = {
       'onePhase',
       'flushes',
     ],
+  },
+  contention: {
+    make: contentionScenario,
+    bugs: [],
+    faults: [],
+    felt: ['committed', 'twoPhase', 'asyncCommit', 'onePhase'],
   },
   feed: {
     make: feedScenario,

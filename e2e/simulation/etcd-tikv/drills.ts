@@ -2,6 +2,7 @@ import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { kvMethods } from '@tikv-client/etcd-proto';
 import type { World } from '@tikv-client/simulator';
 import { BrokenHistory } from '../broken-history.js';
+import { awaitWrites } from '../etcd/await-writes.js';
 import { bytesOf } from '../etcd/etcd-client.js';
 import type { EtcdClient } from '../etcd/etcd-client.js';
 import { clientAddress } from '../etcd/etcd-operator.js';
@@ -27,7 +28,6 @@ export const drillNames = ['replace-idle-sequencer', 'outnumber-sequencer', 'seq
 /** Faults that are injected one at a time, so that the store has a known time limit to recover from each. */
 export class Drills {
   readonly #system: DrillSystem;
-  #writes = 0;
 
   constructor(system: DrillSystem) {
     this.#system = system;
@@ -47,24 +47,7 @@ export class Drills {
 
   /** Resolves when each of these front ends has taken a write. @throws BrokenHistory if that takes too long */
   async awaitWrites(names: readonly string[], limitMs: number, event: string): Promise<void> {
-    const { clock } = this.#system.world;
-    const startedAt = clock.monotonic();
-    const client = this.#system.connect();
-    for (const name of names) {
-      const write = (): Promise<boolean> =>
-        client.put(clientAddress(name), 'recovered', `recovered-${this.#writes++}`, 0n, 1000).then(
-          () => true,
-          () => false,
-        );
-      while (!(await write())) {
-        if (clock.monotonic() > startedAt + limitMs) {
-          throw new BrokenHistory(`${name} takes no write ${limitMs} ms after ${event}`);
-        }
-        await clock.sleep(200);
-      }
-    }
-    client.close();
-    this.#system.world.note(`writes work ${(clock.monotonic() - startedAt).toFixed(0)} ms after ${event}`);
+    await awaitWrites(this.#system.world, this.#system.connect(), names.map(clientAddress), limitMs, event);
   }
 
   /**

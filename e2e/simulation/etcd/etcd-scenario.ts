@@ -7,6 +7,8 @@ import type { Machine, MachineFault, MachineProgram, Scenario, Schedule, World }
 import type { ScenarioOptions } from '../scenario-options.js';
 import type { Totals } from '../totals.js';
 import { DiskEngine } from './disk-engine.js';
+import { awaitWrites } from './await-writes.js';
+import { EtcdClient } from './etcd-client.js';
 import { etcdBugs } from './etcd-bugs.js';
 import type { EtcdBugName } from './etcd-bugs.js';
 import { clientAddress, EtcdOperator, peerUrl } from './etcd-operator.js';
@@ -18,6 +20,11 @@ const sessions = 8;
 const operationsPerSession = 45;
 const pauseMs = 700;
 const holders = 4;
+/**
+ * How long after the faults every member has to take writes again. It is the longest timeout between peers, that of a
+ * snapshot's connection. A snapshot that was sent under a bandwidth limit keeps its slow rate after the fault.
+ */
+const recoveryMs = 30_000;
 
 /** An action of an operator or client, as plain data. */
 type EtcdAction =
@@ -131,13 +138,18 @@ class EtcdRun implements MachineProgram {
       ),
       ...Array.from({ length: holders }, (_, at) => this.#client(`h${at}`, (life) => workload.hold(life))),
     ];
-    await Promise.all([this.#disturb(), ...clients]);
-    await this.#operator.settle();
+    await Promise.all([this.#disturb().then(() => this.#awaitRecovery()), ...clients]);
     const changes = await workload.judge(place('judge'), this.#operator.members.map(clientAddress), watches);
     this.#world.note(`${changes} changes fit together`);
     if (workload.history !== undefined) this.#onHistory?.(workload.history);
     this.#totals?.count('simulatedMs', clock.monotonic());
     this.#totals?.count('changes', changes);
+  }
+
+  async #awaitRecovery(): Promise<void> {
+    await this.#operator.settle();
+    const client = new EtcdClient(this.#world.network.from('recovery'), this.#world.clock);
+    await awaitWrites(this.#world, client, this.#operator.members.map(clientAddress), recoveryMs, 'the faults');
   }
 
   async boot(machine: Machine): Promise<void> {

@@ -150,6 +150,8 @@ class RawRun {
       this.#world.note('healed');
       // Read immediately, while the sessions continue, because the first call after the faults must succeed.
       await this.#readAll(opened);
+      const timing = { timeoutMs: healedReadMs };
+      await Promise.all(opened.map(({ raw }, at) => raw.put(bytesOf(keys[at]!), `healed-${at}`, timing)));
     };
     await Promise.all([disturb(), ...opened.flatMap((client, at) => this.#sessions(client, clientName(at)))]);
     const final = await this.#readAll(opened);

@@ -32,7 +32,7 @@ import { commitAfterRollback, lockAfterOnePhaseCommit } from './quiet-steps.js';
 import { ShortCommitSession } from './short-commit-session.js';
 import { StoreCaller } from './store-caller.js';
 import type { TxnCompanion } from './txn-companion.js';
-import { borderOf, snapshotMix } from './txn-keys.js';
+import { borderOf, lists, snapshotMix } from './txn-keys.js';
 import type { TxnMix } from './txn-keys.js';
 import { runTxnSession } from './txn-session.js';
 import type { TxnSessionParts } from './txn-session.js';
@@ -56,6 +56,7 @@ const maxClockOffsetMs = 6 * 3_600_000;
 const faultsWithinMs = 1200;
 /** The maximum time that a lock request waits on a store before the client retries. */
 const maxLockWaitMs = 2_000;
+/** The bound on a call after the faults: the longest TTL, and the cap of one backoff. */
 const healedReadMs = maxLockTtlMs + 3000;
 const afterCloseMs = 60_000;
 /** The tolerance for a late deadline: the deadline wheel's resolution plus a margin. */
@@ -337,7 +338,26 @@ export class TxnRun {
     });
     this.#world.note('healed');
     // Read immediately, while the sessions continue, because the first read after the faults must succeed.
-    await this.#readEverything(await Promise.all(hosts.map((host) => host.client())));
+    const opened = await Promise.all(hosts.map((host) => host.client()));
+    await Promise.all([this.#readEverything(opened), this.#commitEverywhere(opened)]);
+  }
+
+  /** Makes every client lock a contended key and commit. Unlike a read, that also waits for pessimistic locks. */
+  async #commitEverywhere(opened: readonly TikvClient[]): Promise<void> {
+    const { clock } = this.#world;
+    const from = clock.monotonic();
+    const timing = await this.#healedTiming(opened);
+    const options = { mode: 'pessimistic', ...timing } as const;
+    await Promise.all(
+      opened.map((client, at) => client.runTransaction((txn) => txn.lockKeys([lists[at]!], timing), options)),
+    );
+    this.#world.note(`a commit of every client took ${(clock.monotonic() - from).toFixed(1)} ms`);
+  }
+
+  /** Each change of PD's leader puts its time seconds ahead, and locks do not age until the clock has caught up. */
+  async #healedTiming([client]: readonly TikvClient[]): Promise<{ readonly timeoutMs: number }> {
+    const now = (await client?.pd.getTimestamp({ timeoutMs: healedReadMs })) ?? 0n;
+    return { timeoutMs: healedReadMs + Math.max(0, extractPhysical(now) - this.#world.clock.now()) };
   }
 
   #ended({ session, what, outcome, elapsedMs, timeoutMs }: EndedCall): void {
@@ -357,9 +377,7 @@ export class TxnRun {
   async #readEverything(opened: readonly TikvClient[]): Promise<void> {
     const { clock } = this.#world;
     const from = clock.monotonic();
-    // Each change of PD's leader puts its time seconds ahead, and locks do not age until the clock has caught up.
-    const now = (await opened[0]?.pd.getTimestamp({ timeoutMs: healedReadMs })) ?? 0n;
-    const timing = { timeoutMs: healedReadMs + Math.max(0, extractPhysical(now) - clock.now()) };
+    const timing = await this.#healedTiming(opened);
     const all = { start: bytesOf('a'), end: bytesOf('z') };
     await Promise.all(
       opened.map(async (client) => (await client.snapshot(timing)).scan(all, { limit: 1000, ...timing })),
