@@ -2,31 +2,49 @@ import { commands } from '@tikv-client/kvproto';
 import type { CallLimits } from '@tikv-client/runtime';
 import type { RequestComponents } from '../request/components.js';
 
-/** The pauses of a blocked prewrite after which it looks for waiters. The last comes shortly before its locks expire. */
-export const checkedPauses: ReadonlySet<number> = new Set([2, 3, 4, 5, 6, 8]);
-const queryTimeoutMs = 500;
+/** Most locks are gone after two pauses. After the eighth, the prewrite's own locks are about to expire anyway. */
+const firstCheckedPause = 2;
+const lastCheckedPause = 8;
+/** No further check starts after this many requests, however many stores hold the transaction's locks. */
+const maxRequests = 10;
+const requestTimeoutMs = 500;
 
 /** A store lists the waiters of all keyspaces, so their keys are not decoded. */
 const listWaiters = { ...commands.GetLockWaitInfo, responseKeys: [] };
 
 /**
- * Whether a pessimistic transaction is waiting for `startTs` in a store of the given keys. A store that does not respond
- * counts as having no waiter.
+ * Finds pessimistic transactions that wait for the written batches of a prewrite while another batch is blocked. A
+ * prewrite waits in the client, so TiKV's deadlock detector cannot see a cycle through it.
  */
-export async function hasLockWaiters(
-  { requester, clock }: RequestComponents,
-  startTs: bigint,
-  keys: readonly Uint8Array[],
-  { deadline, signal }: CallLimits,
-): Promise<boolean> {
-  const byStore = new Map(keys.map((key) => [requester.cache.tryLocate(key)?.leaderReplica?.store, key]));
-  const limits = { deadline: Math.min(deadline, clock.monotonic() + queryTimeoutMs), signal };
-  const found = Array.from(byStore.values(), (key) =>
-    requester
-      .send(listWaiters, { context: undefined }, { ...limits, key, operation: 'lock waiter check' }, ({ entries }) =>
-        entries.some(({ waitForTxn }) => waitForTxn === startTs),
-      )
-      .catch(() => false),
-  );
-  return (await Promise.all(found)).includes(true);
+export class LockWaiters {
+  /** One key of each written batch. */
+  readonly keys: Uint8Array[] = [];
+  readonly #components: RequestComponents;
+  readonly #startTs: bigint;
+  /** The blocked batches share one check for each number of pauses. */
+  #nextPause = firstCheckedPause;
+  #requests = 0;
+
+  constructor(components: RequestComponents, startTs: bigint) {
+    this.#components = components;
+    this.#startTs = startTs;
+  }
+
+  /** Whether a check is due after a batch's `pauses`, and finds a waiter. A store that does not respond has none. */
+  async check(pauses: number, { deadline, signal }: CallLimits): Promise<boolean> {
+    if (pauses < this.#nextPause || pauses > lastCheckedPause || this.#requests >= maxRequests) return false;
+    const { requester, clock } = this.#components;
+    const byStore = new Map(this.keys.map((key) => [requester.cache.tryLocate(key)?.leaderReplica?.store, key]));
+    this.#nextPause = pauses + 1;
+    this.#requests += byStore.size;
+    const limits = { deadline: Math.min(deadline, clock.monotonic() + requestTimeoutMs), signal };
+    const found = Array.from(byStore.values(), (key) =>
+      requester
+        .send(listWaiters, { context: undefined }, { ...limits, key, operation: 'lock waiter check' }, ({ entries }) =>
+          entries.some(({ waitForTxn }) => waitForTxn === this.#startTs),
+        )
+        .catch(() => false),
+    );
+    return (await Promise.all(found)).includes(true);
+  }
 }

@@ -17,7 +17,7 @@ import { passForeignLocks } from './foreign-locks.js';
 import type { CommitHeartbeat } from './commit-heartbeat.js';
 import { rulesOutCommit } from './final-rejection.js';
 import { lockTtlMs } from './lock-ttl.js';
-import { checkedPauses, hasLockWaiters } from './lock-waiters.js';
+import { LockWaiters } from './lock-waiters.js';
 import type { MutationPlan } from './mutation-plan.js';
 import { leavesLock } from './mutation-plan.js';
 
@@ -62,10 +62,8 @@ export class Prewrite {
   #isIncomplete = false;
   /** A store has processed a request, or may have. Until then there is nothing to roll back. */
   #hasReachedStore = false;
-  /** One key of each batch that is written, if there are several batches. */
-  #writtenKeys: Uint8Array[] | undefined;
-  /** The most pauses that a batch has made for other transactions' locks. */
-  #maxPauses = 0;
+  /** Set once one of several batches is written. */
+  #waiters: LockWaiters | undefined;
   /** Set once a request has waited for its resource group's quota. */
   #renewWindow: PrewritePlan['renewWindow'];
 
@@ -115,7 +113,8 @@ export class Prewrite {
 
   async #sendBatch(indexes: readonly number[], target: BatchTarget): Promise<unknown> {
     if (this.#mode.kind === '1pc' && indexes.length < this.#plan.mutations.length) this.#leaveOnePhase(this.#mode);
-    const batch: Batch = { indexes, isRejected: false, pauses: 0 };
+    const batch: Batch = { indexes, isRejected: false };
+    let pauses = 0;
     let isRetryRequest = isAnyOf(indexes, this.#regrouped);
     const txnSize = isRetryRequest ? unknownTxnSize : this.#sizeIn(target.region, indexes);
     try {
@@ -128,34 +127,21 @@ export class Prewrite {
         if (locks.length === 0) {
           const { mutations, primary, commitHeartbeat } = this.#plan;
           if (indexes.length === mutations.length) return undefined;
-          (this.#writtenKeys ??= []).push(this.#key(indexes[0] ?? 0));
+          this.#waiters ??= new LockWaiters(this.#components, this.#core.startTs);
+          this.#waiters.keys.push(this.#key(indexes[0] ?? 0));
           if (indexes.includes(primary)) commitHeartbeat.onPrimary();
           return undefined;
         }
         this.#plan.commitHeartbeat.onForeignLocks();
         const isOpen = isAnyOf(indexes, this.#outcomeUnknown);
-        await passForeignLocks(this.#components, this.#core, locks, target, isOpen, () =>
-          this.#mayBeDeadlocked(batch, target),
-        );
+        const mayBeDeadlocked = async (): Promise<boolean> => this.#waiters?.check(pauses++, target) ?? false;
+        await passForeignLocks(this.#components, this.#core, locks, target, isOpen, mayBeDeadlocked);
         isRetryRequest = true;
       }
     } catch (error) {
       if (batch.isRejected || !isAnyOf(indexes, this.#outcomeUnknown)) this.#isIncomplete = true;
       throw error;
     }
-  }
-
-  /**
-   * Whether a pessimistic transaction waits for the written batches while this one is blocked. A prewrite waits in the
-   * client, so TiKV's deadlock detector cannot see a cycle through it.
-   */
-  async #mayBeDeadlocked(batch: Batch, limits: CallLimits): Promise<boolean> {
-    const pauses = batch.pauses++;
-    if (pauses <= this.#maxPauses) return false;
-    this.#maxPauses = pauses;
-    return (
-      checkedPauses.has(pauses) && hasLockWaiters(this.#components, this.#core.startTs, this.#writtenKeys ?? [], limits)
-    );
   }
 
   /** Sends one batch, and resolves to the locks that block it. */
@@ -263,7 +249,6 @@ interface Batch {
   readonly indexes: readonly number[];
   /** Whether it is certain that no attempt has written them or will. See `rulesOutCommit`. */
   isRejected: boolean;
-  pauses: number;
 }
 
 function isAnyOf(indexes: readonly number[], some: ReadonlySet<number> | undefined): boolean {
