@@ -1,7 +1,7 @@
 import { identityFile, isMemberFile, namesIn, restoreMarker } from '@tikv-client/raft-node/internal';
 import type { Disk } from '@tikv-client/runtime';
-import { lstat, stat } from 'node:fs/promises';
-import { join, posix } from 'node:path';
+import { lstat, realpath, stat } from 'node:fs/promises';
+import { basename, dirname, join, posix } from 'node:path';
 import { engineFolder, isEngineFile } from '../member/open-engine.js';
 
 const isOwnFile = { ...isMemberFile, [engineFolder]: isEngineFile };
@@ -9,6 +9,18 @@ type MemberFolder = keyof typeof isOwnFile;
 
 /** The folders of a data directory. */
 export const memberFolders = Object.keys(isOwnFile) as MemberFolder[];
+
+/** Whether a member in the directory `root` would take the file at `path` for one of its own. */
+export async function isPathOfMember(path: string, root: string): Promise<boolean> {
+  const name = basename(path);
+  const folders = [
+    ...memberFolders.filter((folder) => isOwnFile[folder](name)),
+    ...(name === identityFile ? [''] : []),
+  ];
+  const paths = [dirname(path), ...folders.map((folder) => join(root, folder))];
+  const [parent, ...own] = await Promise.all(paths.map((one) => realpath(one).catch(() => one)));
+  return own.includes(parent!);
+}
 
 /** Checks that files can be renamed into and out of these folders, so that a replacement does not stop halfway. */
 export async function assertMovable(root: string, folders: readonly MemberFolder[]): Promise<void> {

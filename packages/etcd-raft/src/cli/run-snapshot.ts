@@ -27,6 +27,7 @@ import { assertNoOrphanedEngine } from './orphaned-engine.js';
 import { replaceFile } from './replace-file.js';
 import { replaceMember } from './replace-member.js';
 import type { MemberFolders } from './replace-member.js';
+import { saveDirectory } from './save-directory.js';
 import { snapshotFlags } from './snapshot-flags.js';
 import type { SnapshotFlags } from './snapshot-flags.js';
 import { formatStatus } from './snapshot-status.js';
@@ -52,6 +53,9 @@ export async function runSnapshot(io: CommandProcess): Promise<number> {
     if (run === save && flags.options.check === 'true') {
       throw new UsageError('save would overwrite the file. To check a backup, run snapshot restore FILE --check');
     }
+    if (flags.options['accept-data-loss'] === 'true' && !(run === save && readsDirectory(flags))) {
+      throw new UsageError('--accept-data-loss applies only to save with --data-dir and without --endpoints');
+    }
   } catch (error) {
     io.writeError(`Error: ${(error as Error).message}\n${snapshotUsageLine}`);
     return 2;
@@ -67,7 +71,18 @@ export async function runSnapshot(io: CommandProcess): Promise<number> {
   }
 }
 
-async function save({ file, options }: SnapshotFlags, io: CommandProcess, signal: AbortSignal): Promise<void> {
+/** `--endpoints` wins, because a script may pass one list of flags to both `save` and `restore`. */
+function readsDirectory({ options, given }: SnapshotFlags): boolean {
+  return options['data-dir'] !== '' && !given.has('endpoints');
+}
+
+function save(flags: SnapshotFlags, io: CommandProcess, signal: AbortSignal): Promise<void> {
+  if (readsDirectory(flags)) return saveDirectory(flags, io, { signal, logger: syncLoggerOf(io) });
+  if (flags.options['data-dir'] !== '') io.writeError('Warning: --data-dir is ignored, because --endpoints is set\n');
+  return saveEndpoint(flags, io, signal);
+}
+
+async function saveEndpoint({ file, options }: SnapshotFlags, io: CommandProcess, signal: AbortSignal): Promise<void> {
   const channel = await openChannel(options.endpoints.split(',', 1)[0]!, 'endpoints', options);
   await replaceFile(file, syncLoggerOf(io), async (out, unfinished) => {
     const metadata = options.user === '' ? [] : [await tokenOf(options.user, channel)];

@@ -20,9 +20,10 @@ const defaults = {
   'skip-hash-check': 'false',
   check: 'false',
   replace: 'false',
+  'accept-data-loss': 'false',
 };
 /** The boolean flags. As in etcdutl, they take a value only after an equals sign. */
-const switches: readonly string[] = ['check', 'mark-compacted', 'replace', 'skip-hash-check'];
+const switches: readonly string[] = ['accept-data-loss', 'check', 'mark-compacted', 'replace', 'skip-hash-check'];
 const formats = ['simple', 'json', 'table', 'fields'] as const;
 export type StatusFormat = (typeof formats)[number];
 
@@ -68,7 +69,7 @@ export function snapshotFlags(args: readonly string[]): SnapshotFlags {
     if (value === undefined || (match[3] === undefined && isOption(/^--?([^=]*)/.exec(value)?.[1] ?? ''))) {
       throw new UsageError(`${flag} needs a value`);
     }
-    if ((name === 'check' || name === 'replace') && value !== 'true' && value !== 'false') {
+    if (['accept-data-loss', 'check', 'replace'].includes(name) && value !== 'true' && value !== 'false') {
       throw new UsageError(`--${name} must be true or false, got ${JSON.stringify(value)}`);
     }
     options[name] = value;

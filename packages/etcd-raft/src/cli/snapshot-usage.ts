@@ -1,7 +1,7 @@
 import { helpSection, helpText, wrap } from '@tikv-client/etcd-server/internal/cli';
 
 const commands = helpSection('Usage', [
-  ['etcd-raft snapshot save FILE [flags]', 'Save a snapshot of a running member to FILE.'],
+  ['etcd-raft snapshot save FILE [flags]', 'Save a snapshot of a running or stopped member to FILE.'],
   ['etcd-raft snapshot restore FILE [flags]', 'Create the data directory of one member of a new cluster from FILE.'],
   ['etcd-raft snapshot status FILE [flags]', 'Print the hash, revision, number of keys and size of FILE.'],
 ]);
@@ -22,6 +22,12 @@ export const snapshotUsage = helpText(
     ['--cacert FILE', "CA certificates that verify the member (PEM). Default: Node's trusted roots"],
     ['--cert FILE', 'Client certificate (PEM).'],
     ['--key FILE', 'Private key of the client certificate (PEM).'],
+    [
+      '--data-dir DIR',
+      'Data directory of a stopped member to save, which may be damaged. Its files are not changed. Ignored if --endpoints is set.',
+    ],
+    ['--wal-dir DIR', "Directory of the stopped member's write-ahead log. Default: inside the data directory"],
+    ['--accept-data-loss', 'Save a data directory even if its files show that acknowledged writes may be lost.'],
   ]),
   helpSection('Flags of restore', [
     ['--check', 'Verify FILE, print the memory that its data needs, and write nothing.'],

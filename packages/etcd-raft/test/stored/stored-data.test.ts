@@ -1,5 +1,5 @@
 import { decodeSegmentHead, frameHeaderBytes } from '@tikv-client/raft-node/internal';
-import { cp, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -75,6 +75,29 @@ describe.each([
     expect({ code: await restore.exitCode, errors: restore.lines }).toEqual({ code: 0, errors: [] });
     await expectUsable(engine, fixtures);
   });
+
+  test.for(dataDirectories)(
+    '$name is rescued with all its contents after damage to its WAL',
+    async (fixture, context) => {
+      needEngine(fixture.engine, context);
+      await cp(join(fixtures, fixture.name), dataDir, { recursive: true });
+      const segment = join(dataDir, 'log/0000000000000000-0000000000000001.log');
+      await writeFile(segment, (await readFile(segment, 'latin1')).replace('app/counter', 'app/Counter'), 'latin1');
+      for (const args of [['save'], ['restore', '--name=fixture', '--replace']]) {
+        const command = new Command(
+          runSnapshot,
+          'snapshot',
+          ...args,
+          join(folder, 'saved.db'),
+          `--data-dir=${dataDir}`,
+        );
+        const errors = args[0] === 'save' ? [expect.stringContaining('is damaged')] : [];
+        expect({ code: await command.exitCode, errors: command.lines }).toEqual({ code: 0, errors });
+      }
+      const expected: unknown = JSON.parse(await readFile(join(fixtures, 'contents.json'), 'utf8'));
+      await withMember('memory', async (endpoint) => expect(await readContents(endpoint)).toEqual(expected));
+    },
+  );
 
   test.for(dataDirectories)('$name has a snapshot, and log segments of the versions $formats', async (fixture) => {
     const log = join(fixtures, fixture.name, 'log');

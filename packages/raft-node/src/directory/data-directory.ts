@@ -5,7 +5,7 @@ import { identityFile, readIdentity, writeIdentity } from './identity-file.js';
 import type { StoredIdentity } from './identity-file.js';
 import { lockDisk } from './lock-disk.js';
 import { bootstrapMarker, discardMemberFiles, hasLog, markFinished, namesIn } from './member-files.js';
-import { hasRestoreMarker } from './restore-marker.js';
+import { hasRestoreMarker, restoreMarker } from './restore-marker.js';
 import { isLogUnused, logFolder } from '../log/raft-log.js';
 import { StorageError } from '../model/storage-error.js';
 import { isSnapshotName, snapshotFolder } from '../snapshot/snapshot-store.js';
@@ -40,10 +40,7 @@ export async function openDataDirectory(disk: Disk, dedicated?: Disk): Promise<D
   };
   try {
     const names = await disk.list('');
-    if (names.includes('member')) {
-      const message = 'the data directory holds files of etcd (member/), which are in another format: use an empty one';
-      throw new StorageError('foreign', message, { file: 'member' });
-    }
+    assertNotEtcd(names);
     const identity = names.includes(identityFile) ? await readIdentity(disk) : undefined;
     if (identity === undefined) await assertNoData(disk);
     if (dedicated !== undefined) {
@@ -78,6 +75,14 @@ export async function openDataDirectory(disk: Disk, dedicated?: Disk): Promise<D
   }
 }
 
+/** Checks the names in a data directory. @throws StorageError `foreign` */
+export function assertNotEtcd(names: readonly string[]): void {
+  if (names.includes('member')) {
+    const message = 'the data directory holds files of etcd (member/), which are in another format: use an empty one';
+    throw new StorageError('foreign', message, { file: 'member' });
+  }
+}
+
 /** Checks that a directory without an identity holds at most the remains of an interrupted bootstrap. */
 async function assertNoData(disk: Disk): Promise<void> {
   const snapshots = await namesIn(disk, snapshotFolder);
@@ -87,6 +92,7 @@ async function assertNoData(disk: Disk): Promise<void> {
     throw new StorageError(
       'corrupt',
       'a restore into the data directory has not finished: run it again with --replace',
+      { file: restoreMarker },
     );
   }
   throw missingIdentity(`${hasSnapshot ? snapshotFolder : logFolder}/`);

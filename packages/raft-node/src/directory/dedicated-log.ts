@@ -63,10 +63,15 @@ async function clearUnfinished(disk: Disk): Promise<void> {
 }
 
 async function claim(disk: Disk, identity: StoredIdentity): Promise<void> {
+  await assertLogOf(disk, identity);
+  if (!(await disk.list(logFolder)).includes(identityFile)) await writeIdentity(disk, identity, logFolder);
+}
+
+/** @throws StorageError `foreign` unless `isLogOf` */
+export async function assertLogOf(disk: Disk, identity: StoredIdentity): Promise<void> {
   if (!(await isLogOf(disk, identity))) {
     throw new StorageError('foreign', 'the WAL directory contains the log of another member, or of another restore');
   }
-  if (!(await disk.list(logFolder)).includes(identityFile)) await writeIdentity(disk, identity, logFolder);
 }
 
 /** Whether the log in a WAL directory can be this member's. @throws StorageError `newer-format`, `corrupt` */

@@ -19,6 +19,7 @@ export const frameOverheadBytes = frameHeaderBytes + frameEndBytes;
 const marker = 0x4c_52_45_54;
 const endMark = 0xe5;
 const sectorBytes = 512;
+const crcPolynomial = 0xed_b8_83_20;
 
 /** Writes a frame's header and end mark. The payload starts at `frameHeaderBytes`, and one byte follows it. */
 export function sealFrame(frame: Uint8Array, position: number, salt: number): void {
@@ -88,20 +89,33 @@ function isTorn(bytes: Uint8Array, at: number, salt: number): boolean {
     const end = at + length + frameOverheadBytes;
     if (end > bytes.length) return true;
     if (end < bytes.length) return false;
-  } else if (hasFrameAfter(bytes, at, salt)) {
+  } else if (nextFrameAfter(bytes, at, salt) !== undefined) {
     return false;
   }
   return bytes.length - at < frameHeaderBytes || bytes.at(-1) === 0 || hasEmptySector(bytes, at);
 }
 
-function hasFrameAfter(bytes: Uint8Array, at: number, salt: number): boolean {
+/** Returns the offset of the first valid frame after `at`. */
+export function nextFrameAfter(bytes: Uint8Array, at: number, salt: number): number | undefined {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const start = Buffer.alloc(4);
   start.writeUInt32LE(marker);
   for (let found = buffer.indexOf(start, at + 1); found !== -1; found = buffer.indexOf(start, found + 1)) {
-    if (frameAt(bytes, found, salt) !== undefined) return true;
+    if (frameAt(bytes, found, salt) !== undefined) return found;
   }
-  return false;
+  return undefined;
+}
+
+/** Recovers the salt from the frame at `at`, by running its header's CRC backwards. Undefined if there is no frame. */
+export function saltOf(bytes: Uint8Array, at: number): number | undefined {
+  if (bytes.length < at + frameHeaderBytes) return undefined;
+  let crc = ~(viewOf(bytes).getUint32(at + 12, true) ^ at);
+  for (let byte = at + 11; byte >= at; byte--) {
+    for (let bit = 0; bit < 8; bit++) crc = crc < 0 ? ((crc ^ crcPolynomial) << 1) | 1 : crc << 1;
+    crc ^= bytes[byte]!;
+  }
+  const salt = ~crc >>> 0;
+  return frameAt(bytes, at, salt) === undefined ? undefined : salt;
 }
 
 function hasEmptySector(bytes: Uint8Array, from: number): boolean {

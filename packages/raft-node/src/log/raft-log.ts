@@ -19,7 +19,7 @@ export interface RaftLogDeps {
   readonly logger: Logger;
 }
 
-interface Segment {
+export interface Segment {
   readonly path: string;
   readonly sequence: bigint;
   /** The index after the last entry of the earlier segments. */
@@ -207,8 +207,7 @@ export async function isLogUnused(disk: Disk): Promise<boolean> {
   const file = await disk.open(segments[0]!.path);
   try {
     const bytes = withoutZeros(await file.read(0, await file.size()));
-    const [first] = scanFrames(bytes.subarray(0, headBytes), 0, 0).payloads;
-    const head = first === undefined ? undefined : decodeSegmentHead(first);
+    const head = headOf(bytes);
     if (head === undefined) return bytes.length <= headBytes;
     const { payloads, end, how } = scanFrames(bytes, headBytes, head.salt);
     return payloads.length === 0 ? how !== 'damaged' : payloads.length === 1 && end === bytes.length;
@@ -268,16 +267,22 @@ async function readSegment(deps: RaftLogDeps, segment: Segment, isLast: boolean)
   }
 }
 
-const headBytes = encodeSegmentHead({ format: formats.plain, sequence: 0n, salt: 0 }).length;
+export const headBytes = encodeSegmentHead({ format: formats.plain, sequence: 0n, salt: 0 }).length;
 
 /** Trims the preallocated zeros of a segment that was not closed. No frame ends with a zero. */
-function withoutZeros(bytes: Uint8Array): Uint8Array {
+export function withoutZeros(bytes: Uint8Array): Uint8Array {
   let end = bytes.length;
   while (end > 0 && bytes[end - 1] === 0) end--;
   return bytes.subarray(0, end);
 }
 
-function checkHead(head: SegmentHead, segment: Segment): void {
+/** Returns undefined unless a segment starts with an intact head. */
+export function headOf(bytes: Uint8Array): SegmentHead | undefined {
+  const [first] = scanFrames(bytes.subarray(0, headBytes), 0, 0).payloads;
+  return first === undefined ? undefined : decodeSegmentHead(first);
+}
+
+export function checkHead(head: SegmentHead, segment: Segment): void {
   if (head.format > formats.padded) {
     const message = `${segment.path} is in format ${head.format} of a later version; this one reads up to format ${formats.padded}`;
     throw new StorageError('newer-format', message, { file: segment.path });
@@ -285,7 +290,7 @@ function checkHead(head: SegmentHead, segment: Segment): void {
   if (head.sequence !== segment.sequence) throw corrupt(segment.path, frameHeaderBytes, 'it was renamed');
 }
 
-function segmentsOf(names: readonly string[]): Segment[] {
+export function segmentsOf(names: readonly string[]): Segment[] {
   return names.flatMap((name) => {
     const found = namePattern.exec(name);
     if (found === null) return [];

@@ -15,6 +15,12 @@ export function isSnapshotName(name: string): boolean {
   return namePattern.test(name);
 }
 
+/** Returns the position in a snapshot's file name, or undefined for any other name. */
+export function positionOf(name: string): { readonly index: bigint; readonly term: bigint } | undefined {
+  const found = namePattern.exec(name);
+  return found === null ? undefined : { index: BigInt(`0x${found[1]}`), term: BigInt(`0x${found[2]}`) };
+}
+
 /** Whether a name is that of a snapshot that is still being written. */
 export function isUnfinishedName(name: string): boolean {
   return /^unfinished-\d+$/.test(name);
@@ -131,8 +137,8 @@ export class SnapshotStore {
 
   async #positions(): Promise<{ readonly index: bigint; readonly path: string }[]> {
     return (await this.#disk.list(folder)).flatMap((name) => {
-      const index = namePattern.exec(name)?.[1];
-      return index === undefined ? [] : [{ index: BigInt(`0x${index}`), path: `${folder}/${name}` }];
+      const index = positionOf(name)?.index;
+      return index === undefined ? [] : [{ index, path: `${folder}/${name}` }];
     });
   }
 
