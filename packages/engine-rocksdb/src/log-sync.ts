@@ -11,6 +11,17 @@ export interface SyncedFile {
   close(): Promise<void>;
 }
 
+type OpenToSync = (path: string, flags: 'r' | 'r+') => Promise<SyncedFile>;
+
+export function syncFolder(path: string, openFile: OpenToSync = open): Promise<void> {
+  return syncDirectory(path, {
+    open: async (folder, flags) => {
+      const directory = await openFile(folder, flags);
+      return { sync: () => directory.datasync(), close: () => directory.close() };
+    },
+  });
+}
+
 /**
  * Syncs RocksDB's write-ahead log, for which the binding has no call. A completed write has already reached the
  * operating system, so syncing the file through a separate descriptor is enough.
@@ -18,18 +29,14 @@ export interface SyncedFile {
 export class LogSync {
   readonly #db: Pick<RocksDbDatabase, 'currentWalFile'>;
   readonly #folder: string;
-  readonly #open: (path: string, flags: 'r' | 'r+') => Promise<SyncedFile>;
+  readonly #open: OpenToSync;
   /** The number of the newest WAL file that was synced. */
   #number = 0;
   #file: SyncedFile | undefined;
   #running: Promise<void> = Promise.resolve();
   #next: Promise<void> | undefined;
 
-  constructor(
-    db: Pick<RocksDbDatabase, 'currentWalFile'>,
-    folder: string,
-    openFile: (path: string, flags: 'r' | 'r+') => Promise<SyncedFile> = open,
-  ) {
+  constructor(db: Pick<RocksDbDatabase, 'currentWalFile'>, folder: string, openFile: OpenToSync = open) {
     this.#db = db;
     this.#folder = folder;
     this.#open = openFile;
@@ -65,12 +72,7 @@ export class LogSync {
       const found = Number(/^(\d+)\.log$/.exec(name)?.[1] ?? -1);
       if (found >= this.#number && found <= number) await this.#syncOnce(join(this.#folder, name));
     }
-    await syncDirectory(this.#folder, {
-      open: async (folder, flags) => {
-        const directory = await this.#open(folder, flags);
-        return { sync: () => directory.datasync(), close: () => directory.close() };
-      },
-    });
+    await syncFolder(this.#folder, this.#open);
     this.#file = await this.#openIfThere(join(this.#folder, path));
     this.#number = number;
   }

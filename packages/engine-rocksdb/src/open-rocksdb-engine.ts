@@ -1,11 +1,12 @@
 import { DamagedDataError } from '@tikv-client/engine';
 import { mkdir, readdir, realpath } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import { loadBinding } from './binding.js';
 import { throwEngineError } from './engine-error.js';
 import { checkRoom, freeBytesAt } from './free-space.js';
 import { FamilyKeys } from './family-keys.js';
 import { flushBatch } from './flush-batch.js';
-import { LogSync } from './log-sync.js';
+import { LogSync, syncFolder } from './log-sync.js';
 import type { SyncedFile } from './log-sync.js';
 import { RocksDbEngine } from './rocksdb-engine.js';
 
@@ -44,9 +45,14 @@ export async function openRocksDbEngine(
   { openToSync, freeBytes = freeBytesAt }: RocksDbEngineDeps = {},
 ): Promise<RocksDbEngine> {
   const RocksDb = loadBinding();
-  await mkdir(path, { recursive: true });
+  const firstCreated = await mkdir(path, { recursive: true });
   // Within a process, RocksDB's lock compares only the text of paths. An absolute path also survives `chdir`.
   const folder = await realpath(path);
+  // A power failure can lose a directory whose parent was never synced. An earlier run may have stopped before that sync.
+  const top = firstCreated === undefined ? folder : await realpath(firstCreated);
+  for (let at = folder; at.length >= top.length && at !== dirname(at); at = dirname(at)) {
+    await syncFolder(dirname(at), openToSync);
+  }
   const files = await readdir(folder);
   // RocksDB would start a new database, in which the existing tables count as unused.
   if (!files.includes('CURRENT') && files.some((name) => /^\d+\.sst$/.test(name))) {

@@ -2,7 +2,7 @@ import { WriteBatch } from '@tikv-client/engine';
 import type { OrderedEngine } from '@tikv-client/engine';
 import { engineCompliance } from '@tikv-client/engine/compliance';
 import { createHash } from 'node:crypto';
-import { readdirSync, statSync, symlinkSync } from 'node:fs';
+import { readdirSync, realpathSync, statSync, symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { openRocksDbEngine } from '../src/open-rocksdb-engine.js';
@@ -28,6 +28,21 @@ engineCompliance('RocksDB', { describe, test }, () => machines.open({ families: 
 });
 
 describe('the RocksDB engine', () => {
+  test('syncs the parent of its folder, and of each folder that it creates', async () => {
+    const other = await machines.open();
+    await other.close();
+    const root = realpathSync.native(machines.folderOf(other));
+    for (const expected of [['a', ''], ['a']]) {
+      const synced: string[] = [];
+      const openToSync = async (path: string) => ({
+        datasync: async () => void synced.push(relative(root, path)),
+        close: () => Promise.resolve(),
+      });
+      await (await openRocksDbEngine({ path: join(root, 'a', 'b') }, { openToSync })).close();
+      expect(synced).toEqual(expected);
+    }
+  });
+
   test('keeps its data and families when reopened, in any family order', async () => {
     const first = await machines.open({ families: ['b', 'a'] });
     await first.write(put('1', '', 'a'));

@@ -1,6 +1,7 @@
-import { access, mkdir, writeFile } from 'node:fs/promises';
+import { syncDirectory } from '@tikv-client/runtime';
+import { mkdir, open, rename, rm, stat } from 'node:fs/promises';
 import { isIP } from 'node:net';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { generate } from 'selfsigned';
 import type { SecurePorts } from './secure-ports.js';
 
@@ -20,17 +21,36 @@ export async function withSelfSignedCertificate(
   if (dataDir === undefined) return { ...ports, files: { ...ports.files, inMemory: await selfSigned(ports, now) } };
   const folder = join(dataDir, 'fixtures', side);
   const files = { ...ports.files, cert: join(folder, 'cert.pem'), key: join(folder, 'key.pem') };
-  const exists = await access(files.key).then(
-    () => true,
-    () => false,
-  );
-  if (!exists) {
+  if (!(await hasContent(files.key)) || !(await hasContent(files.cert))) {
     const made = await selfSigned(ports, now);
     await mkdir(folder, { recursive: true, mode: 0o700 });
-    await writeFile(files.cert, made.cert);
-    await writeFile(files.key, made.key, { mode: 0o600 });
+    // The key gets its name last, so a key always belongs to a complete certificate.
+    await rm(files.key, { force: true });
+    await syncDirectory(folder);
+    await writeSynced(files.cert, made.cert);
+    await writeSynced(`${files.key}.part`, made.key, 0o600);
+    await rename(`${files.key}.part`, files.key);
+    for (const changed of [folder, dirname(folder), dataDir]) await syncDirectory(changed);
   }
   return { ...ports, files };
+}
+
+async function writeSynced(path: string, text: string, mode?: number): Promise<void> {
+  const file = await open(path, 'w', mode);
+  try {
+    await file.writeFile(text);
+    await file.sync();
+  } finally {
+    await file.close();
+  }
+}
+
+/** Releases up to 0.6 did not sync these files, so a power failure may have left them empty. */
+function hasContent(path: string): Promise<boolean> {
+  return stat(path).then(
+    ({ size }) => size > 0,
+    () => false,
+  );
 }
 
 async function selfSigned(ports: SecurePorts, now: number): Promise<{ readonly cert: string; readonly key: string }> {
