@@ -59,6 +59,8 @@ export class Http2Connection implements Dialed, CallHost {
   #aliveAt = 0;
   #stopDialing = (): void => {};
   #link: SocketLink | undefined;
+  /** The TCP socket, once a TLS handshake has begun on it. */
+  #underTls: Socket | undefined;
 
   constructor(
     clock: Clock,
@@ -168,6 +170,12 @@ export class Http2Connection implements Dialed, CallHost {
     if (this.#phase === 'over') this.#close('the connection is closed');
   }
 
+  finishHandshake(): boolean {
+    this.#timer.unref();
+    this.#underTls?.unref();
+    return this.#underTls !== undefined;
+  }
+
   abandon(): void {
     this.#phase = 'over';
     this.#close('the connection is closed');
@@ -262,6 +270,7 @@ export class Http2Connection implements Dialed, CallHost {
 
   #secure(socket: Socket, tls: TlsTarget): void {
     this.#stage = 'TLS and HTTP/2 settings';
+    this.#underTls = socket;
     this.#progressAt = this.#clock.monotonic();
     this.#stopDialing = () => void socket.destroy();
     secure(socket, tls).then(

@@ -62,6 +62,11 @@ export interface Dialed {
   callStarted(): void;
   /** Records that a call on the connection has ended. */
   callEnded(): void;
+  /**
+   * Called when another attempt has won. Returns true if this one must finish its handshake before it is abandoned,
+   * because a server logs an interrupted TLS handshake as a rejected client.
+   */
+  finishHandshake?(): boolean;
   /** Closes the connection immediately, even with calls in flight. No event follows. */
   abandon(): void;
 }
@@ -130,6 +135,8 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
   readonly #running = new Map<Runnable<C>, C>();
   readonly #signals = new Map<Runnable<C>, () => void>();
   readonly #attempts = new Set<C>();
+  /** The attempts that have lost, and only finish their handshakes. The connect timeout still applies to them. */
+  readonly #surplus = new Set<C>();
   /** The connections that accept no new calls but still have calls in flight. */
   readonly #draining = new Set<C>();
   readonly #events: DialEvents<C>;
@@ -208,10 +215,11 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
     for (const call of Array.from(this.#waiting.keys()))
       call.end({ ...status, message: status.message + this.#lastAttempt, unsent: true });
     for (const call of Array.from(this.#running.keys())) call.end(status);
-    for (const connection of [...this.#attempts, ...this.#draining]) connection.abandon();
+    for (const connection of [...this.#attempts, ...this.#surplus, ...this.#draining]) connection.abandon();
     this.#ready?.abandon();
     this.#doubted?.abandon();
     this.#attempts.clear();
+    this.#surplus.clear();
     this.#draining.clear();
     this.#ready = undefined;
     this.#doubted = undefined;
@@ -368,9 +376,13 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
   }
 
   #onReady(connection: C): void {
+    if (this.#surplus.delete(connection)) return connection.abandon();
     if (connection === this.#doubted) this.#doubted = undefined;
     else if (!this.#attempts.delete(connection)) return;
-    for (const attempt of this.#attempts) attempt.abandon();
+    for (const attempt of this.#attempts) {
+      if (this.#surplus.size < maxAttempts && attempt.finishHandshake?.() === true) this.#surplus.add(attempt);
+      else attempt.abandon();
+    }
     this.#attempts.clear();
     this.#retire(this.#doubted);
     this.#doubted = undefined;
@@ -388,6 +400,7 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
   }
 
   #onFailed(connection: C, reason: string): void {
+    this.#surplus.delete(connection);
     if (!this.#attempts.delete(connection)) return;
     this.#logFailure(reason);
     this.#lastFailure = reason;
