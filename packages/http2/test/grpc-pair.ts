@@ -60,6 +60,7 @@ export class GrpcPair implements CallHost {
     this.#deadlines = new DeadlineWheel({ clock, onExpired: (call: ServerCall) => call.onExpired() });
     const deps = { clock, logger: silentLogger };
     this.server = new ServerSession(methods, client, options, deps, this.#deadlines, {
+      admit: () => true,
       onOutput: nothing,
       onPingOwed: nothing,
       onReady: nothing,

@@ -237,7 +237,8 @@ export interface ServerOptions {
   readonly deferBdpPingAcks?: boolean | undefined;
   /**
    * A promise that delays serving gRPC until it settles. Until then, gRPC connections are accepted but get no response,
-   * so clients fail over without a failed call. HTTP/1.1 is served immediately.
+   * so clients fail over without a failed call. Other HTTP requests are served immediately. On a connection that began
+   * with one, gRPC calls are refused as unsent.
    * @default no delay
    */
   readonly grpcFrom?: Promise<void> | undefined;

@@ -1,16 +1,18 @@
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { DeadlineWheel } from '@tikv-client/runtime';
-import type { Timer } from '@tikv-client/runtime';
+import type { Clock, Timer } from '@tikv-client/runtime';
 import { SilenceWatch } from '../../sockets/silence-watch.js';
 import { SocketLink } from '../../sockets/socket-link.js';
 import { clientNameOf } from '../client-name.js';
 import { peerOf } from '../peer-of.js';
+import { idleMs, keepAliveMs } from '../port/http-front.js';
 import type { FrontDeps, Http2Front } from '../port/http2-front.js';
 import { createPortListener } from '../port/port-server.js';
 import type { PortListenerDeps } from '../port/port-server.js';
 import type { Handlers, Listener } from '../server.js';
 import type { ResolvedServerOptions } from '../resolve-server-options.js';
+import { detectPlainHttp } from './first-request.js';
 import type { Methods } from './request-reading.js';
 import type { ServerCall } from './server-call.js';
 import { ServerSession } from './server-session.js';
@@ -47,6 +49,7 @@ class Front implements Http2Front {
   /** The connections that may still have a deferred ping ack. */
   #owing = new Set<ServedSocket>();
   #owingTimer: Timer | undefined;
+  #servesGrpc: boolean;
 
   constructor(handlers: Handlers, options: ResolvedServerOptions, deps: FrontDeps) {
     this.#methods = {
@@ -56,8 +59,14 @@ class Front implements Http2Front {
     };
     this.#options = options;
     this.#deps = deps;
+    this.#servesGrpc = options.grpcFrom === undefined;
+    void options.grpcFrom?.then(() => (this.#servesGrpc = true));
     const { clock } = deps;
     this.#deadlines = new DeadlineWheel({ clock, onExpired: (call) => call.onExpired(), resolutionMs: 5 });
+  }
+
+  detectPlainHttp(): (chunk: Buffer) => boolean {
+    return detectPlainHttp(this.#methods);
   }
 
   inject(socket: Socket): void {
@@ -65,7 +74,10 @@ class Front implements Http2Front {
       const client = { peer, clientName: clientNameOf(socket), isSecure: socket instanceof TLSSocket };
       return new ServerSession(this.#methods, client, this.#options, this.#deps, this.#deadlines, events);
     };
-    const served = new ServedSocket(socket, this.#options, this.#deps, open, () => this.#ackLater(served));
+    const served: ServedSocket = new ServedSocket(socket, this.#options, this.#deps, open, {
+      onPingOwed: () => this.#ackLater(served),
+      servesGrpc: () => this.#servesGrpc,
+    });
     this.#served.add(served);
     socket.once('close', () => {
       this.#served.delete(served);
@@ -103,6 +115,10 @@ class ServedSocket {
   readonly #link: SocketLink;
   readonly #silence: SilenceWatch;
   readonly #handshake: Timer;
+  readonly #clock: Clock;
+  /** `http` while the connection has carried only requests that are not gRPC. */
+  #use: 'none' | 'http' | 'grpc' = 'none';
+  #idle: Timer | undefined;
   #isDrained = false;
 
   constructor(
@@ -110,8 +126,9 @@ class ServedSocket {
     options: ResolvedServerOptions,
     { clock, logger, arrivals }: FrontDeps,
     open: (peer: string, events: Events) => ServerSession,
-    onPingOwed: () => void,
+    { onPingOwed, servesGrpc }: { readonly onPingOwed: () => void; readonly servesGrpc: () => boolean },
   ) {
+    this.#clock = clock;
     const peer = peerOf(socket);
     this.#link = new SocketLink(socket, clock, undefined, arrivals);
     this.#handshake = clock.setTimer(options.handshakeTimeoutMs, () => {
@@ -129,7 +146,14 @@ class ServedSocket {
         logger.warn('disconnected an HTTP/2 client', { peer, reason });
         this.#link.end();
       },
-      onCallOver: () => this.#endIfDone(),
+      admit: (isGrpc) => {
+        if (this.#use !== 'grpc') this.#chooseKeepalive(isGrpc);
+        return !isGrpc || servesGrpc();
+      },
+      onCallOver: () => {
+        if (this.#isIdleHttp) this.#startIdleTimeout();
+        this.#endIfDone();
+      },
     });
     const { connection } = this.#session;
     this.#silence = new SilenceWatch({
@@ -160,6 +184,7 @@ class ServedSocket {
     this.#handshake.cancel();
     this.#silence.close();
     this.#session.connection.abandon(reason);
+    this.#idle?.cancel();
   }
 
   answerOwedPing(): void {
@@ -171,6 +196,31 @@ class ServedSocket {
       this.#isDrained = true;
       this.#endIfDone();
     });
+    // An idle HTTP client may not be reading, and would never acknowledge the GOAWAY's ping.
+    if (this.#isIdleHttp) this.#link.end();
+  }
+
+  get #isIdleHttp(): boolean {
+    return this.#use === 'http' && this.#session.connection.streamCount === 0;
+  }
+
+  /**
+   * A client such as curl acknowledges no ping while its consumer is busy. A connection without gRPC therefore gets the
+   * TCP keepalive and the idle timeout of HTTP/1.1 instead.
+   */
+  #chooseKeepalive(isGrpc: boolean): void {
+    this.#idle?.cancel();
+    if (isGrpc && this.#use === 'http') this.#silence.begin();
+    if (!isGrpc && this.#use === 'none') {
+      this.#silence.end();
+      this.#link.socket.setKeepAlive(true, keepAliveMs);
+    }
+    this.#use = isGrpc ? 'grpc' : 'http';
+  }
+
+  #startIdleTimeout(): void {
+    this.#idle?.cancel();
+    this.#idle = this.#clock.setTimer(idleMs, () => this.drain());
   }
 
   #endIfDone(): void {

@@ -22,6 +22,8 @@ export interface ServerCallHost extends MessageLink, PlainHttpHost {
   readonly peer: string;
   readonly methods: Methods;
   readonly heads: ResponseHeads;
+  /** Notes a new request. Returns false if it must be refused. */
+  admit(isGrpc: boolean): boolean;
   /** Runs the handler of a unary call, now or once the client has read earlier responses. */
   handle(call: ServerCall): void;
   /** Resets the call with REFUSED_STREAM, so that the client may retry it. */
@@ -150,6 +152,10 @@ export class ServerCall extends MessageStream implements ServerWire {
 
   #begin(reading: RequestReading, block: HeaderBlock): void {
     const session = this.#session;
+    if (!session.admit(reading.httpStatus === undefined)) {
+      session.refuse(this);
+      return;
+    }
     if (reading.httpStatus !== undefined) {
       const { http } = session.methods;
       if (http === undefined) this.#httpStatus = reading.httpStatus;

@@ -17,6 +17,8 @@ export interface ServerSessionEvents {
   onReady(): void;
   /** Called when the client violates the protocol or exceeds a limit. */
   onError(reason: string): void;
+  /** Called for each new request. Returns false if it must be refused. */
+  readonly admit: (isGrpc: boolean) => boolean;
   /** Called when a call's stream has closed. */
   onCallOver(): void;
 }
@@ -46,6 +48,7 @@ export class ServerSession implements ServerCallHost {
   readonly maxHttpBodyBytes: number;
   readonly methods: Methods;
   readonly deps: ServingDeps;
+  readonly admit: ServerSessionEvents['admit'];
   readonly heads: ResponseHeads = {
     none: new HeaderTemplate([]),
     plain: new HeaderTemplate([
@@ -80,6 +83,7 @@ export class ServerSession implements ServerCallHost {
     this.isSecure = isSecure;
     this.maxHttpBodyBytes = options.maxHttpBodyBytes;
     this.deps = deps;
+    this.admit = events.admit;
     this.maxReceiveBytes = options.maxReceiveBytes;
     this.#deadlines = deadlines;
     this.#maxHandlers = options.maxConcurrentStreams;

@@ -12,22 +12,26 @@ export class EarlyConnections {
   /** Each waiting socket, with the function that starts serving it. */
   readonly #waiting = new Map<Socket, () => void>();
 
-  add(socket: Socket, serve: (socket: Socket) => void): void {
+  /** The connection stops waiting as soon as `isPlainHttp` returns true for a chunk of its input. */
+  add(socket: Socket, serve: (socket: Socket) => void, isPlainHttp?: (chunk: Buffer) => boolean): void {
     const chunks: Buffer[] = [];
     let bytes = 0;
     const onData = (chunk: Buffer): void => {
       chunks.push(chunk);
       bytes += chunk.length;
       if (bytes > maxBytes) socket.destroy();
+      else if (isPlainHttp?.(chunk) === true) release();
     };
     const giveUp = (): void => void socket.destroy();
     const forget = (): void => void this.#waiting.delete(socket);
-    this.#waiting.set(socket, () => {
+    const release = (): void => {
+      forget();
       socket.removeListener('data', onData).removeListener('end', giveUp).removeListener('close', forget);
       socket.pause();
       if (bytes > 0) socket.unshift(Buffer.concat(chunks));
       serve(socket);
-    });
+    };
+    this.#waiting.set(socket, release);
     socket.on('data', onData).once('end', giveUp).once('close', forget).resume();
   }
 

@@ -79,9 +79,9 @@ const headSeen = 'tikv-client.head';
  * The idle timeout. With Node's 5 s, a client that polls every few seconds would race with the closing of its
  * connection.
  */
-const idleMs = 600_000;
+export const idleMs = 600_000;
 /** The idle time after which TCP keepalive probes begin. */
-const keepAliveMs = 30_000;
+export const keepAliveMs = 30_000;
 
 async function serve(
   handler: HttpHandler | undefined,

@@ -8,6 +8,11 @@ import type { ResolvedServerOptions } from '../resolve-server-options.js';
 export interface Http2Front {
   /** Whether it passes requests that are not gRPC to the HTTP handler. */
   readonly servesPlainHttp?: boolean;
+  /**
+   * Creates a detector for a connection that waits for `grpcFrom`. It takes each chunk of input, and returns true if the
+   * connection carries plain HTTP. That connection is injected at once, so the front must refuse its early gRPC calls.
+   */
+  detectPlainHttp?(): (chunk: Buffer) => boolean;
   /** Takes over a connection. Its first bytes may have been pushed back with `unshift`. */
   inject(socket: Socket): void;
   /** Sends GOAWAY on every connection. Each one closes after its last call. */

@@ -214,7 +214,7 @@ class PortServer implements Server {
     // The handshake may have finished after the server began to close. The client has not sent a call yet.
     if (this.#closing !== undefined) socket.destroy();
     else if (this.#early === undefined) this.#h2.inject(socket);
-    else this.#early.add(socket, (one) => this.#h2.inject(one));
+    else this.#early.add(socket, (one) => this.#h2.inject(one), this.#h2.detectPlainHttp?.());
   }
 
   #serveHttp(socket: Socket): void {

@@ -1,0 +1,99 @@
+import { once } from 'node:events';
+import { connect as connectHttp2 } from 'node:http2';
+import { connect } from 'node:net';
+import { Duplex, PassThrough } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import { SimulatedClock, silentLogger, systemClock } from '@tikv-client/runtime';
+import { expect, onTestFinished, test } from 'vitest';
+import { createHttp2Listener, parseAddress } from '../src/index.js';
+import type { Handlers } from '../src/index.js';
+import { detectPlainHttp } from '../src/server/http2/first-request.js';
+
+const grpcHead = { ':method': 'POST', ':path': '/e.E/Unary', 'content-type': 'application/grpc' };
+const message = Buffer.alloc(5);
+
+/** Starts a server, and a client that can stop reading its socket as curl does. Without `grpcFrom`, time is simulated. */
+async function start(grpcFrom?: Promise<void>) {
+  const clock = new SimulatedClock();
+  const log: string[] = [];
+  const events = new PassThrough();
+  const handlers: Handlers = {
+    unary: { '/e.E/Unary': (request) => request },
+    http: ({ url }) => ({ status: 200, body: url === '/watch' ? events : 'ok' }),
+  };
+  const logger = { ...silentLogger, info: (line: string) => void log.push(line) };
+  const deps = { clock: grpcFrom === undefined ? clock : systemClock, logger };
+  const server = await createHttp2Listener(deps).listen(handlers, { address: '127.0.0.1:0', grpcFrom });
+  const socket = connect(parseAddress(server.address)!).on('error', () => undefined);
+  const input = socket.pipe(new PassThrough());
+  const createConnection = () => Duplex.from({ readable: input, writable: socket });
+  const session = connectHttp2('http://localhost', { createConnection }).on('error', () => undefined);
+  onTestFinished(async () => {
+    session.destroy();
+    await server.close();
+  });
+  if (grpcFrom === undefined) {
+    await once(session, 'remoteSettings');
+    // The server defers reading while connections arrive.
+    await clock.advance(100);
+  }
+  const pauseFor = async (ms: number): Promise<void> => {
+    socket.unpipe(input);
+    await clock.advance(ms);
+    socket.pipe(input);
+  };
+  return { log, events, session, pauseFor, call: () => text(session.request(grpcHead).end(message)) };
+}
+
+test('a streamed response over HTTP/2 waits for a client that has stopped reading', async () => {
+  const { log, events, session, pauseFor } = await start();
+  await text(session.request());
+  const watch = session.request({ ':path': '/watch' });
+  await once(watch, 'response');
+  await pauseFor(3_600_000);
+  events.end('last');
+  expect(log).toEqual([]);
+  expect(await text(watch)).toBe('last');
+});
+
+test('a connection that also carries gRPC must acknowledge pings', async () => {
+  const { log, session, pauseFor, call } = await start();
+  await text(session.request());
+  await call();
+  await text(session.request());
+  await pauseFor(60_000);
+  expect(log).toEqual(['disconnected an unresponsive HTTP/2 client']);
+});
+
+test('an HTTP connection is closed after ten idle minutes', async () => {
+  const { session, pauseFor } = await start();
+  await text(session.request());
+  await pauseFor(599_000);
+  expect(await text(session.request())).toBe('ok');
+  await Promise.all([once(session, 'goaway'), pauseFor(600_000)]);
+});
+
+test('before gRPC is served, a connection that begins with HTTP is served, and its gRPC calls are refused', async () => {
+  let open!: () => void;
+  const { session, call } = await start(new Promise((resolve) => (open = resolve)));
+  expect(await text(session.request())).toBe('ok');
+  await expect(call()).rejects.toThrow('REFUSED_STREAM');
+  open();
+  expect(await call()).toBe(message.toString());
+});
+
+test('the gRPC call of a proxy, which does not wait for SETTINGS, is not taken for plain HTTP', async () => {
+  const [readable, writable] = [new PassThrough(), new PassThrough()];
+  const session = connectHttp2('http://localhost', { createConnection: () => Duplex.from({ readable, writable }) });
+  session
+    .on('error', () => undefined)
+    .request(grpcHead)
+    .on('error', () => undefined)
+    .end('end of the request');
+  onTestFinished(() => session.destroy());
+  const isPlainHttp = detectPlainHttp({ unary: new Map(), stream: new Map(), http: undefined });
+  for await (const chunk of writable as AsyncIterable<Buffer>) {
+    expect(isPlainHttp(chunk)).toBe(false);
+    if (chunk.includes('end of the request')) break;
+  }
+});
