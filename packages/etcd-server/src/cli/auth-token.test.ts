@@ -28,7 +28,7 @@ async function write(name: string, key: KeyObject, type: 'pkcs8' | 'spki'): Prom
   await writeFile(join(folder, name), key.export({ type: type as 'pkcs8', format: 'pem' }));
 }
 
-const ann = { user: 'ann', authRevision: 7 };
+const ann = { user: 'ann', authRevision: 7, passwordId: 'p' };
 const tokens = (options: string, clock = new SimulatedClock()) => authTokens(options.replaceAll('KEYS', folder), clock);
 
 describe('signed tokens', () => {

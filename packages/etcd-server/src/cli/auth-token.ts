@@ -3,8 +3,7 @@ import type { KeyObject } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import type { Clock } from '@tikv-client/runtime';
 import { compactVerify, CompactSign, errors, jwtVerify, SignJWT } from 'jose';
-import type { SignedTokens } from '../server/signed-tokens.js';
-import type { Caller } from '../store/auth/auth-table.js';
+import type { SignedTokens, TokenClaims } from '../server/signed-tokens.js';
 import { Refusal } from '../store/etcd-errors.js';
 import { durationMs, FlagError } from './parse-flags.js';
 
@@ -82,13 +81,13 @@ const noTokens: SignedTokens = {
   verify: () => Promise.resolve(undefined),
 };
 
-/** JWTs with the same claims as etcd's, so that each server accepts the other's tokens. */
+/** JWTs with etcd's claims, so that each server accepts the other's tokens. etcd ignores the added `pwid`. */
 class JsonWebTokens implements SignedTokens {
   readonly #method: string;
   readonly #keys: Keys;
   readonly #ttlMs: number;
   readonly #clock: Clock;
-  readonly #verified = new Map<string, { readonly caller: Caller; readonly expiresAt: number }>();
+  readonly #verified = new Map<string, { readonly caller: TokenClaims; readonly expiresAt: number }>();
 
   constructor(method: string, keys: Keys, ttlMs: number, clock: Clock) {
     this.#method = method;
@@ -97,25 +96,25 @@ class JsonWebTokens implements SignedTokens {
     this.#clock = clock;
   }
 
-  async sign({ user, authRevision }: Caller): Promise<string> {
+  async sign({ user, authRevision, passwordId }: TokenClaims): Promise<string> {
     const { signing } = this.#keys;
     if (signing === undefined) throw new Error('auth: token signing attempted with verify-only key');
-    return new SignJWT({ username: user, revision: authRevision })
+    return new SignJWT({ username: user, revision: authRevision, pwid: passwordId })
       .setProtectedHeader({ alg: this.#method, typ: 'JWT' })
       .setExpirationTime(Math.floor((this.#clock.now() + this.#ttlMs) / 1_000))
       .sign(signing);
   }
 
-  async verify(token: string): Promise<Caller | undefined> {
+  async verify(token: string): Promise<TokenClaims | undefined> {
     const now = this.#clock.now();
     const known = this.#verified.get(token);
     if (known !== undefined && now < known.expiresAt) return known.caller;
     this.#verified.delete(token);
     const options = { algorithms: [this.#method], currentDate: new Date(now) };
     const checked = await jwtVerify(token, this.#keys.verifying, options).catch(() => undefined);
-    const { username, revision, exp = Infinity } = checked?.payload ?? {};
+    const { username, revision, pwid, exp = Infinity } = checked?.payload ?? {};
     if (typeof username !== 'string' || typeof revision !== 'number') return undefined;
-    const caller: Caller = { user: username, authRevision: revision };
+    const caller = { user: username, authRevision: revision, passwordId: typeof pwid === 'string' ? pwid : undefined };
     const [oldest] = this.#verified.keys();
     if (this.#verified.size >= maxCachedTokens) this.#verified.delete(oldest!);
     this.#verified.set(token, { caller, expiresAt: exp * 1_000 });

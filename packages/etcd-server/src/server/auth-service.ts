@@ -7,6 +7,7 @@ import type { Passwords } from './passwords.js';
 import { command } from './served-member.js';
 import type { CallContext } from './call-context.js';
 import type { ServedMember } from './served-member.js';
+import { passwordIdOf } from './signed-tokens.js';
 
 const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const tokenLength = 16;
@@ -18,37 +19,34 @@ const tokenLength = 16;
 export function authHandlers(member: ServedMember, passwords: Passwords, gate: Gate): NonNullable<Handlers['unary']> {
   const hash = async (password: string): Promise<string> =>
     Buffer.from(await passwords.hash(password)).toString('base64');
+  const propose: ServedMember['propose'] = (one, call) => member.propose(one, call, member.confirmedCaller(call));
   return {
-    ...gate.unary(authMethods.AuthEnable, (request, call) => member.propose(command('authEnable', request), call)),
-    ...gate.unary(authMethods.AuthDisable, (request, call) => member.propose(command('authDisable', request), call)),
-    ...gate.unary(authMethods.AuthStatus, (request, call) => member.propose(command('authStatus', request), call)),
+    ...gate.unary(authMethods.AuthEnable, (request, call) => propose(command('authEnable', request), call)),
+    ...gate.unary(authMethods.AuthDisable, (request, call) => propose(command('authDisable', request), call)),
+    ...gate.unary(authMethods.AuthStatus, (request, call) => propose(command('authStatus', request), call)),
     ...gate.unary(authMethods.Authenticate, (request, call) => authenticate(member, passwords, request, call)),
     ...gate.unary(authMethods.UserAdd, async (request, call) => {
       const hashedPassword = request.options?.noPassword === true ? '' : await hash(request.password);
-      return member.propose(command('userAdd', { ...request, password: '', hashedPassword }), call);
+      return propose(command('userAdd', { ...request, password: '', hashedPassword }), call);
     }),
     ...gate.unary(authMethods.UserChangePassword, async (request, call) => {
       const hashedPassword = request.password === '' ? request.hashedPassword : await hash(request.password);
-      return member.propose(command('userChangePassword', { ...request, password: '', hashedPassword }), call);
+      return propose(command('userChangePassword', { ...request, password: '', hashedPassword }), call);
     }),
-    ...gate.unary(authMethods.UserGet, (request, call) => member.propose(command('userGet', request), call)),
-    ...gate.unary(authMethods.UserList, (request, call) => member.propose(command('userList', request), call)),
-    ...gate.unary(authMethods.UserDelete, (request, call) => member.propose(command('userDelete', request), call)),
-    ...gate.unary(authMethods.UserGrantRole, (request, call) =>
-      member.propose(command('userGrantRole', request), call),
-    ),
-    ...gate.unary(authMethods.UserRevokeRole, (request, call) =>
-      member.propose(command('userRevokeRole', request), call),
-    ),
-    ...gate.unary(authMethods.RoleAdd, (request, call) => member.propose(command('roleAdd', request), call)),
-    ...gate.unary(authMethods.RoleGet, (request, call) => member.propose(command('roleGet', request), call)),
-    ...gate.unary(authMethods.RoleList, (request, call) => member.propose(command('roleList', request), call)),
-    ...gate.unary(authMethods.RoleDelete, (request, call) => member.propose(command('roleDelete', request), call)),
+    ...gate.unary(authMethods.UserGet, (request, call) => propose(command('userGet', request), call)),
+    ...gate.unary(authMethods.UserList, (request, call) => propose(command('userList', request), call)),
+    ...gate.unary(authMethods.UserDelete, (request, call) => propose(command('userDelete', request), call)),
+    ...gate.unary(authMethods.UserGrantRole, (request, call) => propose(command('userGrantRole', request), call)),
+    ...gate.unary(authMethods.UserRevokeRole, (request, call) => propose(command('userRevokeRole', request), call)),
+    ...gate.unary(authMethods.RoleAdd, (request, call) => propose(command('roleAdd', request), call)),
+    ...gate.unary(authMethods.RoleGet, (request, call) => propose(command('roleGet', request), call)),
+    ...gate.unary(authMethods.RoleList, (request, call) => propose(command('roleList', request), call)),
+    ...gate.unary(authMethods.RoleDelete, (request, call) => propose(command('roleDelete', request), call)),
     ...gate.unary(authMethods.RoleGrantPermission, (request, call) =>
-      member.propose(command('roleGrantPermission', request), call),
+      propose(command('roleGrantPermission', request), call),
     ),
     ...gate.unary(authMethods.RoleRevokePermission, (request, call) =>
-      member.propose(command('roleRevokePermission', request), call),
+      propose(command('roleRevokePermission', request), call),
     ),
   };
 }
@@ -72,7 +70,8 @@ async function authenticate(
     if (member.signedTokens !== undefined) {
       // A signed token needs no proposal. If permissions change later, the token's auth revision makes it stale.
       if (auth.revision !== checkedAt) continue;
-      const token = await member.signedTokens.sign({ user: name, authRevision: checkedAt });
+      const passwordId = passwordIdOf(auth, name);
+      const token = await member.signedTokens.sign({ user: name, authRevision: checkedAt, passwordId });
       return { header: member.header(), token };
     }
     const request = { name, password: newTokenSecret(member) };

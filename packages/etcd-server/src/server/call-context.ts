@@ -7,6 +7,8 @@ export interface CallContext extends Pick<ServerCall, 'metadata' | 'signal' | 'd
   readonly peer?: string | undefined;
   /** The user that a long-running call was authenticated as. It stays valid after the token expires. */
   readonly user?: string | undefined;
+  /** The password with which `user` logged in. The call's next step fails once the user has another. */
+  readonly passwordId?: string | undefined;
 }
 
 export function bounds(call: CallContext): ReplicatorCall {

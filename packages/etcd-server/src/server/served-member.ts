@@ -70,17 +70,26 @@ export class ServedMember {
   /** Pins the user of a call that may outlast its token. @throws Refusal `invalid-auth-token` */
   async lasting(call: CallContext): Promise<CallContext> {
     const { metadata, signal, deadline, clientName } = call;
-    const caller = await this.#authenticator.caller(call);
-    // A JWT may predate a change to users or roles. Reject it here, as all other calls do.
-    if (caller !== undefined && caller.authRevision < this.store.state.auth.revision)
-      throw new Refusal('old-auth-revision');
-    return { metadata, signal, deadline, clientName, user: caller?.user };
+    return { metadata, signal, deadline, clientName, ...(await this.#authenticator.pin(call)) };
   }
 
   /** Authenticates a call, which is `anonymous` without credentials. It is synchronous while authentication is off. */
   callerOrAnonymous(call: CallContext): Caller | Promise<Caller> {
     if (!this.store.state.auth.enabled) return anonymous;
     return this.#authenticator.caller(call).then((caller) => caller ?? anonymous);
+  }
+
+  /**
+   * Like `callerOrAnonymous`, but checks a JWT against all acknowledged password changes. The check is not repeated when
+   * a command is applied, so a member that is behind would otherwise propose commands for an old token.
+   */
+  confirmedCaller(call: CallContext): Caller | Promise<Caller> {
+    if (!this.store.state.auth.enabled) return anonymous;
+    return this.#authenticator.caller(call).then(async (caller) => {
+      if (caller?.passwordId === undefined) return caller ?? anonymous;
+      await this.catchUp(call);
+      return this.callerOrAnonymous(call);
+    });
   }
 
   /** @throws Refusal while authentication is on and neither a token nor a client certificate authenticates the call */
