@@ -2,6 +2,7 @@
 export { ReplicationError } from '@tikv-client/replication';
 export type {
   CommittedEntry,
+  DiskStall,
   Member,
   NewMember,
   PeerHandler,

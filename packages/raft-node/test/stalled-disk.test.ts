@@ -1,13 +1,16 @@
 import { expect, test } from 'vitest';
+import type { RaftNodeOptions } from '../src/model/node-options.js';
+import { peerPaths } from '../src/peers/peer-protocol.js';
 import { LedgerCluster } from './ledger-cluster.js';
 import type { LedgerMember } from './ledger-cluster.js';
 
 /** Starts three members, each with a disk that the test can slow down or stall. */
-async function start() {
+async function start(options: Partial<RaftNodeOptions> = {}, peerPort?: LedgerCluster['peerPort']) {
   const delays = new Map<string, () => Promise<void>>();
-  const cluster = new LedgerCluster(3, {}, (name) => ({
+  const cluster = new LedgerCluster(3, options, (name) => ({
     before: (step) => (step === 'append' ? delays.get(name)?.() : undefined),
   }));
+  cluster.peerPort = peerPort ?? cluster.peerPort;
   await cluster.start();
   await cluster.run(Promise.all(cluster.members.map(({ node }) => node!.linearize())));
   await cluster.clock.advance(500);
@@ -63,6 +66,37 @@ test('a leader whose disk alone is stalled transfers leadership (hashicorp/raft#
   expect(await cluster.run(stalled)).toBe(1);
   await cluster.until(() => leader.ledger.lines.length === 2);
   expect(cluster.members.map(({ ledger }) => ledger.lines.join())).toEqual(['a,b', 'a,b', 'a,b']);
+  await cluster.close();
+});
+
+test('a stalled leader also transfers leadership to a release that does not report its progress', async () => {
+  const { cluster, leader, one, other, stall, put } = await start({}, ({ unary, ...rest }) => ({
+    ...rest,
+    unary: { [peerPaths.cluster]: unary![peerPaths.cluster]! },
+  }));
+  const resume = stall(leader);
+  await put(one, 'a');
+  await cluster.clock.advance(1_300);
+  expect([one, other]).toContain(cluster.leader());
+  resume();
+  await cluster.close();
+});
+
+test.each([
+  ['takes 20 s to install a snapshot is not stalled', undefined],
+  ['cannot store a snapshot is left behind', { reason: 'a snapshot file is stalled', isLeftBehind: true }],
+])('a follower that %s', async (_what, expected) => {
+  const { cluster, leader, one, stall, put } = await start({ snapshotCount: 5, snapshotCatchUpEntries: 0 });
+  await cluster.kill(one);
+  for (let count = 0; count < 12; count++) await put(leader, 'a');
+  const node = await cluster.run(cluster.startMember(one));
+  const restore = one.ledger.restore.bind(one.ledger);
+  one.ledger.restore = (index, chunks) => cluster.clock.sleep(20_000).then(() => restore(index, chunks));
+  const resume = expected && stall(one);
+  await cluster.clock.advance(15_000);
+  expect([one.ledger.lines, node.status.stall]).toEqual([[], expected]);
+  resume?.();
+  await cluster.until(() => one.ledger.lines.length === 12);
   await cluster.close();
 });
 

@@ -3,3 +3,4 @@ export { packChunks } from './pack-chunks.js';
 export { addressOfUrl, checkPeerUrls } from './peer-urls.js';
 export { PendingCalls } from './pending-calls.js';
 export type { ExpiredCall, PendingCall } from './pending-calls.js';
+export { PendingIo } from './pending-io.js';

@@ -51,6 +51,16 @@ export interface ReplicatorStatus {
   readonly isLearner: boolean;
   /** The storage failure that stopped this member from taking writes, if any. */
   readonly failure: Error | undefined;
+  /** Present while one of this member's disks is stalled. */
+  readonly stall?: DiskStall | undefined;
+}
+
+/** A disk operation that has been in progress for 3 s plus two election timeouts. */
+export interface DiskStall {
+  /** Names what is stalled, for an operator. */
+  readonly reason: string;
+  /** Whether a quorum advances without this member, so that its clients should move to another. */
+  readonly isLeftBehind: boolean;
 }
 
 /** Responds to the requests that other members send with `callPeer`. `from` is the sender's ID. */

@@ -59,6 +59,11 @@ export interface StateMachine<Result> {
    * a read met damaged data. The member then fails as if `apply` had thrown. It must not reject.
    */
   readonly storageFailed?: Promise<Error> | undefined;
+  /**
+   * The oldest disk operation that the state machine has in progress, such as its promise. The disk counts as stalled
+   * if this stays the same object, so leave out operations that take long on a healthy disk.
+   */
+  readonly oldestPendingIo?: object | undefined;
   /** Captures the current state. It is called between two calls of `apply`. */
   snapshot(): StateMachineSnapshot;
   /**

@@ -49,6 +49,10 @@ export class RaftBackend implements Backend {
     return this.#node.onLeaderChange(listener);
   }
 
+  onStallChange(listener: () => void): () => void {
+    return this.#node.onStallChange?.(listener) ?? (() => undefined);
+  }
+
   transferLeadership(to: bigint, call?: ReplicatorCall): Promise<void> {
     return this.#node.transferLeadership(to, call);
   }

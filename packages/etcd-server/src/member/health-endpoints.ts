@@ -28,6 +28,8 @@ export function healthEndpoints(deps: HealthEndpointsDeps): HttpHandler {
     if (!isReady()) throw new Error('the member has not joined its cluster yet');
   };
   const linearizableRead: Check = async (signal) => {
+    const { stall } = backend.status;
+    if (stall !== undefined) throw new Error(stall.reason);
     await backend.linearize({ signal });
     backend.checkReads?.();
     // In etcd this check needs a quorum, so operators take it to mean that writes work too.

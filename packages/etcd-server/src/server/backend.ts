@@ -33,6 +33,8 @@ export interface Backend extends Partial<Capabilities> {
 
   /** Calls `listener` after each change of the leader or the term. Returns a function that removes the listener. */
   onLeaderChange(listener: (leader: bigint | undefined, term: bigint) => void): () => void;
+  /** Calls `listener` after each change of `status.stall`. Returns a function that removes the listener. */
+  onStallChange?(listener: () => void): () => void;
   /** Makes `to` the leader, and resolves once it is. Only the current leader can do this. */
   transferLeadership(to: bigint, call?: ReplicatorCall): Promise<void>;
   /** Sends a lease request to the leader, and resolves with the response of its `PeerHandler`. */

@@ -128,7 +128,12 @@ export class Claims {
   /** Fails all waiters at shutdown, so that their clients can wait on another member. */
   endWaits(): void {
     this.#isStopping = true;
-    for (const wait of this.#waits) wait.abort(new Refusal('stopped'));
+    this.failWaits(new Refusal('stopped'));
+  }
+
+  /** Fails the current waiters. */
+  failWaits(reason: Error): void {
+    for (const wait of this.#waits) wait.abort(reason);
   }
 
   /** Reads the oldest claim on a name. */
@@ -155,7 +160,7 @@ export class Claims {
     return this.#member.lasting(call);
   }
 
-  /** Deletes a claim, even if the call was cancelled, unless another request has rewritten it. */
+  /** Deletes a claim, even if the call was cancelled or its password has changed, unless another request has rewritten it. */
   async abandon({ key, written }: Claim, { metadata, clientName, user }: CallContext): Promise<void> {
     const call: CallContext = { metadata, clientName, user, signal: new AbortController().signal, deadline: Infinity };
     const targetUnion = { $case: 'modRevision', modRevision: written } as const;

@@ -71,20 +71,24 @@ export function electionHandlers(
       ...gate.unary(electionMethods.Resign, (request, call) => withPlainErrors(resign(required(request.leader), call))),
       ...gate.unary(electionMethods.Leader, (request, call) => withPlainErrors(leader(request, call))),
     },
-    stream: gate.stream(electionMethods.Observe, (stream, { clientName, deadline, metadata, peer }) => {
-      // The call's own signal does not abort when this member ends the stream.
-      const closed = new AbortController();
-      const call = { clientName, deadline, metadata, peer, signal: closed.signal };
-      return {
-        onMessage: ({ name }) => {
-          // As in etcd, an error such as a denied permission ends the stream with the status OK, and is not reported.
-          const end = (): void => stream.raw.end();
-          void observeLeaders(name, claims, observe, stream, call).then(end, end);
-        },
-        onDrain: () => observe.hub.resume(),
-        onClose: () => closed.abort(),
-      };
-    }),
+    stream: gate.stream(
+      electionMethods.Observe,
+      (stream, { clientName, deadline, metadata, peer }) => {
+        // The call's own signal does not abort when this member ends the stream.
+        const closed = new AbortController();
+        const call = { clientName, deadline, metadata, peer, signal: closed.signal };
+        return {
+          onMessage: ({ name }) => {
+            // As in etcd, an error such as a denied permission ends the stream with the status OK, and is not reported.
+            const end = (): void => stream.raw.end();
+            void observeLeaders(name, claims, observe, stream, call).then(end, end);
+          },
+          onDrain: () => observe.hub.resume(),
+          onClose: () => closed.abort(),
+        };
+      },
+      { isWatch: true },
+    ),
   };
 }
 

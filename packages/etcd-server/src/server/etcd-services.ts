@@ -11,7 +11,7 @@ import { authHandlers } from './auth-service.js';
 import { Claims } from './claim.js';
 import { addMemberAs, clusterHandlers } from './cluster-service.js';
 import { electionHandlers } from './election-service.js';
-import { Gate } from './gate.js';
+import { Gate, leftBehindError } from './gate.js';
 import { KvService } from './kv-service.js';
 import { LeaseKeeper } from './lease-keeper.js';
 import { LeaseService } from './lease-service.js';
@@ -108,10 +108,20 @@ export function serveBackend(backend: Backend, deps: ServiceDeps, options: EtcdS
   const kv = new KvService(member, quota);
   const leases = new LeaseService(member, quota, keeper);
   const claims = new Claims(member, kv, leases, hub);
+  const unlisten = backend.onStallChange?.(() => {
+    const error = leftBehindError(member);
+    if (error === undefined) return;
+    gate.endWatches(error);
+    claims.failWaits(error);
+  });
   const parts: Pick<Handlers, 'unary' | 'stream'>[] = [
     kv.handlers(gate),
     leases.handlers(gate),
-    { stream: gate.stream(watchMethods.Watch, (stream, call) => new WatchStream(stream, call, member, hub, events)) },
+    {
+      stream: gate.stream(watchMethods.Watch, (stream, call) => new WatchStream(stream, call, member, hub, events), {
+        isWatch: true,
+      }),
+    },
     { unary: clusterHandlers(member, gate) },
     maintenanceHandlers(member, gate),
     { unary: authHandlers(member, deps.passwords ?? bcryptPasswords(resolved.bcryptCost), gate) },
@@ -137,6 +147,7 @@ export function serveBackend(backend: Backend, deps: ServiceDeps, options: EtcdS
       gate.close();
       keeper.close();
       unobserve();
+      unlisten?.();
     },
   };
 }

@@ -1,7 +1,7 @@
 import { DamagedDataError } from '@tikv-client/engine';
 import { ReplicationError } from '@tikv-client/replication';
 import type { Timer } from '@tikv-client/runtime';
-import { decodeRequest, handOver } from '@tikv-client/transport';
+import { decodeRequest, handOver, StatusCode, StatusError } from '@tikv-client/transport';
 import type {
   ServerCall,
   ServerStream,
@@ -35,6 +35,13 @@ export interface UnaryOptions<Request> {
   readonly onLearner?: ((request: Request) => boolean) | undefined;
 }
 
+interface StreamOptions {
+  /** Whether a learner serves the stream. @default false */
+  readonly onLearner?: boolean;
+  /** Whether the stream reports changes, so that its client would take a stall for an idle cluster. @default false */
+  readonly isWatch?: boolean;
+}
+
 /** The sending half of a streaming call, with typed messages. */
 export interface MessageStream<Response> {
   /** Sends a response. Returns false if the handler should wait for `onDrain`. */
@@ -57,6 +64,8 @@ export class Gate {
   readonly #streams = new Set<(reason: unknown) => void>();
   /** The subset of `#streams` that require a leader. */
   readonly #needLeader = new Set<(reason: unknown) => void>();
+  /** The subset of `#streams` with `isWatch`. */
+  readonly #watches = new Set<(reason: unknown) => void>();
   readonly #unsubscribe: () => void;
   #leaderless: Timer | undefined;
 
@@ -72,6 +81,10 @@ export class Gate {
 
   endStreams(reason: Refusal): void {
     for (const end of Array.from(this.#streams)) end(reason);
+  }
+
+  endWatches(reason: Error): void {
+    for (const end of Array.from(this.#watches)) end(reason);
   }
 
   unary<Request, Response>(
@@ -95,11 +108,11 @@ export class Gate {
   stream<Request, Response>(
     method: ServedMethod<Request, Response>,
     handle: (stream: MessageStream<Response>, call: ServerCall) => MessageHandlers<Request>,
-    options: { readonly onLearner?: boolean } = {},
+    options: StreamOptions = {},
   ): Record<string, StreamHandler> {
     const serve: StreamHandler = (raw, call): ServerStreamHandlers => {
       this.#admit(call, options.onLearner ?? false);
-      const failure = this.#failure();
+      const failure = this.#failure() ?? (options.isWatch === true ? leftBehindError(this.#member) : undefined);
       if (failure !== undefined) throw failure;
       const fail = (error: unknown): void => raw.end(statusOf(withDamageStatus(error)));
       const responses = new ResponseStream(raw);
@@ -116,6 +129,7 @@ export class Gate {
       const deliver = (bytes: Uint8Array): void | Promise<void> =>
         isClosed ? undefined : handlers.onMessage(decodeRequest(method.request, bytes));
       this.#streams.add(fail);
+      if (options.isWatch === true) this.#watches.add(fail);
       if (requiresLeader(call)) this.#needLeader.add(fail);
       return {
         onMessage: (bytes) => responses.backpressure()?.then(() => deliver(bytes)) ?? deliver(bytes),
@@ -128,6 +142,7 @@ export class Gate {
           isClosed = true;
           responses.drained();
           this.#streams.delete(fail);
+          this.#watches.delete(fail);
           this.#needLeader.delete(fail);
           handlers.onClose?.();
         },
@@ -193,6 +208,13 @@ export interface MessageHandlers<Request> {
   onHalfClose?(): void;
   onDrain?(): void;
   onClose?(): void;
+}
+
+/** Returns the error that sends clients elsewhere, if a quorum advances while this member's disk is stalled. */
+export function leftBehindError({ backend }: ServedMember): Error | undefined {
+  const { stall } = backend.status;
+  if (stall?.isLeftBehind !== true) return undefined;
+  return new StatusError(StatusCode.UNAVAILABLE, `etcdserver: the member has fallen behind: ${stall.reason}`);
 }
 
 function memberFailed({ message }: Error): unknown {

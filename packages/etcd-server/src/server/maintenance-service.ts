@@ -111,11 +111,12 @@ export function maintenanceHandlers(member: ServedMember, gate: Gate): Required<
 
 function statusOf(member: ServedMember): rpc.StatusResponse {
   const { store, backend, options } = member;
-  const { leader, term, committedIndex, appliedIndex, isLearner, failure } = backend.status;
+  const { leader, term, committedIndex, appliedIndex, isLearner, failure, stall } = backend.status;
   const target = store.state.downgrade.version;
   const errors: string[] = [];
   if (leader === undefined) errors.push(new Refusal('no-leader').message);
   if (failure !== undefined) errors.push(`etcdserver: ${failure.message}`);
+  if (stall !== undefined) errors.push(`etcdserver: ${stall.reason}`);
   for (const { memberID, alarm } of store.state.alarms.list()) {
     errors.push(`memberID:${memberID} alarm:${alarmName(alarm)}`);
   }

@@ -138,6 +138,11 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     return this.#appliedIndex;
   }
 
+  /** The oldest write or point read that a disk engine has in progress. */
+  get oldestPendingIo(): object | undefined {
+    return this.#guard.io.oldest;
+  }
+
   /** The replicated state. Do not modify it. */
   get state(): Pick<StoreState, 'keys' | 'leases' | 'auth' | 'alarms' | 'downgrade' | 'permission'> {
     return this.#state;

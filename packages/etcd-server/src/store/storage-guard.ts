@@ -1,5 +1,6 @@
 import { DamagedDataError } from '@tikv-client/engine';
 import type { Awaitable, EngineReader, OrderedEngine } from '@tikv-client/engine';
+import { PendingIo } from '@tikv-client/replication/internal';
 
 /**
  * Decides what an error of the disk engine means for a store. Proven damage and a failed write end the store, whatever
@@ -8,6 +9,8 @@ import type { Awaitable, EngineReader, OrderedEngine } from '@tikv-client/engine
 export class StorageGuard {
   /** Resolves with the first error that ends the store. */
   readonly failed: Promise<Error>;
+  /** The writes and point reads in progress. Scans and `reclaim` are left out, because their time grows with the data. */
+  readonly io: PendingIo = new PendingIo();
   #onFailed!: (failure: Error) => void;
   #failure: Error | undefined;
 
@@ -36,8 +39,8 @@ export class StorageGuard {
         const snapshot = engine.snapshot();
         return { ...this.#reader(snapshot), close: () => snapshot.close() };
       },
-      write: (batch, options) => attempt(() => engine.write(batch, options), this.#onWriteError),
-      flush: () => attempt(() => engine.flush(), this.#onWriteError),
+      write: (batch, options) => attempt(() => this.io.track(engine.write(batch, options)), this.#onWriteError),
+      flush: () => attempt(() => this.io.track(engine.flush()), this.#onWriteError),
       // It changes no data, and may only lack disk space.
       reclaim: () => attempt(() => engine.reclaim(), this.#onReadError),
       close: () => engine.close(),
@@ -46,8 +49,8 @@ export class StorageGuard {
 
   #reader(reader: EngineReader): EngineReader {
     return {
-      get: (key, family) => attempt(() => reader.get(key, family), this.#onReadError),
-      getMany: (keys, family) => attempt(() => reader.getMany(keys, family), this.#onReadError),
+      get: (key, family) => attempt(() => this.io.track(reader.get(key, family)), this.#onReadError),
+      getMany: (keys, family) => attempt(() => this.io.track(reader.getMany(keys, family)), this.#onReadError),
       iterate: (options, visit) => attempt(() => reader.iterate(options, visit), this.#onReadError),
       countKeys: (range, family) => attempt(() => reader.countKeys(range, family), this.#onReadError),
       approximateSize: (range, family) => attempt(() => reader.approximateSize(range, family), this.#onReadError),

@@ -18,6 +18,7 @@ import type { OpenedMember } from '../replication/opened-member.js';
 import { RaftDriver } from '../replication/raft-driver.js';
 import { MemberChanges } from './member-changes.js';
 import { peerHandlers } from './peer-service.js';
+import { StallWatchdog } from './stall-watchdog.js';
 import { Ticker } from './ticker.js';
 import { chooseTransferee } from './transferee.js';
 
@@ -35,6 +36,7 @@ export class RaftNode<Result> implements Replicator<Result> {
   readonly #driver: RaftDriver;
   readonly #peerCalls: PeerCalls;
   readonly #memberChanges: MemberChanges;
+  readonly #watchdog: StallWatchdog;
   readonly #ticker: Ticker;
   readonly #stopped: Promise<StopReason>;
   #onStopped!: (reason: StopReason) => void;
@@ -48,7 +50,8 @@ export class RaftNode<Result> implements Replicator<Result> {
     this.#driver = new RaftDriver(opened, options, deps, () => void this.#stop('removed'));
     this.#peerCalls = new PeerCalls(this.#driver.peers);
     this.#memberChanges = new MemberChanges(this.#driver, this.#peerCalls, options, deps.clock);
-    this.#ticker = new Ticker(this.#driver, options, deps.clock);
+    this.#watchdog = new StallWatchdog(this.#driver, opened, this.#peerCalls, options);
+    this.#ticker = new Ticker(this.#driver, this.#watchdog, options, deps.clock);
   }
 
   /** Counters for monitoring. The object is live. */
@@ -96,6 +99,7 @@ export class RaftNode<Result> implements Replicator<Result> {
       appliedIndex: applied,
       isLearner: applier.membership.get(id)?.isLearner ?? false,
       failure,
+      stall: this.#watchdog.stall,
     };
   }
 
@@ -138,6 +142,11 @@ export class RaftNode<Result> implements Replicator<Result> {
   /** Calls `listener` after each change of the leader or the term. Returns a function that removes the listener. */
   onLeaderChange(listener: LeaderListener): () => void {
     return this.#driver.leader.subscribe(listener);
+  }
+
+  /** Calls `listener` after each change of `status.stall`. Returns a function that removes the listener. */
+  onStallChange(listener: () => void): () => void {
+    return this.#watchdog.subscribe(listener);
   }
 
   /** Makes `to` the leader, and resolves once it is. Only the current leader can do this. */

@@ -2,7 +2,7 @@ import type { Clock, Timer } from '@tikv-client/runtime';
 import type { ResolvedNodeOptions } from '../model/node-options.js';
 import { electionTicks } from '../replication/create-raw-node.js';
 import type { RaftDriver } from '../replication/raft-driver.js';
-import { StallWatchdog } from './stall-watchdog.js';
+import type { StallWatchdog } from './stall-watchdog.js';
 
 /** Ticks the driver once per heartbeat interval, until it stops or fails. */
 export class Ticker {
@@ -15,9 +15,9 @@ export class Ticker {
   #tickedAt = Infinity;
   #timer: Timer | undefined;
 
-  constructor(driver: RaftDriver, options: ResolvedNodeOptions, clock: Clock) {
+  constructor(driver: RaftDriver, watchdog: StallWatchdog, options: ResolvedNodeOptions, clock: Clock) {
     this.#driver = driver;
-    this.#watchdog = new StallWatchdog(driver, options);
+    this.#watchdog = watchdog;
     this.#clock = clock;
     this.#heartbeatMs = options.heartbeatMs;
     this.#advanceTicks = options.initialElectionTickAdvance ? electionTicks(options) - 2 : 0;

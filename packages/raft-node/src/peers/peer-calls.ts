@@ -7,11 +7,12 @@ import { encodeAddressing, peerPaths } from './peer-protocol.js';
 import type { Peers } from './peers.js';
 
 /**
- * Which handler a call is for: the one set with `RaftNode.setPeerHandler`, or the built-in one that promotes a learner.
+ * Which handler a call is for: the one set with `RaftNode.setPeerHandler`, or a built-in one that promotes a learner
+ * or reports the member's progress.
  */
-export type PeerCallKind = 'service' | 'promote';
+export type PeerCallKind = 'service' | 'promote' | 'progress';
 
-const kinds: readonly PeerCallKind[] = ['service', 'promote'];
+const kinds: readonly PeerCallKind[] = ['service', 'promote', 'progress'];
 const codeHeader = 'x-replication-error';
 
 /**

@@ -1,5 +1,6 @@
 import type { ConfState, MemoryStorage } from '@tikv-client/raft';
 import type { StateMachine } from '@tikv-client/replication';
+import type { PendingIo } from '@tikv-client/replication/internal';
 import type { StoredIdentity } from '../directory/identity-file.js';
 import type { RaftLog } from '../log/raft-log.js';
 import type { Membership } from '../membership/membership.js';
@@ -16,6 +17,8 @@ export interface OpenedMember<Result> {
   readonly storage: MemoryStorage;
   readonly log: RaftLog;
   readonly snapshots: SnapshotStore;
+  /** The disk operations that `log` and `snapshots` have in progress. */
+  readonly io: { readonly log: PendingIo; readonly snapshots: PendingIo };
   readonly stateMachine: StateMachine<Result>;
   /** Records the origin that the member has adopted. */
   saveOrigin(origin: Origin): Promise<void>;

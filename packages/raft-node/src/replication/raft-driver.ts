@@ -159,11 +159,6 @@ export class RaftDriver
     return this.leader.id === this.id && this.#appended > this.#applied;
   }
 
-  /** The ticks since the WAL write in progress started, or 0 if there is none. */
-  get walWriteTicks(): number {
-    return this.#wal.writeTicks;
-  }
-
   /** The last index that a member is known to have. Undefined unless this member is the leader. */
   matchOf(member: bigint): bigint | undefined {
     return this.#raft.status().progress.get(member)?.match;

@@ -37,8 +37,6 @@ export class WalWriter {
   #queue: Work[] = [];
   #running: Promise<void> | undefined;
   #hasFailed = false;
-  /** Undefined unless the log is being written. */
-  #writeTicks: number | undefined;
   /** The newest hard state that is written or queued. */
   #hardState: HardState | undefined;
   /** A commit index that is not on disk yet. Losing it is harmless, so it waits for the next write or an idle tick. */
@@ -49,11 +47,6 @@ export class WalWriter {
     this.#driver = driver;
     this.#log = log;
     this.#storage = storage;
-  }
-
-  /** The ticks since the write in progress started, or 0 if there is none. */
-  get writeTicks(): number {
-    return this.#writeTicks ?? 0;
   }
 
   /** Takes a `MsgStorageAppend`. */
@@ -76,7 +69,6 @@ export class WalWriter {
 
   /** Writes the commit index if no write has carried it for a whole tick. */
   tick(): void {
-    if (this.#writeTicks !== undefined) this.#writeTicks += 1;
     if (this.#unwritten !== undefined && this.#unwritten === this.#unwrittenAtTick) this.#start();
     this.#unwrittenAtTick = this.#unwritten;
   }
@@ -117,11 +109,7 @@ export class WalWriter {
       batches.push({ entries: [], hardState: this.#unwritten });
       this.#unwritten = undefined;
     }
-    if (batches.length > 0) {
-      this.#writeTicks = 0;
-      await this.#log.append(batches);
-      this.#writeTicks = undefined;
-    }
+    if (batches.length > 0) await this.#log.append(batches);
     for (const { message } of work) {
       const { snapshot, entries } = message;
       if (snapshot !== undefined) {

@@ -10,6 +10,8 @@ const folder = snapshotFolder;
 const namePattern = /^([0-9a-f]{16})-([0-9a-f]{16})\.snapshot$/;
 /** The size of the chunks in which a snapshot is stored and sent. */
 export const chunkBytes = 256 * 1024;
+/** A single sync of a large file would take so long that a healthy disk counted as stalled. */
+const maxUnsyncedBytes = 32 * 1024 * 1024;
 
 export function isSnapshotName(name: string): boolean {
   return namePattern.test(name);
@@ -68,6 +70,7 @@ export class SnapshotStore {
     const file = await this.#disk.open(path);
     let frameNumber = 0;
     let stored = 0;
+    let synced = 0;
     const append = async (payload: Uint8Array): Promise<void> => {
       const frame = new Uint8Array(payload.length + frameOverheadBytes);
       frame.set(payload, frameHeaderBytes);
@@ -79,6 +82,10 @@ export class SnapshotStore {
       for await (const chunk of packChunks(chunks, chunkBytes)) {
         await append(chunk);
         stored += chunk.length;
+        if (stored - synced >= maxUnsyncedBytes) {
+          await file.sync();
+          synced = stored;
+        }
         onStored?.(stored);
       }
       await append(new Uint8Array());

@@ -1,8 +1,10 @@
 import { MemoryStorage } from '@tikv-client/raft';
 import type { ConfState, HardState } from '@tikv-client/raft';
 import type { StateMachine } from '@tikv-client/replication';
+import { PendingIo } from '@tikv-client/replication/internal';
 import type { DataDirectory } from '../directory/data-directory.js';
 import type { StoredIdentity } from '../directory/identity-file.js';
+import { trackedDisk } from '../directory/tracked-disk.js';
 import type { LogPosition } from '../log/log-record.js';
 import { RaftLog } from '../log/raft-log.js';
 import { Membership } from '../membership/membership.js';
@@ -23,11 +25,12 @@ export async function recoverMember<Result>(
   options: ResolvedNodeOptions,
   deps: RaftNodeDeps,
 ): Promise<OpenedMember<Result>> {
-  const snapshots = new SnapshotStore(deps.disk);
+  const io = { log: new PendingIo(), snapshots: new PendingIo() };
+  const snapshots = new SnapshotStore(trackedDisk(deps.disk, io.snapshots));
   await snapshots.prepare();
   const newest = await snapshots.newest();
   const position: LogPosition = newest?.head ?? { index: 0n, term: 0n };
-  const logDeps = { ...deps, disk: directory.logDisk };
+  const logDeps = { ...deps, disk: trackedDisk(directory.logDisk, io.log) };
   const { log, recovered } = await RaftLog.open(logDeps, { fsync: options.fsync }, position.index).catch(
     async (error: unknown) => {
       await newest?.close();
@@ -87,6 +90,7 @@ export async function recoverMember<Result>(
       storage,
       log,
       snapshots,
+      io,
       stateMachine,
       release,
       saveOrigin: (origin) => directory.update({ ...identity, origin }),
