@@ -30,3 +30,8 @@ export function rejectionText(error: unknown): string {
   const { code = '', reason = error.message } = error as { readonly code?: string; readonly reason?: string };
   return Object.hasOwn(goTexts, code) ? `${goTexts[code]}: ${reason}` : reason;
 }
+
+/** Whether the other side closed the connection without giving a reason. */
+export function isHangUp(error: unknown): boolean {
+  return error instanceof Error && 'code' in error && (error.code === 'ECONNRESET' || error.code === 'EPIPE');
+}

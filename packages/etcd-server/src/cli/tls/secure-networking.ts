@@ -3,7 +3,7 @@ import type { Clock, Logger } from '@tikv-client/runtime';
 import type { Listener, RejectedConnection, Transport } from '@tikv-client/transport';
 import { certificateProblems } from './certificate-problems.js';
 import { withSelfSignedCertificate } from './self-signed-certificate.js';
-import { rejectionText } from './rejection-text.js';
+import { isHangUp, rejectionText } from './rejection-text.js';
 import type { SecurePorts } from './secure-ports.js';
 import { systemHostNames } from './system-host-names.js';
 import { channelTls, listenerWithTls, serverTls, transportWithTls } from './tls-files.js';
@@ -32,13 +32,20 @@ export async function secureNetworking(
     logger.warn(`the certificate of the ${side} endpoint may be rejected`, problem);
   }
   const limited = rateLimitedLogger(logger, clock);
-  // The message and the field names are etcd's, because log alerts match on them.
-  const onRejected = ({ peer, hostName, error }: RejectedConnection): void =>
+  const onRejected = ({ peer, hostName, error }: RejectedConnection): void => {
+    // Members drop connections that they no longer need, such as after the first response at their first start. A
+    // member that distrusts this one logs the cause itself.
+    if (side === 'peer' && isHangUp(error)) {
+      limited.info('a peer closed its connection during the TLS handshake', { 'remote-addr': peer });
+      return;
+    }
+    // The message and the field names are etcd's, because log alerts match on them.
     limited.warn(`rejected connection on ${side} endpoint`, {
       'remote-addr': peer,
       'server-name': hostName,
       error: rejectionText(error),
     });
+  };
   return {
     files,
     transport: transportWithTls(transport, channelTls(files)),

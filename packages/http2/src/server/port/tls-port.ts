@@ -18,6 +18,9 @@ export interface TlsPortDeps {
   readonly prefersH2: boolean;
 }
 
+const closedMessage =
+  "the client closed the connection during the TLS handshake: it may not trust the server's CA, or may have timed out";
+
 /** Properties that Node sets and its types omit. */
 type ServerSocket = TLSSocket & { readonly servername?: string | false; secureConnecting?: boolean };
 
@@ -82,12 +85,7 @@ export class TlsPort {
     const timer = clock.setTimer(handshakeTimeoutMs, () =>
       reject(new Error(`the TLS handshake did not finish within ${handshakeTimeoutMs} ms`)),
     );
-    const onClosed = (): void =>
-      reject(
-        new Error(
-          "the client closed the connection during the TLS handshake: it may not trust the server's CA, or may have timed out",
-        ),
-      );
+    const onClosed = (): void => reject(Object.assign(new Error(closedMessage), { code: 'ECONNRESET' }));
     // Outside a `tls.Server`, Node reports errors after the handshake only as `_tlsError`.
     socket.on('error', reject).on('_tlsError', reject).once('end', onClosed).once('close', onClosed);
     socket.once('secure', () => {
