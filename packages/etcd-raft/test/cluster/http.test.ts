@@ -5,10 +5,10 @@ import { get } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { fetchOver, protocols } from '../../../http2/test/plain-http.js';
 import { createEtcdCluster } from '../../src/index.js';
 import type { EtcdCluster } from '../../src/index.js';
 import { EtcdMember } from '../../src/member/etcd-member.js';
+import { fetchOver, protocols } from './fetch-over.js';
 
 let cluster: EtcdCluster;
 beforeAll(async () => {
