@@ -160,6 +160,21 @@ describe('follow', () => {
       { version: '8.5' },
     ));
 
+  test('counts only consecutive copies that were overtaken', () =>
+    withTxn(
+      async ({ client, other }) => {
+        const mirror = new Mirror(range);
+        await put(other, { a: '1' });
+        const isOvertaken = (): boolean => [1, 2, 4].includes(mirror.copyReasons.length);
+        mirror.afterStep = async (step) =>
+          step === 'apply' && isOvertaken() && other.pd.updateGcSafePoint(await other.pd.getTimestamp());
+        await mirror.sync(client, small, () => put(other, { a1: large, a2: large }));
+        expect(mirror.copyReasons).toHaveLength(5);
+      },
+      {},
+      { version: '8.5' },
+    ));
+
   test('keeps its protection at the last saved position', () =>
     withTxn(async ({ client, other, setup }) => {
       const [mirror, protect] = [new Mirror(range), { id: 'mirror' }];

@@ -30,6 +30,7 @@ test.each([{}, { apiVersion: 'v2' }, { version: '8.5' }, { version: '6.5' }] as 
       await client.runTransaction(async (txn) => txn.put('k', 'new'));
 
       expect(await collect()).toBe(timestamp);
+      expect(await client.admin.holds()).toContainEqual(expect.objectContaining({ timestamp, isPassed: false }));
       expect(textOf(await (await client.snapshot({ timestamp })).get('k'))).toBe('old');
       await client.admin.unprotectHistory('export');
       expect(await collect()).toBeGreaterThan(timestamp);
