@@ -39,7 +39,31 @@ describe.each(Object.entries(calls))('a blocked %s', (_name, call) => {
     }));
 });
 
+test('readers pass a lock soon after its delayed primary is written', async () =>
+  withTxn(async ({ client, setup }) => {
+    const foreign = await ForeignTxn.begin(setup, client, 'a');
+    await foreign.prewrite({ b: '1' });
+    const reads = Promise.all(Array.from({ length: 5 }, () => values(client, 'b')));
+    await setup.sleep(1300);
+    await foreign.prewrite({ a: '1' });
+    expect((await timed(setup, reads))[1]).toBeLessThan(520);
+  }));
+
 describe('an optimistic commit that waits for a pessimistic transaction', () => {
+  test('does not use up its retries by giving way to others', async () =>
+    withTxn(
+      async ({ client, other, setup }) => {
+        await (await ForeignTxn.begin(setup, client, 'b')).lock(['b'], { lockTtl: 24_000n });
+        const waiters: Promise<unknown>[] = [];
+        await client.runTransaction(async (txn) => {
+          for (const key of ['a', 'b']) txn.put(key, '1');
+          waiters.push(setup.sleep(10).then(() => calls['lock']!(other, ['a'])));
+        });
+        expect((await Promise.all(waiters)).length).toBeLessThan(25);
+      },
+      { timeoutMs: 30_000 },
+    ));
+
   test.for([false, true])('gives up if that one waits for it (async commit: %s)', async (asyncCommit) =>
     withTxn(async ({ client, other, setup }) => {
       const pessimistic = await other.begin({ mode: 'pessimistic' });

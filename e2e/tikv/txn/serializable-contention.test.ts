@@ -1,7 +1,7 @@
 import type { TikvClient, Transaction } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import { ForeignTxn } from './foreign-txn.js';
-import { failure, put, timed, values, withTxn } from './txn-setup.js';
+import { failure, put, text, timed, values, withTxn } from './txn-setup.js';
 import type { Started } from './txn-setup.js';
 
 const withSerializable = (body: (started: Started) => Promise<void>) =>
@@ -9,11 +9,11 @@ const withSerializable = (body: (started: Started) => Promise<void>) =>
 const all = <T>(length: number, call: (at: number) => Promise<T>) =>
   Promise.all(Array.from({ length }, (_, at) => call(at)));
 
-function book(client: TikvClient, guest: number, beds = Infinity, think?: () => Promise<unknown>) {
+function book(client: TikvClient, guest: number, think?: () => Promise<unknown>) {
   return client.runTransaction(async (txn) => {
-    const count = await txn.prefix('a/').count();
+    await txn.prefix('a/').count();
     await think?.();
-    if (count < beds) txn.put(`a/${guest}`, 'booked');
+    txn.put(`a/${guest}`, 'booked');
   });
 }
 
@@ -35,14 +35,22 @@ describe('callers that contend for a range', () => {
       expect(setup.prewrites()).toEqual([]);
     }));
 
-  test('do not run one at a time once the room is full', async () =>
+  test.for<[string, (txn: Transaction, guest: number) => void]>([
+    ['leave', () => undefined],
+    ['join a waiting list', (txn, guest) => txn.put(`b/${guest}`, 'waiting')],
+  ])('do not run one at a time if the room is full and they %s', async ([, whenFull]) =>
     withSerializable(async ({ client, setup }) => {
-      const [, ms] = await timed(
-        setup,
-        all(40, (guest) => book(client, guest, 2, () => setup.sleep(100))),
+      const calls = all(20, (guest) =>
+        client.runTransaction(async (txn) => {
+          const count = await txn.prefix('a/').count();
+          await setup.sleep(100);
+          if (count === 0) txn.put(`a/${guest}`, 'booked');
+          else whenFull(txn, guest);
+        }),
       );
-      expect(ms).toBeLessThan(1500);
-    }));
+      expect((await timed(setup, calls))[1]).toBeLessThan(1000);
+    }),
+  );
 
   test.for([
     ['only read it', 'b/'],
@@ -66,7 +74,7 @@ describe('callers that contend for a range', () => {
     withSerializable(async ({ client, other, setup }) => {
       let runs = 0;
       let nestedMs = Infinity;
-      await book(client, 100, Infinity, async () => {
+      await book(client, 100, async () => {
         runs += 1;
         if (runs === 1) await book(other, 101);
         if (runs === 2)
@@ -127,50 +135,71 @@ describe('a read that is in flight at the commit', () => {
   const pointReads: [string, (txn: Transaction) => Promise<unknown>][] = [
     ['get', (txn) => txn.get('b')],
     ['batchGet', (txn) => txn.batchGet(['b', 'c'])],
+    ['get of a view', (txn) => txn.prefix('b').get('')],
+    ['batchGet of a view', (txn) => txn.prefix('b').batchGet([''])],
+  ];
+  const abandonable: typeof pointReads = [
+    ...pointReads,
+    ['count', (txn) => txn.prefix('b').count()],
+    ['scan of a view', (txn) => txn.prefix('b').scan()],
   ];
   const reads: typeof pointReads = [
-    ...pointReads,
+    ...abandonable,
     ['scan', (txn) => txn.scan({ prefix: 'b' })],
-    ['count', (txn) => txn.prefix('b').count()],
     ['iterator', (txn) => txn.scanIterator({ prefix: 'b' }).next()],
     ['getForUpdate', (txn) => txn.getForUpdate('b')],
   ];
 
-  test.for(pointReads)('is validated: %s', async ([, read]) =>
+  test.for(pointReads)('delivers a value that only its own transaction has changed: %s', async ([, read]) =>
     withSerializable(async ({ client }) => {
-      const stale = await client.begin();
-      await put(client, { b: '1' });
-      const outcomes = [];
-      for (const txn of [stale, await client.begin()]) {
-        txn.put('a', '1');
-        outcomes.push(...(await Promise.allSettled([read(txn), txn.commit()])).map(({ status }) => status));
+      await put(client, { b: 'old' });
+      for (const key of ['a', 'b']) {
+        const txn = await client.begin();
+        const reading = read(txn);
+        txn.put(key, 'new');
+        const [value] = await Promise.all([reading, txn.commit()]);
+        expect(text([value].flat()[0] as Uint8Array)).toBe('old');
       }
-      expect(outcomes).toEqual(['fulfilled', 'rejected', 'fulfilled', 'fulfilled']);
     }),
   );
 
-  test.for(reads)('delivers nothing if it is slow, and lets the commit succeed: %s', async ([, read]) =>
+  test.for(reads)('delivers no outdated result, and does not affect the commit: %s', async ([, read]) =>
     withSerializable(async ({ client, setup }) => {
-      setup.hold = ({ command }) => (command.access === 'read' ? setup.sleep(1500) : undefined);
-      const txn = await client.begin();
-      const error = failure(read(txn));
-      txn.put('a', '1');
-      expect((await timed(setup, txn.commit()))[1]).toBeLessThan(550);
-      expect((await error).code).toBe('INVALID_ARGUMENT');
+      setup.hold = ({ command }) => (command.access === 'read' ? setup.sleep(200) : undefined);
+      for (const b of ['inserted', 'updated']) {
+        const txn = await client.begin();
+        await put(client, { b });
+        const error = failure(read(txn));
+        txn.put('a', '1');
+        expect((await timed(setup, txn.commit()))[1]).toBeLessThan(50);
+        expect((await error).code).toBe('INVALID_ARGUMENT');
+      }
     }),
   );
 
   // Vitest fails the run on an unhandled rejection.
-  test.for(pointReads)('may be abandoned: %s', async ([, read]) =>
+  test.for(abandonable)('may be abandoned: %s', async ([, read]) =>
     withSerializable(async ({ client, setup }) => {
-      setup.hold = ({ command }) => (command.access === 'read' ? setup.sleep(1500) : undefined);
       const txn = await client.begin();
+      await put(client, { b: '1' });
       void read(txn);
       txn.put('a', '1');
-      await txn.commit({ timeoutMs: 200 });
+      await txn.commit();
+      await setup.sleep(100);
       expect(await values(client, 'a')).toEqual(['1']);
     }),
   );
+
+  test('delivers its value after a failed commit, but not after an undetermined one', async () =>
+    withSerializable(async ({ client, setup }) => {
+      const [failing, undetermined] = [await client.begin(), await client.begin()];
+      await put(client, { a: '1' });
+      failing.put('a', '2');
+      undetermined.put('c', '2');
+      const late = Promise.allSettled([failing.get('b'), undetermined.get('b')]);
+      await Promise.all([failure(failing.commit()), setup.dieAfterPrewrite(undetermined)]);
+      expect((await late).map(({ status }) => status)).toEqual(['fulfilled', 'rejected']);
+    }));
 
   test('delivers its value if it needs no validation', async () =>
     withSerializable(async ({ client, setup }) => {

@@ -30,7 +30,7 @@ export interface TxnClientOptions {
   readonly maxReadSetBytes?: number | undefined;
   /**
    * How long a serializable commit waits for locks on the keys that it has read, before it fails with
-   * `ReadConflictError`. It also limits the wait for point reads in flight. It should exceed a few round trips.
+   * `ReadConflictError`. It should exceed a few round trips.
    * @default 500
    */
   readonly validationWaitMs?: number | undefined;

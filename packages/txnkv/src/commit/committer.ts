@@ -33,7 +33,7 @@ import { rollbackKeys } from '../lock/rollback-keys.js';
 import { contendedRange } from '../serializable/contended-range.js';
 import type { Reads } from '../state/read-set.js';
 import { validateReads } from '../serializable/validate-reads.js';
-import { awaitReadsInFlight, uncoveredReads } from './uncovered-reads.js';
+import { uncoveredReads } from './uncovered-reads.js';
 import { withDeadline } from './with-deadline.js';
 
 /** Timeout of background commits and clean-ups, in milliseconds (client-go's budgets). */
@@ -115,7 +115,6 @@ export class Committer {
       assertOwnPrimary(plan);
       core.primary ??= plan.mutations[Math.max(0, plan.primary)]?.key;
       if (plan.mutations.length > 0) {
-        if (core.reads !== undefined) await awaitReadsInFlight(this.#components, core.reads, limits);
         if (startTsCheck === undefined) borrowed?.assertUnused(core.startTs);
         else await startTsCheck.assertUnused(plan.mutations, limits);
         if (latches !== undefined && !core.pessimistic) latch = await this.#latch(latches, plan, limits);
@@ -129,6 +128,7 @@ export class Committer {
     } finally {
       this.#heartbeat.stop();
       latch?.release(done.commitTs);
+      core.reads?.onCommitEnd?.(core.state);
     }
     const { commitTs, mode } = done;
     // In an async commit all locks together decide the outcome, so the primary needs no separate commit.

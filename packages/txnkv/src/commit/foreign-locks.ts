@@ -18,12 +18,13 @@ import type { TransactionCore } from '../state/transaction-core.js';
  */
 export async function passForeignLocks(
   { resolver, settings }: ReadComponents,
-  { pessimistic, startTs }: TransactionCore,
+  core: TransactionCore,
   locks: readonly kvrpcpb.LockInfo[],
   target: BatchTarget,
   isOpen = false,
   mayBeDeadlocked?: () => Promise<boolean>,
 ): Promise<void> {
+  const { pessimistic, startTs } = core;
   const mayGiveUp = !pessimistic && !isOpen;
   const conflict = ({ lockVersion: conflictTs, key, primaryLock: primary }: kvrpcpb.LockInfo): Error =>
     new WriteConflictError(
@@ -36,6 +37,9 @@ export async function passForeignLocks(
   const { ttlMs } = await resolver.resolveForWrite(locks, startTs, options);
   const [lock] = locks;
   if (ttlMs <= 0 || lock === undefined) return;
-  if (mayGiveUp && (await mayBeDeadlocked?.()) === true) throw conflict(lock);
+  if (mayGiveUp && (await mayBeDeadlocked?.()) === true) {
+    core.hasGivenWay = true;
+    throw conflict(lock);
+  }
   await target.backoffer().backoffWithMax(backoffKinds.txnLockFast, ttlMs, keyLockedError(lock, settings.redactKeys));
 }

@@ -1,28 +1,7 @@
-import { waitWithin } from '@tikv-client/runtime';
-import type { CallLimits } from '@tikv-client/runtime';
 import { textOf } from '../arguments/bytes.js';
-import type { ReadComponents } from '../snapshot/components.js';
 import type { ReadSet, Reads } from '../state/read-set.js';
 import type { MutationPlan } from './mutation-plan.js';
 import { leavesLock } from './mutation-plan.js';
-
-/**
- * Lets the point reads in flight enter the read set, within `validationWaitMs` of their start and half of the commit's
- * time. A slower read, such as the loser of a race, fails instead.
- */
-export async function awaitReadsInFlight(
-  { clock, settings }: ReadComponents,
-  { inFlight }: ReadSet,
-  limits: CallLimits,
-): Promise<void> {
-  if (inFlight === undefined) return;
-  const deadline = Math.min(
-    inFlight.lastStartedAt + settings.validationWaitMs,
-    (clock.monotonic() + limits.deadline) / 2,
-  );
-  const wait = waitWithin(inFlight.settled, clock, { ...limits, deadline }, () => new Error('reads are in flight'));
-  await wait.catch(() => limits.signal?.throwIfAborted());
-}
 
 /**
  * The reads that a commit must validate, or `undefined` if there are none. A transaction that locks nothing takes effect

@@ -1,4 +1,4 @@
-import { Backoffer, backoffBudgets } from '@tikv-client/backoff';
+import { Backoffer, backoffBudgets, backoffKinds } from '@tikv-client/backoff';
 import { ServerError } from '@tikv-client/errors';
 import { equalBytes } from '@tikv-client/codec';
 import type { kvrpcpb } from '@tikv-client/kvproto';
@@ -225,7 +225,12 @@ export class LockResolver {
       this.#note(lock, recovered, lockVerdict(recovered, facts, caller), run);
       return;
     }
-    let { status, cached } = await this.#query.ofLock(lock, caller.startTs, false, context);
+    const known = await this.#query.ofLock(lock, caller.startTs, false, context);
+    // A read can pass the lock as soon as the primary is written, so it checks again soon.
+    if (known.lacksPrimary === true && caller.read && !facts.pessimistic) {
+      run.ttlMs = Math.min(run.ttlMs ?? Infinity, backoffKinds.txnNotFound.capMs);
+    }
+    let { status, cached } = known;
     if (status.kind === 'asyncCommit') {
       const recovery = await this.#recover(lock.lockVersion, status.primaryLock, context);
       if (recovery === undefined) {

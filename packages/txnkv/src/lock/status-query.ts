@@ -29,6 +29,8 @@ interface Check extends StatusCheck {
 export interface KnownStatus {
   readonly status: TxnStatus;
   readonly cached: boolean;
+  /** The transaction counts as alive only because its primary lock may still be written. */
+  readonly lacksPrimary?: boolean;
 }
 
 /** Queries stores for the status of transactions, and caches final statuses. */
@@ -125,7 +127,7 @@ export class StatusQuery {
         rollbackIfNotExist = true;
       } else if (pessimistic || context.waitsForPrimary === false) {
         const status: TxnStatus = { kind: 'alive', ttlMs: lockTtl, pushed: false, primaryLock: undefined };
-        return { status, cached: false };
+        return { status, cached: false, lacksPrimary: true };
       } else {
         const reason = new TxnNotFoundError({ startTs, primary }, { redact: settings.redactKeys });
         await context.backoffer().backoff(backoffKinds.txnNotFound, reason);

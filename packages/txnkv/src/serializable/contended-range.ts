@@ -1,22 +1,23 @@
 import { kvrpcpb } from '@tikv-client/kvproto';
 import { textOf } from '../arguments/bytes.js';
+import type { KeyBounds } from '../arguments/key-bounds.js';
 import { boundsContain } from '../arguments/key-bounds.js';
 import type { RangeRead, Reads } from '../state/read-set.js';
 
 const { Op } = kvrpcpb;
 
 /**
- * Names the scanned range around `key` if the transaction's own mutations change that scan's result. Such transactions
+ * Returns the scanned range around `key` if the transaction's own mutations change that scan's result. Such transactions
  * exclude each other. Those that only read a range do not, even if one write has made them all fail.
  */
 export function contendedRange(
   { ranges }: Reads,
   mutations: readonly kvrpcpb.Mutation[],
   key: Uint8Array,
-): string | undefined {
+): KeyBounds | undefined {
   const scan = ranges.find(({ bounds }) => boundsContain(bounds, key))?.scan;
   if (scan === undefined || !ranges.some((page) => page.scan === scan && changes(mutations, page))) return undefined;
-  return JSON.stringify([textOf(scan.range.start), textOf(scan.range.end)]);
+  return scan.range;
 }
 
 function changes(mutations: readonly kvrpcpb.Mutation[], { scan, bounds, entries }: RangeRead): boolean {

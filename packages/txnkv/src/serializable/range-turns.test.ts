@@ -9,10 +9,11 @@ test('turns pass over calls that timed out or were aborted, and leave no timer',
   const clock = new SimulatedClock();
   const turns = new RangeTurns(clock);
   const startOf = async (range: string, limits = {}): Promise<number> => {
-    const end = await turns.take(range, { ...unlimited, ...limits }, conflict);
+    const key = Buffer.from(range);
+    const end = await turns.take({ start: key, end: new Uint8Array(0) }, { ...unlimited, ...limits }, conflict);
     const start = clock.monotonic();
     await clock.sleep(100);
-    end(true);
+    end([{ key }]);
     return start;
   };
   const aborted = { signal: AbortSignal.abort('aborted') };

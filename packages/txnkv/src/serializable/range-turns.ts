@@ -1,6 +1,9 @@
 import { DeadlineExceededError } from '@tikv-client/errors';
 import { waitWithin } from '@tikv-client/runtime';
 import type { CallLimits, Clock, Timer } from '@tikv-client/runtime';
+import { textOf } from '../arguments/bytes.js';
+import type { KeyBounds } from '../arguments/key-bounds.js';
+import { boundsContain } from '../arguments/key-bounds.js';
 
 /** The longest turn. Its call then continues beside the next one, so a slow or nested callback cannot block the queue. */
 const turnMs = 250;
@@ -11,8 +14,8 @@ interface Queue {
   active: number;
 }
 
-/** Ends a turn. `hasWritten` says whether the call's last attempt had writes. */
-export type EndTurn = (hasWritten: boolean) => void;
+/** Ends a turn. `written` are the entries that the call's last attempt tried to commit. */
+export type EndTurn = (written: readonly { readonly key: Uint8Array }[]) => void;
 
 /**
  * Orders one client's retries of transactions that read a range and change it. At most one of them can commit at a
@@ -27,17 +30,18 @@ export class RangeTurns {
   }
 
   /** Waits for a turn on the range. A timeout names `conflict` as its cause. */
-  async take(range: string, limits: CallLimits, conflict: Error): Promise<EndTurn> {
+  async take(range: KeyBounds, limits: CallLimits, conflict: Error): Promise<EndTurn> {
     const clock = this.#clock;
-    const queue = this.#queues.get(range) ?? { waiting: new Set(), active: 0 };
-    this.#queues.set(range, queue);
+    const name = JSON.stringify([textOf(range.start), textOf(range.end)]);
+    const queue = this.#queues.get(name) ?? { waiting: new Set(), active: 0 };
+    this.#queues.set(name, queue);
     let timer: Timer | undefined;
     const leave = (): void => {
       if (timer === undefined) return;
       timer.cancel();
       timer = undefined;
       queue.active -= 1;
-      if (queue.active === 0 && !startNext(queue)) this.#queues.delete(range);
+      if (queue.active === 0 && !startNext(queue)) this.#queues.delete(name);
     };
     let start = (): void => {};
     const started = new Promise<void>((resolve) => {
@@ -49,17 +53,18 @@ export class RangeTurns {
     });
     queue.waiting.add(start);
     if (queue.active === 0) startNext(queue);
+    const what = "waiting behind this client's other transactions on a range";
     const attempts = [{ kind: 'txnRetry', reason: conflict, time: clock.now() }];
     try {
-      await waitWithin(started, clock, limits, () => new DeadlineExceededError({ what: 'runTransaction', attempts }));
+      await waitWithin(started, clock, limits, () => new DeadlineExceededError({ what, attempts }));
     } catch (error) {
       queue.waiting.delete(start);
       leave();
       throw error;
     }
-    return (hasWritten) => {
-      // Calls that no longer write, as when a room is full, do not conflict. Each admits two, which empties the queue.
-      if (!hasWritten && startNext(queue)) startNext(queue);
+    return (written) => {
+      // Calls that no longer write to the range, as when a room is full, do not conflict. Each admits two more.
+      if (!written.some(({ key }) => boundsContain(range, key)) && startNext(queue)) startNext(queue);
       leave();
     };
   }

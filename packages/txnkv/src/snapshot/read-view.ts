@@ -10,6 +10,7 @@ import { tombstone } from '../state/membuffer/mem-buffer.js';
 import type { MemBuffer } from '../state/membuffer/mem-buffer.js';
 import { CoveredRanges } from '../state/membuffer/covered-ranges.js';
 import type { ReadPage, ReadSet } from '../state/read-set.js';
+import { lateReadError, validateLateRead } from './late-read.js';
 import { mergePage } from './merge-page.js';
 import type { KeyBounds } from '../arguments/key-bounds.js';
 import type { ReadComponents } from './components.js';
@@ -61,11 +62,7 @@ export class ReadView {
       if (written !== undefined) return Promise.resolve(written === tombstone ? undefined : copyOf(written));
       const reading = this.#reader.perCall().get(bytes, limits);
       if (reads === undefined) return reading;
-      const recorded = reading.then((value) => {
-        reads.addPoint(bytes, value);
-        return value;
-      });
-      return reads.track(recorded, this.#components.clock.monotonic());
+      return reading.then((value) => this.#record(reads, [bytes], [value], limits)?.then(() => value) ?? value);
     } catch (error) {
       return Promise.reject(error as Error);
     }
@@ -80,7 +77,8 @@ export class ReadView {
     if (buffer === undefined || (buffer.count === 0 && reads === undefined)) return reader.batchGet(wanted, limits);
     const written = wanted.map((key) => buffer.get(key)?.value);
     const missing = wanted.filter((_, i) => written[i] === undefined);
-    const read = missing.length === 0 ? [] : await this.#recorded(missing, reader.batchGet(missing, limits), reads);
+    const read = missing.length === 0 ? [] : await reader.batchGet(missing, limits);
+    if (reads !== undefined) await this.#record(reads, missing, read, limits);
     let position = 0;
     return written.map((value) => {
       if (value !== undefined) return value === tombstone ? undefined : copyOf(value);
@@ -89,17 +87,21 @@ export class ReadView {
     });
   }
 
-  #recorded(
+  /** Adds point reads to the read set, or validates them separately if the commit has already taken it. */
+  #record(
+    reads: ReadSet,
     keys: readonly Uint8Array[],
-    reading: Promise<(Uint8Array | undefined)[]>,
-    reads: ReadSet | undefined,
-  ): Promise<(Uint8Array | undefined)[]> {
-    if (reads === undefined) return reading;
-    const recorded = reading.then((values) => {
+    values: readonly (Uint8Array | undefined)[],
+    limits: CallLimits,
+  ): Promise<void> | undefined {
+    if (reads.commit === undefined) {
       keys.forEach((key, at) => reads.addPoint(key, values[at]));
-      return values;
-    });
-    return reads.track(recorded, this.#components.clock.monotonic());
+      return undefined;
+    }
+    // The prewrite covers the keys that the transaction has written since.
+    const results = keys.map((key, at) => ({ key, value: values[at] }));
+    const uncovered = results.filter(({ key }) => this.#buffer?.get(key)?.value === undefined);
+    return validateLateRead(this.#components, reads.commit, uncovered, limits);
   }
 
   /** Reads only the snapshot, because buffered writes have no commit timestamp. */
@@ -221,7 +223,7 @@ export class ReadView {
           if (left === 0) return;
         }
         // The end of a page is a result too: no further key exists there.
-        reads?.assertOpen();
+        if (reads?.commit !== undefined) throw lateReadError();
         read?.exhausted();
         cursor = page.next;
       }

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { nextKey } from '@tikv-client/codec';
-import { InvalidArgumentError, TooLargeError } from '@tikv-client/errors';
+import { TooLargeError } from '@tikv-client/errors';
 import { textOf } from '../arguments/bytes.js';
 import type { KeyBounds } from '../arguments/key-bounds.js';
+import type { State } from './transaction-state.js';
 
 /** Values up to this size are copied, which is faster than hashing them. */
 const maxCopiedBytes = 1024;
@@ -85,48 +86,22 @@ export class ReadPage {
 export class ReadSet {
   /** Whether a read has met the lock of another transaction, which may have changed the result since. */
   hasMetLock = false;
-  /** After a failed validation, the name of the range that the transaction contends for. See `contendedRange`. */
-  contendedRange: string | undefined;
+  /** After a failed validation, the range that the transaction contends for. See `contendedRange`. */
+  contendedRange: KeyBounds | undefined;
+  /** Set once a commit has taken the reads, and so validates no later one. It resolves to that commit's result. */
+  commit: Promise<State> | undefined;
+  /** Resolves `commit`. */
+  onCommitEnd: ((state: State) => void) | undefined;
   readonly #maxBytes: number;
   #points = new Map<string, string | undefined>();
   #pages: ReadPage[] = [];
   #bytes = 0;
-  #isTaken = false;
-  /** The point reads in flight, with their start times, oldest first. */
-  readonly #inFlight = new Map<Promise<unknown>, number>();
 
   constructor(maxBytes: number) {
     this.#maxBytes = maxBytes;
   }
 
-  /** Counts a point read as in flight until it settles. `read` must add its own result. */
-  track<T>(read: Promise<T>, startedAt: number): Promise<T> {
-    this.#inFlight.set(read, startedAt);
-    const settled = (): void => void this.#inFlight.delete(read);
-    read.then(settled, settled);
-    return read;
-  }
-
-  /** The point reads in flight, if there are any. */
-  get inFlight(): { readonly settled: Promise<unknown>; readonly lastStartedAt: number } | undefined {
-    const lastStartedAt = [...this.#inFlight.values()].at(-1);
-    return lastStartedAt === undefined
-      ? undefined
-      : { settled: Promise.allSettled(this.#inFlight.keys()), lastStartedAt };
-  }
-
-  /** Throws once a commit has taken the reads, because a later result would not be validated. */
-  assertOpen(): void {
-    if (!this.#isTaken) return;
-    throw new InvalidArgumentError(
-      'read',
-      'awaited before a serializable transaction commits',
-      'a result that came too late to be validated (the commit is not affected)',
-    );
-  }
-
   addPoint(key: Uint8Array, value: Uint8Array | undefined): void {
-    this.assertOpen();
     const name = textOf(key);
     if (this.#points.has(name) || !this.#fits(sizeOf(key, value))) return;
     this.#points.set(name, value && fingerprint(value));
@@ -152,7 +127,7 @@ export class ReadSet {
     }
     const reads = { points: this.#points, ranges: this.#pages.flatMap((page) => page.consumed ?? []) };
     this.#clear();
-    this.#isTaken = true;
+    this.commit = new Promise((resolve) => (this.onCommitEnd = resolve));
     return reads;
   }
 

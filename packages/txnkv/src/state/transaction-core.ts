@@ -35,6 +35,8 @@ export class TransactionCore {
   forUpdateTs = 0n;
   /** Whether the client was closed while the transaction was open. */
   isClosed = false;
+  /** Whether the commit gave up behind a live lock, because a pessimistic transaction was waiting for it. */
+  hasGivenWay = false;
   #state: State = active;
   readonly #clock: Clock;
   readonly #startedAt: number;

@@ -1,7 +1,7 @@
 import type { TransactionIsolation } from '../state/transaction-core.js';
 
-/** A serializable commit fails a slow point read. That must not end the process if the caller has abandoned the read. */
-export function abandonable<T>(isolation: TransactionIsolation, read: Promise<T>): Promise<T> {
+/** A serializable read can fail if it outlasts the commit. That must not end the process if it was abandoned. */
+export function abandonable<T>(isolation: TransactionIsolation | undefined, read: Promise<T>): Promise<T> {
   if (isolation === 'serializable') read.catch(() => undefined);
   return read;
 }

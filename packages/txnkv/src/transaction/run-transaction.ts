@@ -1,3 +1,4 @@
+import { backoffKinds } from '@tikv-client/backoff';
 import type { BackoffKind } from '@tikv-client/backoff';
 import {
   DeadlineExceededError,
@@ -102,13 +103,16 @@ export async function runTransaction<T>(
         // `UndeterminedError`.
         if (!again || retries >= maxRetries || retryVerdict(error) === 'fail') throw error;
         limits.signal?.throwIfAborted();
-        await backoffer().backoff(txnRetry, error as Error);
+        // A commit that gave way is still waiting for a lock, and short pauses would use up its retries.
+        const kind = begun?.core.hasGivenWay === true ? backoffKinds.txnLockFast : txnRetry;
+        await backoffer().backoff(kind, error as Error);
         const range = begun?.core.reads?.contendedRange;
         if (range !== undefined) endTurn ??= await turns.take(range, limits, error as Error);
       }
     }
   } finally {
-    endTurn?.(begun !== undefined && begun.core.buffer.count > 0);
+    // Only a commit chooses the primary key of an optimistic transaction.
+    endTurn?.(begun?.core.primary === undefined ? [] : begun.core.buffer.entries());
   }
 }
 

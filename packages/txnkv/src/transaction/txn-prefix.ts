@@ -1,7 +1,9 @@
 import { PrefixView } from '@tikv-client/codec';
 import type {
+  EntryRange,
   OwnedBytes,
   PairSource,
+  PrefixEntry,
   TupleHead,
   TupleKey,
   TupleLayout,
@@ -15,9 +17,12 @@ import type { Bytes } from '../arguments/bytes.js';
 import { rejectOptions } from '../arguments/call-options.js';
 import type { LockWaitOptions } from '../pessimistic/lock-options.js';
 import type { TxnReadOptions } from '../snapshot/snapshot-options.js';
+import type { TransactionIsolation } from '../state/transaction-core.js';
+import { abandonable } from './abandonable.js';
 
 /** The part of a transaction that a view works with. */
 interface TxnPairs extends PairSource<TxnReadOptions> {
+  readonly isolation?: TransactionIsolation;
   put(key: Bytes, value: Bytes): void;
   insert(key: Bytes, value: Bytes): void;
   delete(key: Bytes): void;
@@ -32,6 +37,22 @@ export class TxnPrefix<V, K extends string | TupleKey = string> extends PrefixVi
   constructor(txn: TxnPairs, prefix: Uint8Array | TuplePrefix, codec: ViewCodec<V>) {
     super(txn, prefix, codec, InvalidArgumentError.of);
     this.#txn = txn;
+  }
+
+  override get(key: K, options?: TxnReadOptions): Promise<V | undefined> {
+    return abandonable(this.#txn.isolation, super.get(key, options));
+  }
+
+  override batchGet(keys: readonly K[], options?: TxnReadOptions): Promise<(V | undefined)[]> {
+    return abandonable(this.#txn.isolation, super.batchGet(keys, options));
+  }
+
+  override scan(options?: TxnReadOptions & EntryRange<K>): Promise<PrefixEntry<V, K>[]> {
+    return abandonable(this.#txn.isolation, super.scan(options));
+  }
+
+  override count(options?: TxnReadOptions & EntryRange<K>): Promise<number> {
+    return abandonable(this.#txn.isolation, super.count(options));
   }
 
   /** Writes the value of a key. Nothing is sent before the commit. */
