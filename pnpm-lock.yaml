@@ -1579,6 +1579,12 @@ importers:
       '@tikv-client/etcd-client':
         specifier: workspace:^
         version: link:../../packages/etcd-client
+      '@tikv-client/etcd-proto':
+        specifier: workspace:^
+        version: link:../../packages/etcd-proto
+      '@tikv-client/etcd-server':
+        specifier: workspace:*
+        version: link:../../packages/etcd-server
       '@tikv-client/kvproto':
         specifier: workspace:^
         version: link:../../packages/kvproto
@@ -1588,6 +1594,9 @@ importers:
       '@tikv-client/raft':
         specifier: workspace:^
         version: link:../../packages/raft
+      '@tikv-client/raft-node':
+        specifier: workspace:*
+        version: link:../../packages/raft-node
       '@tikv-client/region-cache':
         specifier: workspace:^
         version: link:../../packages/region-cache

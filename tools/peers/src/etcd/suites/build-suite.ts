@@ -6,6 +6,7 @@ import { chmodSync, cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rm
 import { join } from 'node:path';
 import { buildEtcd, cacheFolder, PeerUnavailable, requireTool } from '../../runner/toolchains.js';
 import type { EtcdProgram } from '../etcd-servers.js';
+import { walHooks } from './wal-hooks.js';
 
 /** The release of etcd whose tests run. */
 export const suiteVersion = '3.7.1';
@@ -26,19 +27,15 @@ const edits: readonly (readonly [file: string, from: string, to: string])[] = [
   ],
   // The exploratory scenarios then pick among the faults that need no hooks in the server.
   ['robustness/scenarios/scenarios.go', 'e2e.WithGoFailEnabled(true)', 'e2e.WithGoFailEnabled(false)'],
-  // Our WAL has another format. The checks of watches that do not need it still run.
-  ['robustness/main_test.go', 'report.PersistedRequestsCluster(lg, c)', 'report.PersistedRequestsCluster(lg, nil)'],
-  ['robustness/report/wal.go', 'dataDirs := []string{}\n\tfor _, proc', 'if cluster == nil { return nil, nil }\n$&'],
+  // Our WAL has another format.
   [
-    'robustness/validate/validate.go',
-    'if len(persistedRequests) == 0 {',
-    '$&\nresult.Watch = validateWatch(lg, cfg, reports, nil)',
+    'robustness/report/wal.go',
+    'walDir := datadir.ToWALDir(dataDir)',
+    '$&\nif !fileutil.Exist(walDir) { return readOurWAL(dataDir) }',
   ],
-  ['robustness/validate/watch.go', 'err = validateResumable(', 'if replay == nil { continue }\n$&'],
+  ['robustness/main_test.go', 'panicked := true', '$&\ngo report.KeepSegments(ctx, report.ServerDataPaths(c))'],
   // Go cannot copy the socket that locks a data directory.
   ['robustness/main_test.go', 'report.ServerDataPaths(c)', 'nil'],
-  // The search takes seconds, or grows exponentially with the number of failed writes.
-  ['robustness/main_test.go', '5*time.Minute', '30*time.Second'],
 ];
 
 /**
@@ -76,7 +73,7 @@ function copyModule(): string {
   const folder = join(cacheFolder, 'etcd-suite');
   const stamp = join(folder, '.copied');
   const wanted = createHash('sha256')
-    .update(JSON.stringify([suiteVersion, otherFolders, edits]))
+    .update(JSON.stringify([suiteVersion, otherFolders, edits, walHooks]))
     .digest('hex');
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return folder;
   requireTool('go', ['version']);
@@ -90,6 +87,7 @@ function copyModule(): string {
   replaceIn(join(folder, 'go.mod'), /^replace \([^)]*\)$/m, '');
   replaceIn(join(folder, 'go.mod'), /^.*go\.etcd\.io\/etcd\/cache\/v3.*$/m, '');
   for (const [file, from, to] of edits) replaceIn(join(folder, file), from, to);
+  writeFileSync(join(folder, 'robustness/report/our_wal.go'), walHooks);
   go(['get', ...siblings], folder);
   go(['mod', 'tidy'], folder);
   writeFileSync(stamp, wanted);
