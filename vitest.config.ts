@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import type { TestProjectInlineConfiguration } from 'vitest/config';
-import { slowFiles, soakFiles, tier, whollySlowFiles } from './tools/vitest-tiers.js';
+import { slowFiles, soakFiles, tier, whollySlowFiles } from './tools/vitest/tiers.js';
 
 /**
  * `npm test` sets this after its build. Tests then import other packages as they are published, which is what users get and
@@ -31,7 +31,7 @@ function project(test: NonNullable<TestProjectInlineConfiguration['test']>): Tes
       expect: { poll: { timeout: 30_000 } },
       // Files share the modules of their worker, because loading takes longer than most tests.
       isolate: false,
-      setupFiles: ['./tools/vitest-setup.ts', './tools/vitest-tier-setup.ts'],
+      setupFiles: ['./tools/vitest/setup.ts', './tools/vitest/tier-setup.ts'],
       // Clear this variable, because it makes every child process parse a CA bundle at startup. Tests trust only
       // certificates that they generate.
       env: { NODE_EXTRA_CA_CERTS: '' },
@@ -50,7 +50,7 @@ export default defineConfig({
     // More workers than cores, because many files wait for real sockets and deadlines.
     maxWorkers: Math.ceil(availableParallelism() * 1.5),
     experimental: { fsModuleCache: true },
-    reporters: ['default', './tools/vitest-closing-line.ts'],
+    reporters: ['default', './tools/vitest/closing-line-reporter.ts'],
     projects: [
       project({
         name: 'together',

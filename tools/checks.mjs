@@ -23,9 +23,9 @@ export const checks = {
   api: { needs: 'types', commands: () => [typeScript('tools/api/src/main.ts')] },
   reference: { needs: 'types', commands: () => [typeScript('tools/reference/src/main.ts')] },
   languages: { needs: 'install', commands: () => [typeScript('tools/languages/src/main.ts')] },
-  turbo: { onlyByName: true, needs: 'bundle', commands: () => [node('tools/check-turbo.mjs')] },
+  turbo: { onlyByName: true, needs: 'bundle', commands: () => [node('tools/turbo/check-turbo.mjs')] },
   installations: { onlyByName: true, needs: 'types', commands: () => [node('tools/install/check.mjs')] },
-  release: { onlyByName: true, needs: 'install', commands: () => [node('tools/release-dry-run.mjs')] },
+  release: { onlyByName: true, needs: 'install', commands: () => [node('tools/release/dry-run.mjs')] },
 };
 
 /** The names of the steps that the arguments select, in the order in which they run. @throws Error for an unknown name */

@@ -19,7 +19,7 @@ import { checks, selectChecks } from './checks.mjs';
 import { installedProgram, node, pnpm, root, typeScript } from './commands.mjs';
 import { packCommands, unknownPackages } from './install/pack.mjs';
 import { replacePacked } from './install/packed-folder.mjs';
-import { affectedFolders, affectedInE2e, changedFiles, turbo, turboVariables } from './turbo.mjs';
+import { affectedFolders, affectedInE2e, changedFiles, turbo, turboVariables } from './turbo/turbo.mjs';
 
 const [job = 'help', ...rawArgs] = process.argv.slice(2);
 const args = rawArgs[0] === '--' ? rawArgs.slice(1) : rawArgs;
@@ -224,13 +224,13 @@ function manifests() {
 /** Builds the JavaScript of every package, which is all that programs and tests need. */
 async function bundle(needs) {
   await install(needs);
-  await step('build', node('tools/bundle.mjs'));
+  await step('build', node('tools/build/bundle.mjs'));
 }
 
 /** Runs the tier `quick`, `slow` or `both` on the built packages, and writes the results to `reports/NAME.json`. */
 async function vitest(name, tier, vitestArgs) {
   mkdirSync(join(root, 'reports'), { recursive: true });
-  const reporters = ['minimal', './tools/vitest-progress.ts', './tools/vitest-closing-line.ts', 'json'];
+  const reporters = ['minimal', './tools/vitest/progress.ts', './tools/vitest/closing-line-reporter.ts', 'json'];
   const flags = [
     ...reporters.map((reporter) => `--reporter=${reporter}`),
     `--outputFile.json=reports/${name.replace(' ', '-')}.json`,
@@ -242,10 +242,10 @@ async function vitest(name, tier, vitestArgs) {
 }
 
 function printLeftOut() {
-  const patterns = Object.values(JSON.parse(readFileSync(join(root, 'tools/slow-tests.json'), 'utf8')));
+  const patterns = Object.values(JSON.parse(readFileSync(join(root, 'tools/vitest/slow-tests.json'), 'utf8')));
   const whole = patterns.filter((pattern) => pattern === null).length;
   process.stdout.write(
-    `Left out: ${whole} slow files and most cases of ${patterns.length - whole} others (tools/slow-tests.json), ` +
+    `Left out: ${whole} slow files and most cases of ${patterns.length - whole} others (tools/vitest/slow-tests.json), ` +
       'the *.soak.test.ts files, and the coverage map.\n"npm run soak" runs those tests, and "npm run test:all" everything.\n',
   );
 }
@@ -261,7 +261,7 @@ function takeSince(all) {
 
 /** Checks the types of everything and writes the packages' declarations. */
 async function types() {
-  await step('types', node('tools/emit-types.mjs'));
+  await step('types', node('tools/build/emit-types.mjs'));
 }
 
 /** Returns the result of `read`. If it throws, prints the message and exits with code 2. */

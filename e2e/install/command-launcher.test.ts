@@ -25,7 +25,7 @@ let home: string;
 beforeEach(() => {
   folder = realpathSync(mkdtempSync(join(tmpdir(), 'command-launcher-')));
   home = makeDirectory('home', 0o755);
-  copyFileSync(new URL('../../tools/command-launcher.mjs', import.meta.url), join(folder, 'main.js'));
+  copyFileSync(new URL('../../tools/build/command-launcher.mjs', import.meta.url), join(folder, 'main.js'));
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
   writeFileSync(join(folder, 'program.js'), `console.log('program');`);
 });

@@ -24,7 +24,7 @@ export default defineConfig({
     testTimeout: 180_000,
     hookTimeout: 180_000,
     isolate: false,
-    setupFiles: ['./tools/vitest-setup.ts', './e2e/platform/setup.ts'],
+    setupFiles: ['./tools/vitest/setup.ts', './e2e/platform/setup.ts'],
     server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
   },
 });

@@ -8,7 +8,7 @@ const root = join(import.meta.dirname, '../..');
 // Third-party test runners load the built packages, as users get them.
 beforeAll(() => {
   if (process.env['TEST_BUILT_PACKAGES'] === '1') return;
-  const { status, stderr } = spawnSync(process.execPath, ['tools/bundle.mjs'], { cwd: root, encoding: 'utf8' });
+  const { status, stderr } = spawnSync(process.execPath, ['tools/build/bundle.mjs'], { cwd: root, encoding: 'utf8' });
   if (status !== 0) throw new Error(stderr);
 });
 

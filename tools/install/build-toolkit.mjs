@@ -13,8 +13,8 @@ const buildTools = ['tsup', 'typescript', 'typescript-native'];
 export function buildToolkit() {
   const packages = publishedPackages();
   if (!existsSync(join(root, 'node_modules/.pnpm'))) installWithoutPnpm(packages);
-  run(node('tools/bundle.mjs'));
-  run(node('tools/emit-types.mjs', '--no-check'));
+  run(node('tools/build/bundle.mjs'));
+  run(node('tools/build/emit-types.mjs', '--no-check'));
   rmSync(dist, { recursive: true, force: true });
   for (const { folder, manifest } of packages) {
     copyPackage(folder, manifest);

@@ -57,9 +57,9 @@ function packWithPnpm(folder, filters) {
 }
 
 function packEtcd3(folder) {
-  return node('--import', 'tsx', 'tools/pack-etcd3.mjs', folder);
+  return node('--import', 'tsx', 'tools/install/pack-etcd3.mjs', folder);
 }
 
 function finishTarballs(...args) {
-  return node('--import', 'tsx', 'tools/finish-tarballs.ts', ...args);
+  return node('--import', 'tsx', 'tools/install/finish-tarballs.ts', ...args);
 }

@@ -65,8 +65,8 @@ async function publishedVersions(name) {
 function buildAndPublish() {
   const folder = mkdtempSync(join(tmpdir(), 'publish-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-  run(node('tools/bundle.mjs'));
-  run(node('tools/emit-types.mjs', '--no-check'));
+  run(node('tools/build/bundle.mjs'));
+  run(node('tools/build/emit-types.mjs', '--no-check'));
   const names = manifests.map(({ name }) => name);
   for (const command of registryPackCommands(folder, names, repository)) run(command);
   for (const { name, version } of manifests) {

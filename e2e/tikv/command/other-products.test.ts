@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { open } from 'node:fs/promises';
 import type { RpcInterceptor } from 'tikv-client';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { needProgram } from '../../../tools/vitest-need-program.js';
+import { needProgram } from '../../../tools/vitest/need-program.js';
 import { withTxn } from '../txn/txn-setup.js';
 import { afterRequest, commandFor, fill, jsonLines, scratchFile, setUp } from './run-command.js';
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SimulatedClock } from '@tikv-client/runtime';
 import { expect, onTestFinished, test } from 'vitest';
-import { needProgram } from '../../../tools/vitest-need-program.js';
+import { needProgram } from '../../../tools/vitest/need-program.js';
 import { ServerProcess } from '../src/index.js';
 
 /** A program that prints its process ID and runs until it is terminated. */

@@ -6,7 +6,7 @@ import { failure, ScriptedServer } from '@tikv-client/sql-session/internal';
 import type { TestResult } from '@tikv-client/sql-test';
 import { KillSwitch } from '@tikv-client/workloads/internal';
 import { afterAll, expect, test } from 'vitest';
-import { needProgram } from '../../../tools/vitest-need-program.js';
+import { needProgram } from '../../../tools/vitest/need-program.js';
 import { pythonJob } from '../src/run/tests/python-job.js';
 import type { PythonJobOptions } from '../src/run/tests/python-job.js';
 import { dispatchJobs } from '../src/run/tests/dispatch-jobs.js';

@@ -8,7 +8,7 @@ import { parseRecording, replayServer } from '@tikv-client/sql-session';
 import { failure, ScriptedServer } from '@tikv-client/sql-session/internal';
 import type { TestResult } from '@tikv-client/sql-test';
 import { afterAll, beforeEach, describe, expect, test } from 'vitest';
-import { needProgram } from '../../../tools/vitest-need-program.js';
+import { needProgram } from '../../../tools/vitest/need-program.js';
 import { findPythonFiles } from '../src/plugin/python/find-python-files.js';
 import { runPythonFile } from '../src/plugin/python/run-python-file.js';
 import type { PythonRunOptions } from '../src/plugin/python/run-python-file.js';

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { needProgram } from '../../../tools/vitest-need-program.js';
+import { needProgram } from '../../../tools/vitest/need-program.js';
 import { readTextFile } from './read-text-file.js';
 
 test('module lookups still follow symbolic links after a pipe has been read', () => {

@@ -6,7 +6,7 @@ import { inspect } from 'node:util';
 import { parseConnectionUrl } from '@tikv-client/connection';
 import { ConfigError } from '@tikv-client/errors';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { needProgram } from '../../../tools/vitest-need-program.js';
+import { needProgram } from '../../../tools/vitest/need-program.js';
 import { resolveTikvClientOptions } from './options.js';
 
 function errorOf(options: unknown): ConfigError {

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { needProgram } from '../../vitest-need-program.js';
+import { needProgram } from '../../vitest/need-program.js';
 import { formatList } from './name-list.js';
 import type { Row } from './name-list.js';
 import { packageReports } from './package-reports.js';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { TestContext } from 'vitest';
-import { needProgram } from '../../vitest-need-program.js';
+import { needProgram } from '../../vitest/need-program.js';
 import { checkLanguages } from './check-languages.js';
 import { selectFiles } from './select-files.js';
 

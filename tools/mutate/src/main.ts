@@ -22,7 +22,7 @@ try {
   setTimeout(() => stop.abort(), options.minutes * 60_000).unref();
   const findings = await mutate(options, {
     root: fileURLToPath(new URL('../../..', import.meta.url)),
-    build: (cwd) => promisify(execFile)(process.execPath, ['tools/bundle.mjs'], { cwd }),
+    build: (cwd) => promisify(execFile)(process.execPath, ['tools/build/bundle.mjs'], { cwd }),
     progress: (line) => process.stderr.write(`${Math.round(performance.now() / 1000)} s: ${line}\n`),
     signal: stop.signal,
   });

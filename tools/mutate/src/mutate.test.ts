@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { needProgram } from '../../vitest-need-program.js';
+import { needProgram } from '../../vitest/need-program.js';
 import { mutate } from './mutate.js';
 import { runTests } from './run-tests.js';
 import { Sandbox } from './sandbox.js';

@@ -25,7 +25,7 @@ export default defineConfig({
     include: files,
     sequence: { sequencer: PlannedOrder },
     runner: beside('./mutant-runner.ts'),
-    setupFiles: [beside('../../vitest-setup.ts'), beside('./first-failure.ts')],
+    setupFiles: [beside('../../vitest/setup.ts'), beside('./first-failure.ts')],
     server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
     experimental: { fsModuleCache: true, fsModuleCachePath: join(caches, 'modules') },
     execArgv: ['--max-semi-space-size=32'],

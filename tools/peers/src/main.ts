@@ -5,7 +5,7 @@ import type { Job } from './jobs.js';
 import { runInLanes } from './runner/lanes.js';
 import type { PeerResult } from './runner/peer-result.js';
 import { printResults } from './runner/results-table.js';
-import { closingLine } from '../../closing-line.js';
+import { closingLine } from '../../vitest/closing-line.js';
 
 const groups = [...new Set(jobs.flatMap(({ group }) => group ?? []))];
 

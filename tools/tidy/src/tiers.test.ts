@@ -15,7 +15,7 @@ test.each([
     'packages/a/package.json': '{}',
     [plain]: '',
     [seeds]: 'TEST_SOAK',
-    'tools/slow-tests.json': JSON.stringify(slow),
+    'tools/vitest/slow-tests.json': JSON.stringify(slow),
   };
   expect(checkTiers(repositoryOf(new Map(Object.entries(files)))).map(({ message }) => message)).toEqual(expected);
 });

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { needProgram } from '../../../../tools/vitest-need-program.js';
+import { needProgram } from '../../../../tools/vitest/need-program.js';
 import { readFlags } from './member-flags.js';
 
 let folder: string;

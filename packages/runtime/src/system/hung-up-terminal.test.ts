@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { needProgram } from '../../../../tools/vitest-need-program.js';
+import { needProgram } from '../../../../tools/vitest/need-program.js';
 
 // Node cannot open a pseudo-terminal, so this Python script does. Once the program has printed, the script closes the
 // terminal and then the program's stdin.

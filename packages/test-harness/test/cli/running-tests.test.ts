@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { needProgram } from '../../../../tools/vitest-need-program.js';
+import { needProgram } from '../../../../tools/vitest/need-program.js';
 import { startImportServer } from '../../src/index.js';
 import type { TestRunResult } from '../../src/run/tests/run-result.js';
 import { programInFolder } from './program.js';

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ScriptedServer } from '@tikv-client/sql-session/internal';
 import { expect, test } from 'vitest';
-import { needProgram } from '../../../../tools/vitest-need-program.js';
+import { needProgram } from '../../../../tools/vitest/need-program.js';
 import { formatRecording, parseRecording, recordServer, replayServer, startImportServer } from '../../src/index.js';
 import type { SqlServer } from '../../src/index.js';
 import { programInFolder } from './program.js';

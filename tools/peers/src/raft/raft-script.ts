@@ -1,6 +1,6 @@
 // `npm run raft-script -- FILE…`: runs etcd's Raft test scripts on our Raft, and prints each script's first difference.
 import { resolve } from 'node:path';
-import { closingLine } from '../../../closing-line.js';
+import { closingLine } from '../../../vitest/closing-line.js';
 import { judgeScript } from './judge.js';
 
 // npm runs scripts in the repository's root, so resolve paths against the directory in which npm was called.

@@ -18,7 +18,7 @@ export async function runWindows(): Promise<PeerResult> {
     const run = (script: string) => outputOf(wine, [...args, script], { cwd: folder, env: { ...process.env, ...env } });
     const verdicts = await runCases('windows', {
       'the packages build': async () => {
-        await run('tools/bundle.mjs');
+        await run('tools/build/bundle.mjs');
         hoistPackages(folder);
       },
       'both clients work against both embedded servers': async () => {

@@ -115,7 +115,7 @@ function checkImports(member: Member, sources: readonly Source[], names: Readonl
 function leaves(member: Member, path: string, specifier: string): boolean {
   if (member.packageName === undefined) return false;
   const target = normalise(`${path.slice(0, path.lastIndexOf('/') + 1)}${specifier}`);
-  if (isTest(path) && target === 'tools/vitest-need-program.js') return false;
+  if (isTest(path) && target === 'tools/vitest/need-program.js') return false;
   // Tests may share the helpers in the `test` folder of a package that their own package may import.
   const lender = /^packages\/([^/]+)\/test\//.exec(target)?.[1];
   if (isTest(path) && lender !== undefined && layers[member.packageName]?.mayImport.includes(lender)) return false;

@@ -1,6 +1,6 @@
 import type { Problem, Repository } from '../repository.js';
 
-const list = 'tools/slow-tests.json';
+const list = 'tools/vitest/slow-tests.json';
 
 /** The list of slow tests names existing files, and leaves every member a quick test. */
 export function checkTiers({ files, members }: Repository): Problem[] {

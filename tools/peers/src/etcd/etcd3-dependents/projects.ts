@@ -20,7 +20,7 @@ export interface Projects {
 /** Installs the project as locked, and again in the empty folder `scratch` with the override. */
 export async function installProjects(scratch: string): Promise<Projects> {
   installNpm(folder);
-  await outputOf(process.execPath, ['--import', 'tsx', 'tools/pack-etcd3.mjs', scratch], { cwd: root });
+  await outputOf(process.execPath, ['--import', 'tsx', 'tools/install/pack-etcd3.mjs', scratch], { cwd: root });
   const [tarball] = readdirSync(scratch);
   installNpmWithOverrides(folder, scratch, { etcd3: `file:${tarball}` });
   return { original: join(cacheFolder, folder), overridden: scratch };

@@ -8,11 +8,11 @@ import { copyFileSync, mkdtempSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { extractTarball, writeFiles, writeTarball } from './tarball.js';
-import { packedManual } from './tidy/src/packed-manual.js';
-import { readRepository } from './tidy/src/repository.js';
-import type { Manifest } from './tidy/src/repository.js';
+import { packedManual } from '../tidy/src/packed-manual.js';
+import { readRepository } from '../tidy/src/repository.js';
+import type { Manifest } from '../tidy/src/repository.js';
 
-const root = join(import.meta.dirname, '..');
+const root = join(import.meta.dirname, '../..');
 const { values, positionals } = parseArgs({
   options: { 'for-registry': { type: 'boolean' }, repository: { type: 'string' } },
   allowPositionals: true,

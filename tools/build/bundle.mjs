@@ -1,5 +1,5 @@
 // Bundles packages to ESM and CommonJS in one process, which takes seconds. emit-types.mjs emits the types separately.
-// `node tools/bundle.mjs` builds every package, and `node ../../tools/bundle.mjs .` the current one.
+// `node tools/build/bundle.mjs` builds every package, and `node ../../tools/build/bundle.mjs .` the current one.
 import {
   chmodSync,
   copyFileSync,
@@ -13,7 +13,7 @@ import {
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const root = join(dirname(fileURLToPath(import.meta.url)), '..');
+const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
 /**
  * A large CommonJS dependency. Node scans the whole source of a CommonJS file that an ES module imports, to find its
  * exports. For this one, that is a quarter of the cost of importing `tikv-client`.
@@ -47,7 +47,7 @@ async function bundle(folder) {
     './internal' in exports ? bundleSharedCjs(folder, modules) : bundleAs('cjs', folder, modules),
   ]);
   for (const file of Object.values(bin)) {
-    copyFileSync(join(root, 'tools/command-launcher.mjs'), join(folder, file));
+    copyFileSync(join(root, 'tools/build/command-launcher.mjs'), join(folder, file));
     chmodSync(join(folder, file), 0o755);
   }
 }
@@ -94,7 +94,7 @@ function useOnlyCommonJs(options) {
   options.supported = { ...options.supported, 'dynamic-import': false };
   // tsup's own replacement returns the URL of the page wherever `document` exists, as it does under jsdom.
   options.define = { ...options.define, 'import.meta.url': 'importMetaUrl' };
-  options.inject = [join(root, 'tools/import-meta-url.mjs')];
+  options.inject = [join(root, 'tools/build/import-meta-url.mjs')];
 }
 
 /**

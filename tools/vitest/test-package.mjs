@@ -1,7 +1,7 @@
 // The `test` script of every workspace member. It runs the tests in the current folder, except the soak tests.
 import { spawnSync } from 'node:child_process';
 import { relative, sep } from 'node:path';
-import { installedProgram, root } from './commands.mjs';
+import { installedProgram, root } from '../commands.mjs';
 
 // Without the final slash, `packages/raft` would also select `packages/raft-node`.
 const folder = `${relative(root, process.cwd()).replaceAll(sep, '/')}/`;

@@ -4,7 +4,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { appendFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, posix } from 'node:path';
-import { root } from './commands.mjs';
+import { root } from '../commands.mjs';
 import { affectedFolders, affectedInE2e, queryTurbo, turbo, turboVariables } from './turbo.mjs';
 
 // A git hook sets these, and they would point the commands that are meant for the copy at this repository.
@@ -20,7 +20,7 @@ try {
     if (task.directory === '') return hasScript(task) ? [`${task.taskId} repeats the work of all members`] : [];
     if (task.task === 'test') return testProblems(task, inputsOf(task, tasks));
     return task.task === 'build' && hasScript(task)
-      ? missingInputs(task, ['tools/bundle.mjs'], inputsOf(task, tasks))
+      ? missingInputs(task, ['tools/build/bundle.mjs'], inputsOf(task, tasks))
       : [];
   });
   assert.ok(problems.length === 0, `turbo.json does not match the workspace:\n${problems.join('\n')}`);
@@ -46,8 +46,9 @@ function testProblems(task, inputs) {
   // The examples have their own test runners, which a test in `e2e` starts.
   const tests = own.filter((file) => file.endsWith('.test.ts') && !file.startsWith('examples/'));
   if (tests.length === 0) return [];
-  if (!task.command.endsWith('test-package.mjs')) return [`${task.taskId}: the script must run tools/test-package.mjs`];
-  return missingInputs(task, [...tests, 'vitest.config.ts', 'tools/test-package.mjs'], inputs);
+  if (!task.command.endsWith('test-package.mjs'))
+    return [`${task.taskId}: the script must run tools/vitest/test-package.mjs`];
+  return missingInputs(task, [...tests, 'vitest.config.ts', 'tools/vitest/test-package.mjs'], inputs);
 }
 
 /**
@@ -111,8 +112,8 @@ function checkChanges(copy) {
     ['packages/http2/test/new.ts', [], ['packages/http2', 'packages/etcd-server'], ['packages/backoff']],
     ['docs/etcd-client/errors.md', [], ['packages/etcd-client', 'e2e'], ['packages/etcd3']],
     ['vitest.config.ts', [], everyPackage, []],
-    ['tools/bundle.mjs', everyPackage, everyPackage, []],
-    ['tools/emit-types.mjs', everyPackage, everyPackage, []],
+    ['tools/build/bundle.mjs', everyPackage, everyPackage, []],
+    ['tools/build/emit-types.mjs', everyPackage, everyPackage, []],
     ['package.json', everyPackage, everyPackage, []],
   ];
   for (const [file, rebuilt, tested, untested] of changes) {

@@ -1,13 +1,13 @@
 // Checks the types of the whole workspace in one program and writes each package's declarations, as ES modules and as CommonJS.
 // With `--no-check` it reads the packages' sources alone and only writes the declarations, which takes a fraction of the time.
-// `node ../../tools/emit-types.mjs .` writes those of the current package, also without a check.
+// `node ../../tools/build/emit-types.mjs .` writes those of the current package, also without a check.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const root = join(dirname(fileURLToPath(import.meta.url)), '..');
+const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
 const emitted = mkdtempSync(join(tmpdir(), 'types-'));
 try {
   const tsc = join(root, 'node_modules/typescript-native/bin/tsc');

@@ -1,8 +1,8 @@
 // Runs before each test file.
 import { statSync } from 'node:fs';
 import { configureGlobal } from 'fast-check';
-import { disableAsyncStorages } from './vitest-async-storage.js';
-import './vitest-equal-bytes.js';
+import { disableAsyncStorages } from './async-storage.js';
+import './equal-bytes.js';
 
 disableAsyncStorages();
 

@@ -1,7 +1,7 @@
 // Runs before each test file. In a file that both tiers share, it leaves out the tests of the other tier.
 import { beforeAll, TestRunner } from 'vitest';
 import type { RunnerTask } from 'vitest';
-import { slowFiles, tier } from './vitest-tiers.js';
+import { slowFiles, tier } from './tiers.js';
 
 const { file } = TestRunner.getCurrentSuite();
 
@@ -11,7 +11,7 @@ beforeAll(() => {
   const pattern = new RegExp(source);
   const tests = testsIn(file);
   const quick = tests.filter(({ fullTestName = '' }) => pattern.test(fullTestName));
-  if (quick.length === 0) throw new Error(`tools/slow-tests.json: no title in ${file.name} matches ${pattern}`);
+  if (quick.length === 0) throw new Error(`tools/vitest/slow-tests.json: no title in ${file.name} matches ${pattern}`);
   for (const test of tier === 'slow' ? quick : tests.filter((one) => !quick.includes(one))) {
     test.mode = 'skip';
     test.meta.otherTier = true;

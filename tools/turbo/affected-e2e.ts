@@ -2,10 +2,10 @@
 // sees `e2e` as one member that depends on every package.
 import { join, posix } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { ImportGraph, packageOf } from './mutate/src/import-graph.js';
-import { readRepository } from './tidy/src/repository.js';
+import { ImportGraph, packageOf } from '../mutate/src/import-graph.js';
+import { readRepository } from '../tidy/src/repository.js';
 
-const { files } = readRepository(join(import.meta.dirname, '..'));
+const { files } = readRepository(join(import.meta.dirname, '../..'));
 const code = new Map([...files].filter(([file]) => /\.[cm]?[jt]s$|\/package\.json$/.test(file)));
 const graph = new ImportGraph(code);
 const changed = (await json(process.stdin)) as string[];

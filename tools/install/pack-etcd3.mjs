@@ -1,4 +1,4 @@
-// Writes the tarball of `@tikv-client/etcd3` to a folder, from the sources: `node --import tsx tools/pack-etcd3.mjs FOLDER`.
+// Writes the tarball of `@tikv-client/etcd3` to a folder, from the sources: `node --import tsx tools/install/pack-etcd3.mjs FOLDER`.
 //
 // An override replaces one package and cannot add its peers, and Yarn ignores `bundleDependencies`. So this tarball has
 // no dependencies: its code is one bundle. Like `etcd3`, it is CommonJS only, so `import` and `require` give the
@@ -7,11 +7,11 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
 import { build } from 'tsup';
-import { readManifest, root } from './commands.mjs';
+import { readManifest, root } from '../commands.mjs';
 import { licenses } from './licenses.mjs';
 import { writeFiles, writeTarball } from './tarball.js';
-import { packedManual } from './tidy/src/packed-manual.js';
-import { readRepository } from './tidy/src/repository.js';
+import { packedManual } from '../tidy/src/packed-manual.js';
+import { readRepository } from '../tidy/src/repository.js';
 
 const source = 'packages/etcd3';
 const manifest = readManifest(join(root, source));

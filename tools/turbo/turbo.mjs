@@ -1,6 +1,6 @@
 // Starts turbo, and reads from it which tests a change affects.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { installedProgram, npx, readManifest, root, typeScript } from './commands.mjs';
+import { installedProgram, npx, readManifest, root, typeScript } from '../commands.mjs';
 
 /** Turns off turbo's telemetry, which `turbo.json` cannot do. */
 export const turboVariables = { TURBO_TELEMETRY_DISABLED: '1' };
@@ -45,6 +45,6 @@ export function changedFiles(since) {
 
 /** The folders of `e2e` that a change to `files` affects. */
 export function affectedInE2e(files) {
-  const [program, ...args] = typeScript('tools/affected-e2e.ts');
+  const [program, ...args] = typeScript('tools/turbo/affected-e2e.ts');
   return JSON.parse(execFileSync(program, args, { cwd: root, input: JSON.stringify(files), encoding: 'utf8' }));
 }

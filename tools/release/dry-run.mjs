@@ -5,10 +5,10 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync, symlinkSync } fro
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { node, readManifest, root } from './commands.mjs';
-import { createProject, run } from './install/user-project.mjs';
-import { publishedPackages } from './install/workspace.mjs';
-import { requestedBumps, writeChangeset } from './release/changesets.mjs';
+import { node, readManifest, root } from '../commands.mjs';
+import { createProject, run } from '../install/user-project.mjs';
+import { publishedPackages } from '../install/workspace.mjs';
+import { requestedBumps, writeChangeset } from './changesets.mjs';
 
 const members = ['.', 'e2e', 'examples', ...inside('packages'), ...inside('tools')];
 const copy = mkdtempSync(join(tmpdir(), 'release-'));
