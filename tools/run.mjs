@@ -203,9 +203,11 @@ async function install({ scope = 'everything' } = {}) {
   const state = hash.update(process.version).digest('hex');
   const installed = existsSync(stamp) ? readFileSync(stamp, 'utf8') : '';
   if (installed === `everything ${state}` || installed === `${scope} ${state}`) return;
-  const flags = scope === 'programs' ? [...installFlags, '--prod'] : installFlags;
+  // `--prod` would remove the development tools, which the user may have installed with pnpm.
+  const isSmall = scope === 'programs' && !existsSync(join(root, 'node_modules/vitest'));
+  const flags = isSmall ? [...installFlags, '--prod'] : installFlags;
   await step('install', pnpm('install', ...flags));
-  writeFileSync(stamp, `${scope} ${state}`);
+  writeFileSync(stamp, `${isSmall ? 'programs' : 'everything'} ${state}`);
 }
 
 function manifests() {

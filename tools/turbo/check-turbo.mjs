@@ -18,6 +18,8 @@ try {
   const { tasks } = queryTurbo(root, 'run', 'build', 'test', '--dry=json');
   const problems = tasks.flatMap((task) => {
     if (task.directory === '') return hasScript(task) ? [`${task.taskId} repeats the work of all members`] : [];
+    if (task.task === 'typecheck' && folderOf(task).startsWith('packages/') && !hasScript(task))
+      return [`${task.taskId} has no script`];
     if (task.task === 'test') return testProblems(task, inputsOf(task, tasks));
     return task.task === 'build' && hasScript(task)
       ? missingInputs(task, ['tools/build/bundle.mjs'], inputsOf(task, tasks))
@@ -48,6 +50,8 @@ function testProblems(task, inputs) {
   if (tests.length === 0) return [];
   if (!task.command.endsWith('test-package.mjs'))
     return [`${task.taskId}: the script must run tools/vitest/test-package.mjs`];
+  if (folderOf(task).startsWith('packages/') && !task.dependencies.includes(`${task.package}#typecheck`))
+    return [`${task.taskId} must depend on typecheck`];
   return missingInputs(task, [...tests, 'vitest.config.ts', 'tools/vitest/test-package.mjs'], inputs);
 }
 
