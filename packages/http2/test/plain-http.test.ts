@@ -2,7 +2,8 @@ import { once } from 'node:events';
 import { connect as connectHttp2 } from 'node:http2';
 import { connect } from 'node:net';
 import { Duplex, PassThrough } from 'node:stream';
-import { text } from 'node:stream/consumers';
+import { buffer, text } from 'node:stream/consumers';
+import { setImmediate } from 'node:timers/promises';
 import { SimulatedClock, silentLogger, systemClock } from '@tikv-client/runtime';
 import { expect, onTestFinished, test } from 'vitest';
 import { createHttp2Listener, parseAddress } from '../src/index.js';
@@ -26,10 +27,16 @@ async function start(grpcFrom?: Promise<void>) {
   const server = await createHttp2Listener(deps).listen(handlers, { address: '127.0.0.1:0', grpcFrom });
   const socket = connect(parseAddress(server.address)!).on('error', () => undefined);
   const input = socket.pipe(new PassThrough());
-  const createConnection = () => Duplex.from({ readable: input, writable: socket });
-  const session = connectHttp2('http://localhost', { createConnection }).on('error', () => undefined);
+  // Node's HTTP/2 client fails an internal assertion if a write to a custom stream fails.
+  const output = new PassThrough().on('data', (chunk: Buffer) => socket.writable && socket.write(chunk));
+  const createConnection = () => Duplex.from({ readable: input, writable: output });
+  const session = connectHttp2('http://localhost', { createConnection, settings: { initialWindowSize: 2 ** 30 } }).on(
+    'error',
+    () => undefined,
+  );
   onTestFinished(async () => {
     session.destroy();
+    socket.destroy();
     await server.close();
   });
   if (grpcFrom === undefined) {
@@ -42,7 +49,17 @@ async function start(grpcFrom?: Promise<void>) {
     await clock.advance(ms);
     socket.pipe(input);
   };
-  return { log, events, session, pauseFor, call: () => text(session.request(grpcHead).end(message)) };
+  return {
+    clock,
+    server,
+    socket,
+    input,
+    log,
+    events,
+    session,
+    pauseFor,
+    call: () => text(session.request(grpcHead).end(message)),
+  };
 }
 
 test('a streamed response over HTTP/2 waits for a client that has stopped reading', async () => {
@@ -71,6 +88,45 @@ test('an HTTP connection is closed after ten idle minutes', async () => {
   await pauseFor(599_000);
   expect(await text(session.request())).toBe('ok');
   await Promise.all([once(session, 'goaway'), pauseFor(600_000)]);
+});
+
+test('a shutdown responds to a request that the client sent before it saw the GOAWAY', async () => {
+  const { clock, server, socket, input, session } = await start();
+  await text(session.request());
+  socket.unpipe(input);
+  void server.close({ graceMs: 60_000 });
+  await clock.advance(100);
+  const response = text(session.request());
+  // Let the client write the request before it reads again.
+  await setImmediate();
+  socket.pipe(input);
+  expect(await response).toBe('ok');
+});
+
+test('a shutdown sends the final GOAWAY to an HTTP client that is not reading, and closes', async () => {
+  const { clock, server, socket, input, session } = await start();
+  await text(session.request());
+  socket.unpipe(input);
+  await Promise.all([server.close({ graceMs: 60_000 }), clock.advance(2_000)]);
+  // A GOAWAY ends with the last stream ID and the error code.
+  expect((await buffer(socket)).subarray(-8).toString('hex')).toBe('0000000100000000');
+});
+
+test('a shutdown lets a slow reader finish a response that is in the socket buffers', async () => {
+  const { clock, server, socket, input, events, session } = await start();
+  session.setLocalWindowSize(2 ** 30);
+  const watch = session.request({ ':path': '/watch' });
+  await once(watch, 'response');
+  socket.unpipe(input);
+  await once(events.end(Buffer.alloc(200_000)), 'close');
+  await clock.advance(100);
+  let isClosed = false;
+  void server.close({ graceMs: 60_000 }).then(() => (isClosed = true));
+  await clock.advance(30_000);
+  await setImmediate();
+  expect(isClosed).toBe(false);
+  socket.pipe(input);
+  expect((await buffer(watch)).length).toBe(200_000);
 });
 
 test('before gRPC is served, a connection that begins with HTTP is served, and its gRPC calls are refused', async () => {

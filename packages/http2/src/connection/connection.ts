@@ -229,11 +229,13 @@ export class Connection extends FrameReader {
     if (this.#isGoing || this.stopped) return;
     this.#isGoing = true;
     this.#goaway(largestStreamId, ErrorCode.NO_ERROR, '');
-    this.ping(() => {
+    pendingDrains.set(this, () => {
+      pendingDrains.delete(this);
       this.#streams.refusedAbove = this.#streams.lastPeerId;
       this.#goaway(this.#streams.lastPeerId, ErrorCode.NO_ERROR, '');
       onDrained();
     });
+    this.ping(() => finishDrain(this));
   }
 
   /** Stops the connection immediately and resets all streams. */
@@ -447,4 +449,12 @@ function protocolError(message: string): ConnectionError {
 
 function calmDown(message: string): ConnectionError {
   return new ConnectionError(ErrorCode.ENHANCE_YOUR_CALM, message);
+}
+
+/** The second step of each `drain` in progress. It is outside the class so that `finishDrain` is not public API. */
+const pendingDrains = new WeakMap<Connection, () => void>();
+
+/** Sends the final GOAWAY of a `drain` in progress, even if its ping is not acknowledged yet. */
+export function finishDrain(connection: Connection): void {
+  pendingDrains.get(connection)?.();
 }

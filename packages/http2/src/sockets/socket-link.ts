@@ -9,7 +9,7 @@ const fullBytes = 256 * 1024;
 /** The unsent bytes at which reading stops too, because the peer sends requests without reading the responses. */
 const pauseBytes = 1024 * 1024;
 /** The time that the peer has to read the final frames before the socket is destroyed. */
-const lingerMs = 500;
+const defaultLingerMs = 500;
 
 /**
  * Moves bytes between a socket and a `Connection`. Output is batched until the pending microtasks have run, and then
@@ -23,6 +23,7 @@ export class SocketLink {
   #connection: Connection | undefined;
   #isFlushScheduled = false;
   #isEnding = false;
+  #lingerMs = defaultLingerMs;
   readonly #settled = Promise.resolve();
   readonly #flushAfterwards = (): void => process.nextTick(this.#flushNow);
   readonly #flushNow = (): void => this.#flush();
@@ -78,8 +79,9 @@ export class SocketLink {
     void this.#settled.then(this.#flushAfterwards);
   }
 
-  /** Flushes the output, and then closes the socket. */
-  end(): void {
+  /** Flushes the output, and then closes the socket. The peer has `lingerMs` to read it. */
+  end(lingerMs = defaultLingerMs): void {
+    this.#lingerMs = lingerMs;
     this.#isEnding = true;
     this.wake();
   }
@@ -107,6 +109,8 @@ export class SocketLink {
     sender.taken(waiting >= fullBytes);
     if (!this.#isEnding || this.#isFlushScheduled) return;
     socket.end();
-    this.#clock.setTimer(lingerMs, () => socket.destroy()).unref();
+    const linger = this.#clock.setTimer(this.#lingerMs, () => socket.destroy());
+    linger.unref();
+    socket.once('close', () => linger.cancel());
   }
 }

@@ -2,6 +2,7 @@ import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { DeadlineWheel } from '@tikv-client/runtime';
 import type { Clock, Timer } from '@tikv-client/runtime';
+import { finishDrain } from '../../connection/connection.js';
 import { SilenceWatch } from '../../sockets/silence-watch.js';
 import { SocketLink } from '../../sockets/socket-link.js';
 import { clientNameOf } from '../client-name.js';
@@ -38,6 +39,10 @@ export function createHttp2Listener(deps: PortListenerDeps = {}): Listener {
 
 /** The longest delay of a deferred ack of a BDP (bandwidth-delay product) ping, in milliseconds. */
 const owedPingMs = 1_000;
+/** The time that a plain HTTP client has to acknowledge the ping of a drain, in milliseconds. */
+const drainAckMs = 1_000;
+/** The output that is assumed to fit in the TCP receive buffer of a client that is not reading. */
+const receiveBufferBytes = 64 * 1024;
 
 class Front implements Http2Front {
   readonly servesPlainHttp = true;
@@ -119,6 +124,7 @@ class ServedSocket {
   /** `http` while the connection has carried only requests that are not gRPC. */
   #use: 'none' | 'http' | 'grpc' = 'none';
   #idle: Timer | undefined;
+  #drainAck: Timer | undefined;
   #isDrained = false;
 
   constructor(
@@ -184,6 +190,7 @@ class ServedSocket {
     this.#handshake.cancel();
     this.#silence.close();
     this.#session.connection.abandon(reason);
+    this.#drainAck?.cancel();
     this.#idle?.cancel();
   }
 
@@ -196,8 +203,9 @@ class ServedSocket {
       this.#isDrained = true;
       this.#endIfDone();
     });
-    // An idle HTTP client may not be reading, and would never acknowledge the GOAWAY's ping.
-    if (this.#isIdleHttp) this.#link.end();
+    if (this.#use !== 'http') return;
+    // An HTTP client may not be reading, and would never acknowledge the GOAWAY's ping.
+    this.#drainAck ??= this.#clock.setTimer(drainAckMs, () => finishDrain(this.#session.connection));
   }
 
   get #isIdleHttp(): boolean {
@@ -224,6 +232,10 @@ class ServedSocket {
   }
 
   #endIfDone(): void {
-    if (this.#isDrained && this.#session.connection.streamCount === 0) this.#link.end();
+    if (!this.#isDrained || this.#session.connection.streamCount > 0) return;
+    // A slow reader's response may still be in the send buffer. If the socket were destroyed, the client's next frame
+    // would cause a TCP reset, which discards that buffer.
+    const mayBeReading = this.#use === 'http' && this.#link.socket.bytesWritten > receiveBufferBytes;
+    this.#link.end(mayBeReading ? idleMs : undefined);
   }
 }
