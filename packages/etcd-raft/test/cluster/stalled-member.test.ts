@@ -1,5 +1,12 @@
 import { createMemoryEngine } from '@tikv-client/engine';
-import { electionMethods, kvMethods, lockMethods, maintenanceMethods, watchMethods } from '@tikv-client/etcd-proto';
+import {
+  electionMethods,
+  kvMethods,
+  leaseMethods,
+  lockMethods,
+  maintenanceMethods,
+  watchMethods,
+} from '@tikv-client/etcd-proto';
 import { engineFamilies } from '@tikv-client/etcd-server';
 import { MemoryDisk, SeededRandom, silentLogger, SimulatedClock } from '@tikv-client/runtime';
 import { callMethod, MemoryNetwork, StatusCode } from '@tikv-client/transport';
@@ -159,7 +166,9 @@ test.each([
 ] as const)('a %s whose %s alone stalls sends its clients elsewhere until it recovers', async (role, part, everyMs) => {
   const { clock, stall, writeFor, effects, [role]: stalled } = await start();
   await clock.runUntil(stalled.call(lockMethods.Lock, { name: key }));
-  const waiter = stalled.call(lockMethods.Lock, { name: key }).catch((error: unknown) => error);
+  const waitErrors: unknown[] = [];
+  stalled.call(lockMethods.Lock, { name: key }).catch((error: unknown) => waitErrors.push(error));
+  stalled.call(electionMethods.Campaign, { name: key }).catch((error: unknown) => waitErrors.push(error));
   const observer = new TestStream(clock, stalled.channel, electionMethods.Observe);
   observer.send({ name: key });
   await clock.advance(500);
@@ -167,16 +176,35 @@ test.each([
   await writeFor(7_000, everyMs);
   expect(effects()).toEqual({ elections: role === 'leader' ? 1 : 0, endedWatches: 1 });
   const status = { code: StatusCode.UNAVAILABLE, message: expect.stringContaining('is stalled') as unknown };
+  expect(waitErrors).toMatchObject([{ status }, { status }]);
   expect([stalled.firstWatch.ended, observer.ended, await stalled.watch().end()]).toMatchObject([
     status,
     status,
     status,
   ]);
   expect([await stalled.probe('/readyz'), await stalled.probe('/livez')]).toEqual([503, 200]);
+  expect([await stalled.probe('/health'), await stalled.probe('/health?serializable=true')]).toEqual([503, 200]);
   expect(await clock.runUntil(stalled.call(maintenanceMethods.Status, {}))).toMatchObject({ errors: [status.message] });
-  expect(await clock.runUntil(waiter)).toMatchObject({ status });
 
   await clock.advance(14_000);
   expect(await stalled.probe('/readyz')).toBe(200);
   expect((await stalled.watch().next()).created).toBe(true);
 });
+
+test.each(['wal', 'engine'] as const)(
+  'a waiter that leaves a stalled %s keeps the lock it gets elsewhere',
+  async (part) => {
+    const { clock, follower, other, stall, writeFor } = await start();
+    const holder = await clock.runUntil(other.call(lockMethods.Lock, { name: key }));
+    await clock.runUntil(other.call(leaseMethods.LeaseGrant, { ID: 1n, TTL: 600n }));
+    const request = { name: key, lease: 1n };
+    const waiter = follower.call(lockMethods.Lock, request).catch(() => other.call(lockMethods.Lock, request));
+    await clock.advance(500);
+    stall(follower, part, 9_000);
+    await writeFor(7_000);
+    await clock.runUntil(other.call(lockMethods.Unlock, { key: holder!.key }));
+    const lock = await clock.runUntil(waiter);
+    await clock.advance(10_000);
+    expect(await clock.runUntil(follower.call(kvMethods.Range, { key: lock!.key }))).toMatchObject({ count: 1n });
+  },
+);

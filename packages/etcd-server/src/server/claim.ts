@@ -3,6 +3,7 @@ import type { mvccpb } from '@tikv-client/etcd-proto';
 import { keyRange } from '../store/mvcc/key-range.js';
 import { Refusal } from '../store/etcd-errors.js';
 import type { WatchHub } from '../store/watch/watch-hub.js';
+import { leftBehindError } from './gate.js';
 import type { KvService } from './kv-service.js';
 import type { LeaseService } from './lease-service.js';
 import type { CallContext } from './call-context.js';
@@ -166,10 +167,12 @@ export class Claims {
     const targetUnion = { $case: 'modRevision', modRevision: written } as const;
     const success = [{ request: { $case: 'requestDeleteRange', requestDeleteRange: { key } } } as const];
     const request = rpc.TxnRequest.fromPartial({ compare: [{ key, target: Target.MOD, targetUnion }], success });
-    await this.#kv.txn(request, call).catch((error: unknown) => {
+    const deleted = this.#kv.txn(request, call).catch((error: unknown) => {
       // The key will expire with its lease.
       this.#member.logger.debug('failed to release a lock or election key', { error: String(error) });
     });
+    // A member that is left behind cannot apply the delete. A late delete is safe, because a retry rewrites the claim.
+    if (leftBehindError(this.#member) === undefined) await deleted;
   }
 
   #remember({ key, written }: Claim): void {
