@@ -101,6 +101,19 @@ describe('a log on a separate disk', () => {
     expect((await openLog(directory, one.data)).recovered.entries).toHaveLength(1);
   });
 
+  test.for([
+    ['member', { ...identity, memberId: 6n }],
+    ['cluster', { ...identity, clusterId: 6n }],
+  ] as const)('the data directory of another %s is rejected and left unchanged', async ([, whose]) => {
+    const [data, other] = [new MemoryDisk(), new MemoryDisk()];
+    await begin({ data, log: new MemoryDisk() });
+    const directory = await openDataDirectory(other);
+    await bootstrapMember({ kind: 'bootstrap', identity: whose, members }, directory, depsOf(other));
+    await directory.release();
+    await expect(openDataDirectory(data, other)).rejects.toThrow('the log of another member');
+    expect(await other.list('log')).not.toContain('member.json');
+  });
+
   test('it survives a missing data directory, and is locked by one process', async () => {
     const disks = { data: new MemoryDisk(), log: new MemoryDisk() };
     await begin(disks);

@@ -70,16 +70,25 @@ async function claim(disk: Disk, identity: StoredIdentity): Promise<void> {
 /** @throws StorageError `foreign` unless `isLogOf` */
 export async function assertLogOf(disk: Disk, identity: StoredIdentity): Promise<void> {
   if (!(await isLogOf(disk, identity))) {
-    throw new StorageError('foreign', 'the WAL directory contains the log of another member, or of another restore');
+    const message = 'the WAL directory contains the log of another member, or of another restore';
+    throw new StorageError('foreign', `${message}: use the WAL directory that this data directory last ran with`);
   }
 }
 
 /** Whether the log in a WAL directory can be this member's. @throws StorageError `newer-format`, `corrupt` */
 export async function isLogOf(disk: Disk, identity: StoredIdentity): Promise<boolean> {
+  if ((await disk.list(logFolder)).includes(identityFile)) {
+    const owner = await readIdentity(disk, logFolder);
+    // An adopted origin is recorded only in the data directory.
+    return isSameMember({ ...owner, origin: owner.origin ?? identity.origin }, identity);
+  }
+  // A log that is still in a data directory belongs to that directory's member.
+  if ((await disk.list('')).includes(identityFile)) return isSameMember(await readIdentity(disk), identity);
   // A log that was moved here from the data directory has no identity file.
-  if (!(await disk.list(logFolder)).includes(identityFile)) return true;
-  // An adopted origin is recorded only in the data directory.
-  const { clusterId, memberId, origin = identity.origin } = await readIdentity(disk, logFolder);
+  return true;
+}
+
+function isSameMember({ clusterId, memberId, origin }: StoredIdentity, identity: StoredIdentity): boolean {
   return (
     clusterId === identity.clusterId && memberId === identity.memberId && origin?.digest === identity.origin?.digest
   );
