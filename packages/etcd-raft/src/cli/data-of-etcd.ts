@@ -8,7 +8,7 @@ const importHint =
   'import the data into an empty directory with `etcd-raft snapshot restore ETCD_DIR/member/snap/db --skip-hash-check --data-dir DIR`';
 
 const rescueHint =
-  'If the files are damaged and no healthy member is left, save the data with `etcd-raft snapshot save FILE --data-dir DIR`, and restore FILE';
+  'To recover from damage, replace this member if the others have a quorum. If no healthy member is left, save the data with `etcd-raft snapshot save FILE --data-dir DIR`, and restore FILE';
 
 /** Returns an error's message, with the remedy if the data directory is etcd's. */
 export function directoryProblem(error: unknown): string {

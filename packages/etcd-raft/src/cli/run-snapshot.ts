@@ -28,6 +28,7 @@ import { replaceFile } from './replace-file.js';
 import { replaceMember } from './replace-member.js';
 import type { MemberFolders } from './replace-member.js';
 import { saveDirectory } from './save-directory.js';
+import { saveSourceOf } from './save-source.js';
 import { snapshotFlags } from './snapshot-flags.js';
 import type { SnapshotFlags } from './snapshot-flags.js';
 import { formatStatus } from './snapshot-status.js';
@@ -53,8 +54,10 @@ export async function runSnapshot(io: CommandProcess): Promise<number> {
     if (run === save && flags.options.check === 'true') {
       throw new UsageError('save would overwrite the file. To check a backup, run snapshot restore FILE --check');
     }
-    if (flags.options['accept-data-loss'] === 'true' && !(run === save && readsDirectory(flags))) {
-      throw new UsageError('--accept-data-loss applies only to save with --data-dir and without --endpoints');
+    if (flags.options['accept-data-loss'] === 'true' && !(run === save && saveSourceOf(flags).kind === 'directory')) {
+      throw new UsageError(
+        '--accept-data-loss applies only to save with --data-dir and without --endpoints, --user or TLS flags',
+      );
     }
   } catch (error) {
     io.writeError(`Error: ${(error as Error).message}\n${snapshotUsageLine}`);
@@ -71,14 +74,10 @@ export async function runSnapshot(io: CommandProcess): Promise<number> {
   }
 }
 
-/** `--endpoints` wins, because a script may pass one list of flags to both `save` and `restore`. */
-function readsDirectory({ options, given }: SnapshotFlags): boolean {
-  return options['data-dir'] !== '' && !given.has('endpoints');
-}
-
 function save(flags: SnapshotFlags, io: CommandProcess, signal: AbortSignal): Promise<void> {
-  if (readsDirectory(flags)) return saveDirectory(flags, io, { signal, logger: syncLoggerOf(io) });
-  if (flags.options['data-dir'] !== '') io.writeError('Warning: --data-dir is ignored, because --endpoints is set\n');
+  const { kind, warning } = saveSourceOf(flags);
+  if (warning !== undefined) io.writeError(`Warning: ${warning}\n`);
+  if (kind === 'directory') return saveDirectory(flags, io, { signal, logger: syncLoggerOf(io) });
   return saveEndpoint(flags, io, signal);
 }
 

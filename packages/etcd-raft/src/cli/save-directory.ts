@@ -9,6 +9,7 @@ import type { Salvage } from '@tikv-client/raft-node/internal';
 import { createSystemDisk, systemClock } from '@tikv-client/runtime';
 import { access, constants, rm } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
+import { join } from 'node:path';
 import { openStoreCopy } from '../rescue/open-store-copy.js';
 import { isPathOfMember } from './move-member-files.js';
 import { replaceFile } from './replace-file.js';
@@ -31,11 +32,15 @@ export async function saveDirectory(
     disk: createSystemDisk(dataDir),
     logDisk: walDir === undefined ? undefined : createSystemDisk(walDir),
   };
+  let isDamaged = false;
   const deps = {
     clock: systemClock,
     maxHeapBytes: loadableHeap(memoryLimitsOf().heapLimitBytes),
     signal,
-    onUnreadable: (problem: string) => io.writeError(`Not read: ${problem}\n`),
+    onUnreadable(problem: string) {
+      isDamaged = true;
+      io.writeError(`Not read: ${problem}\n`);
+    },
   };
   let contents = '';
   await withStoppedMember(disks, (member) =>
@@ -47,8 +52,12 @@ export async function saveDirectory(
         // A long replay would otherwise outrun its compactions, and hold more history than the member ever did.
         store.throttleWhen(() => true);
         const salvage = await salvageMember(member, store, deps);
-        contents = `revision ${store.state.keys.revision} with ${store.countKeys()} keys`;
-        assertAcceptable(salvage, contents, options);
+        const keys = store.countKeys();
+        contents = `revision ${store.state.keys.revision} with ${keys} ${keys === 1 ? 'key' : 'keys'}`;
+        assertAcceptable(salvage, contents, options, join(walDir ?? dataDir, 'log'));
+        if (isDamaged && salvage.loss === undefined && !salvage.isTorn) {
+          io.writeError('The damaged parts were not needed\n');
+        }
         for (const warning of warningsOf(salvage)) io.writeError(`Warning: ${warning}\n`);
         await writeStore(store, salvage.term, out, signal);
         await openSnapshotFile(unfinished);
@@ -63,10 +72,11 @@ export async function saveDirectory(
 
 async function checkFolder(folder: string, file: string): Promise<void> {
   await access(`${folder}/`, constants.W_OK).catch((cause: NodeJS.ErrnoException) => {
-    const isMissing = cause.code === 'ENOENT' || cause.code === 'ENOTDIR';
-    const problem = isMissing
-      ? 'is not a directory'
-      : `cannot be locked (${cause.code}): run the command as the member's user, or on a writable copy`;
+    if (cause.code === 'ENOENT') throw new StorageError('failed', `${folder} does not exist`, { cause });
+    const problem =
+      cause.code === 'ENOTDIR'
+        ? 'is not a directory'
+        : `cannot be locked (${cause.code}): run the command as the member's user, or on a writable copy`;
     throw new StorageError('failed', `${folder} ${problem}`, { cause });
   });
   if (await isPathOfMember(file, folder)) {
@@ -74,21 +84,28 @@ async function checkFolder(folder: string, file: string): Promise<void> {
   }
 }
 
-function assertAcceptable({ index, loss }: Salvage, contents: string, options: SnapshotFlags['options']): void {
+function assertAcceptable(
+  { index, loss, hasWal }: Salvage,
+  contents: string,
+  options: SnapshotFlags['options'],
+  walPath: string,
+): void {
+  const walHint = hasWal ? '' : `. There is no WAL in ${walPath}: pass the member's --wal-dir, if it had one`;
   if (index === 0n) {
     const problem = 'holds no intact state of a member, and no WAL that starts at the first entry';
-    throw new StorageError('corrupt', `${options['data-dir']} ${problem}`);
+    throw new StorageError('corrupt', `${options['data-dir']} ${problem}${walHint}`);
   }
   if (loss === undefined || options['accept-data-loss'] === 'true') return;
   const remedy = `To save ${contents} anyway, pass --accept-data-loss`;
-  throw new StorageError('corrupt', `acknowledged writes may be lost: ${loss}. ${remedy}`);
+  throw new StorageError('corrupt', `acknowledged writes may be lost: ${loss}${walHint}. ${remedy}`);
 }
 
-function* warningsOf({ loss, voters }: Salvage): Generator<string> {
+function* warningsOf({ loss, voters, skippedEntries }: Salvage): Generator<string> {
   if (loss !== undefined) yield `acknowledged writes may be lost: ${loss}`;
   if (voters === 'sole') return;
   const reason = voters === 'others' ? 'the cluster has other voters' : 'the membership is unknown';
   yield `${reason}, so only committed entries were replayed. Other members may be ahead: save each, and restore the highest revision`;
+  if (skippedEntries > 0) yield `readable WAL entries skipped as uncommitted: ${skippedEntries}`;
 }
 
 async function writeStore(store: EtcdStore, term: bigint, out: FileHandle, signal: AbortSignal): Promise<void> {

@@ -24,7 +24,7 @@ export const snapshotUsage = helpText(
     ['--key FILE', 'Private key of the client certificate (PEM).'],
     [
       '--data-dir DIR',
-      'Data directory of a stopped member to save, which may be damaged. Its files are not changed. Ignored if --endpoints is set.',
+      'Data directory of a stopped member to save, which may be damaged. Its files are not changed. Ignored if --endpoints, --user, --cacert, --cert or --key is set.',
     ],
     ['--wal-dir DIR', "Directory of the stopped member's write-ahead log. Default: inside the data directory"],
     ['--accept-data-loss', 'Save a data directory even if its files show that acknowledged writes may be lost.'],

@@ -114,6 +114,13 @@ test.for(everyEngine)('without a state and a WAL, nothing is saved of %s', async
   expect(await rescue(copy)).toBe('refused');
 });
 
+test('a truncated WAL is not reported as harmless', async () => {
+  const { path, args } = await stored('memory');
+  const bytes = await readFile(path('0001.log'));
+  await writeFile(path('0001.log'), bytes.subarray(0, bytes.findLastIndex(Boolean) - 3));
+  expect(await save(...args)).toMatchObject({ code: 0, errors: expect.stringMatching(/if the file was truncated$/) });
+});
+
 test('a start names the command, which rescues a member with a WAL directory', async (context) => {
   needEngine('rocksdb', context);
   const { backup, foldersOf, restore, start, startWithBackup, valueIn } = await memberHome('rocksdb');
@@ -129,11 +136,13 @@ test('a start names the command, which rescues a member with a WAL directory', a
   const failed = start(folders);
   expect([await failed.exitCode, failed.lines.at(-1)]).toEqual([1, expect.stringContaining('save FILE --data-dir')]);
 
-  await expectRefusal('did the member run with --wal-dir?', backup, `--data-dir=${folders.dataDir}`);
+  await expectRefusal(`no WAL in ${join(folders.dataDir, 'log')}: pass`, backup, `--data-dir=${folders.dataDir}`);
   expect(await save(backup, ...flagsOf(folders))).toEqual({
     code: 0,
-    out: expect.stringMatching(/revision 3 with 1 keys\n.*--bump-revision \d+ --mark-compacted/),
-    errors: expect.stringMatching(/^Not read: log\S+ is damaged from offset \d+ to \d+$/),
+    out: expect.stringMatching(/revision 3 with 1 key\n.*--bump-revision \d+ --mark-compacted/),
+    errors: expect.stringMatching(
+      /^Not read: log\S+ is damaged from offset \d+ to \d+\nThe damaged parts were not needed$/,
+    ),
   });
   expect([await pairsIn(backup), (await openSnapshotFile(backup)).term]).toEqual([expected, term]);
   expect(await restore(folders, '--replace').exitCode).toBe(0);
@@ -149,6 +158,8 @@ test('one of several voters is saved with a warning, and never with the files of
   const errors = expect.stringContaining('Other members may be ahead');
   expect(await save(backup, ...flagsOf(one))).toMatchObject({ code: 0, errors });
   await expectRefusal('log of another member', backup, ...flagsOf({ ...one, walDir: other.walDir }));
+  const walDir = (await stored('memory')).dataDir;
+  await expectRefusal('log of another member', backup, ...flagsOf({ ...one, walDir }));
   await cp(join(one.dataDir, 'snapshots'), join(other.dataDir, 'snapshots'), { recursive: true });
   await expectRefusal('belongs to another cluster', backup, ...flagsOf(other));
   await rm(join(one.dataDir, 'member.json'));
@@ -160,7 +171,7 @@ test('a wrong or interrupted command writes nothing', async () => {
   await mkdir(join(root, 'etcd/member'), { recursive: true });
   await writeFile(join(root, 'restoring'), '');
   const before = await filesIn(root);
-  await expectRefusal('is not a directory', backup, `--data-dir=${join(root, 'absent')}`);
+  await expectRefusal('does not exist', backup, `--data-dir=${join(root, 'absent')}`);
   await expectRefusal('member/snap/db', backup, `--data-dir=${join(root, 'etcd')}`);
   await expectRefusal('has not finished', backup, `--data-dir=${root}`);
   await expectRefusal('leave out --wal-dir', ...args, `--wal-dir=${root}`);

@@ -29,7 +29,8 @@ export class KnownVoters {
     const { members } = this.#membership;
     const [voter, second] = members.filter(({ isLearner }) => !isLearner);
     if (voter === undefined) return 'unknown';
-    if (second !== undefined || voter.id !== (this.#self ?? voter.id)) return 'others';
+    // The other voters may have been removed inside a gap.
+    if (second !== undefined || voter.id !== (this.#self ?? voter.id)) return this.#hasGap ? 'unknown' : 'others';
     // A learner may have been promoted inside a gap, or may be this member.
     const isUnsure = members.length > 1 && (this.#hasGap || this.#self === undefined);
     return isUnsure || this.#hasStranger ? 'unknown' : 'sole';

@@ -39,11 +39,15 @@ function publish(index: bigint, id: bigint): WalPart {
   return entry(index, { data });
 }
 
-function plan(parts: readonly WalPart[], start: Partial<ReplayStart> = {}): string {
+function planOf(parts: readonly WalPart[], start: Partial<ReplayStart> = {}) {
   const log = new SalvagedLog();
   for (const part of parts) log.add(part);
   const defaults = { stateIndex: 0n, snapshotIndex: 0n, head: undefined, memberId: 1n };
-  const { index, voters, loss } = planReplay(log, { ...defaults, ...start });
+  return planReplay(log, { ...defaults, ...start });
+}
+
+function plan(parts: readonly WalPart[], start?: Partial<ReplayStart>): string {
+  const { index, voters, loss } = planOf(parts, start);
   return `${index} ${voters}${loss === undefined ? '' : ' loss'}`;
 }
 
@@ -67,6 +71,9 @@ test.for<[string, WalPart[], string, Partial<ReplayStart>?]>([
   ['a gap ends the replay', [...one, hole, entry(4n)], '2 sole loss'],
   ['the state bridges a gap', [...one, hole, entry(4n)], '4 sole', atThree],
   ['a gap can hide a promotion', [...withLearner, hole, entry(4n)], '3 unknown loss', atThree],
+  ['a gap can hide the removal of the other voter', [...two, hole, entry(4n)], '3 unknown loss', atThree],
+  ['a gap after the state can hide that removal too', [...two, hole, entry(4n)], '2 unknown loss'],
+  ['committed entries after a bridged gap are no loss', [...two, hole, entry(4n), commit(4n)], '4 unknown', atThree],
   ['a gap can hide a new member', [...one, hole, publish(4n, 9n), commit(4n), entry(5n)], '4 unknown loss', atThree],
   ['a hole without entries is harmless', [...two, entry(3n), hole, entry(4n), commit(4n)], '4 others'],
   ['a hole can hide an overwrite', [...two, entry(3n), hole, entry(4n, { term: 2n }), commit(4n, 2n)], '2 others loss'],
@@ -78,6 +85,11 @@ test.for<[string, WalPart[], string, Partial<ReplayStart>?]>([
   ['the name of an unreadable snapshot shows a loss', one, '2 sole loss', { snapshotIndex: 3n }],
 ])('%s', ([, parts, expected, start]) => {
   expect(plan(parts, start)).toBe(expected);
+});
+
+test('only the uncommitted entries that are not replayed count as skipped', () => {
+  const skipped = [one, two].map((parts) => planOf([...parts, entry(3n), entry(4n)]).skippedEntries);
+  expect(skipped).toEqual([0, 2]);
 });
 
 test('a log that contradicts the snapshot is rejected', () => {

@@ -22,6 +22,8 @@ export interface ReplayPlan {
   /** The last entry in the resulting state. */
   readonly index: bigint;
   readonly voters: Voters;
+  /** The number of readable entries after `index` that the WAL does not show as committed. */
+  readonly skippedEntries: number;
   /** Why acknowledged writes may be missing from the result, if the files show that. */
   readonly loss: string | undefined;
 }
@@ -41,7 +43,7 @@ export function planReplay(log: SalvagedLog, start: ReplayStart): ReplayPlan {
       throw new StorageError('foreign', `the WAL and the snapshot of entry ${head.index} have different histories`);
     }
     if (entry.index > stateIndex) {
-      known.skipTo(stateIndex);
+      known.skipTo(entry.index - 1n);
       if (entry.index > index + 1n || !(log.isCommitted(entry) || known.voters === 'sole')) break;
       entries.push(entry);
       index = entry.index;
@@ -49,7 +51,8 @@ export function planReplay(log: SalvagedLog, start: ReplayStart): ReplayPlan {
     known.apply(entry);
   }
   const { voters } = known;
-  return { entries, index, voters, loss: lossAfter(index, voters, log, start) };
+  const skippedEntries = log.entries.filter((entry) => entry.index > index && !log.isCommitted(entry)).length;
+  return { entries, index, voters, skippedEntries, loss: lossAfter(index, voters, log, start) };
 }
 
 function lossAfter(index: bigint, voters: Voters, log: SalvagedLog, start: ReplayStart): string | undefined {

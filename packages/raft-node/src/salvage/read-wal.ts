@@ -17,13 +17,15 @@ export type WalPart =
   /** The last write is incomplete, as after a power failure. */
   | { readonly kind: 'torn'; readonly problem: string };
 
+const tornMeaning = 'That is normal after a crash, but writes are lost if the file was truncated';
+
 /**
  * Reads every intact frame of a WAL, including those after damage. It writes nothing.
  * @throws StorageError `newer-format`, or `foreign` if the segments belong to several logs
  */
 export async function* readWal(disk: Disk): AsyncGenerator<WalPart> {
   const segments = segmentsOf(await namesIn(disk, logFolder));
-  if (segments.length === 0) yield hole(`there is no ${logFolder}/ with a WAL: did the member run with --wal-dir?`);
+  if (segments.length === 0) yield hole(`there is no ${logFolder}/ with a WAL`);
   for (const [at, segment] of segments.entries()) {
     const { path, sequence, firstIndex } = segment;
     const before = segments[at - 1];
@@ -59,7 +61,7 @@ function* partsOf({ path }: Segment, bytes: Uint8Array, salt: number, isLast: bo
     if (how === 'complete') return;
     offset = nextFrameAfter(bytes, end, salt);
     if (how === 'torn' && isLast)
-      yield { kind: 'torn', problem: `${path} ends in an incomplete write at offset ${end}` };
+      yield { kind: 'torn', problem: `${path} ends in an incomplete write at offset ${end}. ${tornMeaning}` };
     else yield hole(`${path} is damaged from offset ${end} to ${offset ?? 'its end'}`);
   }
 }

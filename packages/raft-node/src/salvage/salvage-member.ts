@@ -4,6 +4,7 @@ import type { CommittedEntry, StateMachine } from '@tikv-client/replication';
 import type { Clock } from '@tikv-client/runtime';
 import { identityFile } from '../directory/identity-file.js';
 import { namesIn } from '../directory/member-files.js';
+import { logFolder, segmentsOf } from '../log/raft-log.js';
 import { StorageError } from '../model/storage-error.js';
 import { kindOf, payloadOf } from '../replication/proposal-format.js';
 import type { SnapshotHead } from '../snapshot/snapshot-head.js';
@@ -20,6 +21,10 @@ import type { StoppedMember } from './stopped-member.js';
 export interface Salvage extends Omit<ReplayPlan, 'entries'> {
   /** The highest term in the files. */
   readonly term: bigint;
+  /** Whether any WAL segment exists, readable or not. */
+  readonly hasWal: boolean;
+  /** Whether the WAL ends in an incomplete write. */
+  readonly isTorn: boolean;
 }
 
 interface SalvageDeps {
@@ -45,9 +50,11 @@ export async function salvageMember(
   const start = await restoreNewest(member, stateMachine, onUnreadable);
   const head = start.head ?? { index: 0n, term: 0n };
   const log = new SalvagedLog(head.index < start.stateIndex ? head.index : start.stateIndex);
+  let isTorn = false;
   for await (const part of readWal(member.logDisk)) {
     signal.throwIfAborted();
     log.add(part);
+    isTorn ||= part.kind === 'torn';
   }
   for (const problem of log.problems) onUnreadable(problem);
   const { entries, ...result } = planReplay(log, start);
@@ -56,7 +63,8 @@ export async function salvageMember(
     await new Promise<void>((resolve) => clock.nextTurn(resolve));
     signal.throwIfAborted();
   }
-  return { ...result, term: log.term > head.term ? log.term : head.term };
+  const hasWal = segmentsOf(await namesIn(member.logDisk, logFolder)).length > 0;
+  return { ...result, hasWal, isTorn, term: log.term > head.term ? log.term : head.term };
 }
 
 /** Returns an entry as a state machine receives it, or nothing for an entry of Raft or of the membership. */
