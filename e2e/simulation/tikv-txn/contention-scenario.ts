@@ -68,7 +68,7 @@ async function run(world: World, startCluster: StartCluster, { totals }: Scenari
     { clock, random: random.fork('cluster'), listener: network },
   );
   for (const key of setup.splits) await cluster.splitRegion(borderOf(key));
-  for (const [at, { id }] of cluster.regions().entries()) await cluster.transferLeader(id, cluster.stores[at % 3]!.id);
+  for (const [at, { id }] of cluster.regions().entries()) cluster.transferLeader(id, cluster.stores[at % 3]!.id);
   world.links.setDefault({ latency: calmLatency });
   const interceptors = [countWays((way) => totals?.count(way))];
   const connect = (name: string): Promise<TikvClient> =>

@@ -98,8 +98,7 @@ describe('an optimistic commit that waits for a pessimistic transaction', () => 
   ])('sends at most $maxRequests requests for $keys in ten seconds', async ({ keys, maxRequests }) =>
     withTxn(
       async ({ client, cluster, setup }) => {
-        for (const [at, { id }] of cluster.regions().entries())
-          await cluster.transferLeader(id, cluster.stores[at % 3]!.id);
+        for (const [at, { id }] of cluster.regions().entries()) cluster.transferLeader(id, cluster.stores[at % 3]!.id);
         await (await ForeignTxn.begin(setup, client, 'b')).lock(['b'], { lockTtl: 10_000n });
         await calls['commit']!(client, keys);
         expect(setup.sent.length).toBeLessThanOrEqual(maxRequests);

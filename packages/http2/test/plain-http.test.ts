@@ -3,7 +3,6 @@ import { connect as connectHttp2 } from 'node:http2';
 import { connect } from 'node:net';
 import { Duplex, PassThrough } from 'node:stream';
 import { buffer, text } from 'node:stream/consumers';
-import { setImmediate } from 'node:timers/promises';
 import { SimulatedClock, silentLogger, systemClock } from '@tikv-client/runtime';
 import { expect, onTestFinished, test } from 'vitest';
 import { createHttp2Listener, parseAddress } from '../src/index.js';
@@ -12,6 +11,7 @@ import { detectPlainHttp } from '../src/server/http2/first-request.js';
 
 const grpcHead = { ':method': 'POST', ':path': '/e.E/Unary', 'content-type': 'application/grpc' };
 const message = Buffer.alloc(5);
+const nextTurn = () => new Promise<void>((resolve) => systemClock.nextTurn(resolve));
 
 /** Starts a server, and a client that can stop reading its socket as curl does. Without `grpcFrom`, time is simulated. */
 async function start(grpcFrom?: Promise<void>) {
@@ -98,7 +98,7 @@ test('a shutdown responds to a request that the client sent before it saw the GO
   await clock.advance(100);
   const response = text(session.request());
   // Let the client write the request before it reads again.
-  await setImmediate();
+  await nextTurn();
   socket.pipe(input);
   expect(await response).toBe('ok');
 });
@@ -123,7 +123,7 @@ test('a shutdown lets a slow reader finish a response that is in the socket buff
   let isClosed = false;
   void server.close({ graceMs: 60_000 }).then(() => (isClosed = true));
   await clock.advance(30_000);
-  await setImmediate();
+  await nextTurn();
   expect(isClosed).toBe(false);
   socket.pipe(input);
   expect((await buffer(watch)).length).toBe(200_000);
