@@ -17,6 +17,8 @@ export interface Release {
   readonly rollsBackWithoutKeys: boolean;
   /** `ScanLock` returns in-memory pessimistic locks too. */
   readonly scansMemoryLocks: boolean;
+  /** `ScanLock` lists both the stored and the in-memory lock of a key. Otherwise it lists the stored one. */
+  readonly repeatsScannedLocks: boolean;
   /** `Prewrite` checks `for_update_ts_constraints`. Otherwise it ignores the field. */
   readonly checksForUpdateTsConstraints: boolean;
   /**
@@ -128,6 +130,7 @@ const v6_5: Release = {
   version: '6.5.12',
   rollsBackWithoutKeys: false,
   scansMemoryLocks: false,
+  repeatsScannedLocks: false,
   checksForUpdateTsConstraints: false,
   trustsPessimisticLocks: true,
   commitsPessimisticLocks: true,
@@ -221,6 +224,7 @@ const v8_1: Release = {
   limitsPendingScans: true,
   rollsBackWithoutKeys: true,
   scansMemoryLocks: true,
+  repeatsScannedLocks: true,
   attachesHealthFeedback: true,
   hasPipelinedTransactions: true,
   checksClusterId: true,
@@ -233,6 +237,7 @@ const v8_5: Release = {
   ...v8_1,
   name: '8.5',
   version: '8.5.7',
+  repeatsScannedLocks: false,
   hasBroadcastTxnStatus: true,
   hasGetHealthFeedback: true,
   hasSharedLocks: true,

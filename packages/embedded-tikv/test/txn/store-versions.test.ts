@@ -285,3 +285,19 @@ test.each(rows)('%s from version %s on', async (_behaviour, since, has) => {
   }
   expect(found).toEqual(tikvVersions.slice(tikvVersions.indexOf(since)));
 });
+
+test.each([
+  ['8.1', [10n, 15n]],
+  ['8.5', [10n]],
+] as const)('ScanLock of %s prefers a stored lock to a newer one in memory', async (version, expected) => {
+  const txn = await TxnClient.start({ version, stores: 1 });
+  try {
+    await txn.lock(['a'], 10n);
+    await txn.call(commands.KvTxnHeartBeat, 'a', { primaryLock: key, startVersion: 10n, adviseLockTtl: 90_000n });
+    await txn.lock(['a'], 10n, { forUpdateTs: 15n });
+    const { locks } = await txn.call(commands.KvScanLock, 'a', { maxVersion: 20n });
+    expect(locks.map(({ lockForUpdateTs }) => lockForUpdateTs)).toEqual(expected);
+  } finally {
+    await txn.close();
+  }
+});

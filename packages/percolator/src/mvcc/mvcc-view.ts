@@ -22,6 +22,8 @@ export interface LegacyRules {
    * `has_overlapped_rollback`.
    */
   readonly omitsMvccDetails: boolean;
+  /** As in TiKV 8.1, KvScanLock lists a key twice if it has both a stored and an in-memory lock. */
+  readonly repeatsScannedLocks?: boolean | undefined;
 }
 
 /**

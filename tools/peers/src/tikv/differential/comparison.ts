@@ -91,7 +91,11 @@ export class Comparison {
     for (const [place, step] of steps) {
       const ours = await this.#send(this.#imitation, history, step, scope);
       const kind = ours.text.replaceAll(/\d+/g, 'N');
-      if (ours.isPanic && this.#confirmedPanics.has(kind)) continue;
+      if (ours.isPanic && this.#confirmedPanics.has(kind)) {
+        // This request raises `max_ts` before it panics, so the stores would differ from here on.
+        if (step.command.name === 'KvScanLock') return undefined;
+        continue;
+      }
       const theirs = await this.#send(this.#reference, history, step, scope);
       if (isCounted) this.requests += 1;
       places.push(place);
