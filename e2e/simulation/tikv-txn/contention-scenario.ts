@@ -15,8 +15,11 @@ import { borderOf, lists } from './txn-keys.js';
 
 const callers = 16;
 const callsPerCaller = 4;
-/** Half of the shortest lock TTL. No transaction here holds a lock for longer than its requests take. */
-const maxCallMs = 1500;
+/**
+ * Just below the shortest lock TTL. The longest wait for a live transaction is shorter: TiKV finds some pessimistic
+ * deadlocks only after its lock wait of 1 s, and one backoff can double that.
+ */
+const maxCallMs = 2800;
 const timedCalls = ['get', 'batchGet', 'scan', 'getForUpdate', 'batchGetForUpdate', 'lockKeys', 'commit'];
 
 const accounts = ['a0', 'a1', 'a2', 'a3', 'a4', 'a5'];
