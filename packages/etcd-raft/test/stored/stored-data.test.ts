@@ -91,7 +91,8 @@ describe.each([
           join(folder, 'saved.db'),
           `--data-dir=${dataDir}`,
         );
-        const errors = args[0] === 'save' ? [expect.stringContaining('is damaged')] : [];
+        const errors =
+          args[0] === 'save' ? [expect.stringContaining('is damaged'), 'The damaged parts were not needed'] : [];
         expect({ code: await command.exitCode, errors: command.lines }).toEqual({ code: 0, errors });
       }
       const expected: unknown = JSON.parse(await readFile(join(fixtures, 'contents.json'), 'utf8'));
