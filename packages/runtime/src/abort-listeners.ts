@@ -1,3 +1,5 @@
+import { CallSet } from './call-map.js';
+
 /** A function, or an object with a method, that is called once when a signal aborts. */
 export type AbortListener = (() => void) | { handleEvent(): void };
 
@@ -26,7 +28,7 @@ export function removeAbortListener(signal: AbortSignal | undefined, listener: A
 }
 
 class ListenerGroup {
-  readonly listeners = new Set<AbortListener>();
+  readonly listeners = new CallSet<AbortListener>();
   readonly #signal: AbortSignal;
 
   constructor(signal: AbortSignal) {

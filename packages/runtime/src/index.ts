@@ -36,3 +36,4 @@ export { systemRandom } from './system/system-random.js';
 export { runWithin, waitWithin } from './wait.js';
 export { awaitingMarks, runMarked } from './await-marks.js';
 export { CallbackCalls } from './callback-calls.js';
+export { CallMap, CallSet } from './call-map.js';

@@ -1,7 +1,7 @@
 import { types } from 'node:util';
 import { InvalidArgumentError } from '@tikv-client/errors';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
-import { addAbortListener, removeAbortListener } from '@tikv-client/runtime';
+import { CallMap, addAbortListener, removeAbortListener } from '@tikv-client/runtime';
 import { CallerContext } from './caller-context.js';
 import type { Channel, ChannelState, ClientStream, RpcOptions, StreamHandlers, UnaryDone } from './channel.js';
 import { StatusCode } from '../protocol/status.js';
@@ -132,8 +132,8 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
   readonly #logger: Logger;
   readonly #driver: Driver<C>;
   readonly #waiting = new Map<Runnable<C>, Waiting>();
-  readonly #running = new Map<Runnable<C>, C>();
-  readonly #signals = new Map<Runnable<C>, () => void>();
+  readonly #running = new CallMap<Runnable<C>, C>();
+  readonly #signals = new CallMap<Runnable<C>, () => void>();
   readonly #attempts = new Set<C>();
   /** The attempts that have lost, and only finish their handshakes. The connect timeout still applies to them. */
   readonly #surplus = new Set<C>();

@@ -1,6 +1,7 @@
 import type { Entry, Message } from '@tikv-client/raft';
 import { ReplicationError } from '@tikv-client/replication';
 import type { PendingCall } from '@tikv-client/replication/internal';
+import { CallMap } from '@tikv-client/runtime';
 import type { RaftNodeDeps } from '../model/node-options.js';
 import { proposalOverheadBytes } from './entry-memory.js';
 import { GroupCommit } from './group-commit.js';
@@ -61,7 +62,7 @@ export class Proposals implements BatchQueue {
   readonly session: Session;
   readonly #driver: ProposalsDriver;
   readonly #groupCommit: GroupCommit;
-  readonly #pending = new Map<number, Proposal>();
+  readonly #pending = new CallMap<number, Proposal>();
   /** The pending proposals that Raft does not have yet. */
   #queue: Proposal[] = [];
   #forwarded: Message[] = [];
