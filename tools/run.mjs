@@ -164,7 +164,8 @@ const jobs = {
   },
   async peers() {
     await bundle();
-    await step('peers', typeScript('tools/peers/src/main.ts', ...args));
+    const conditions = process.env.PEERS_FROM_SOURCE === '1' ? ['--conditions=source'] : [];
+    await step('peers', node(...conditions, '--import', 'tsx', 'tools/peers/src/main.ts', ...args));
   },
   async 'raft-script'() {
     await install();

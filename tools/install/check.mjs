@@ -33,7 +33,6 @@ const defaultChecks = {
   git: async (folder) => checkGitInstall(folder, await repository()),
   pnpm: async (folder) => checkPnpm(folder, await allTarballs()),
   lint: async () => run(root, node('tools/install/lint-tarballs.mjs', await allTarballs())),
-  npx: async (folder) => checkNpx(folder, await repository()),
   npm: async (folder) => checkNpm(folder, await defaultTarballs()),
   'etcd3-npm': async (folder) => checkNpmOverride(folder, await etcd3Tarball()),
   'etcd3-pnpm': async (folder) => checkPnpmOverride(folder, await etcd3Tarball()),
@@ -43,9 +42,10 @@ const defaultChecks = {
   repacking: checkRepacking,
   docs: checkDocumentedCommands,
 };
-// These download every dependency again, so they run only by name. The workflows run them.
+// These download every dependency again, so they run only by name: in the workflows, or before a release.
 const checks = {
   ...defaultChecks,
+  npx: async (folder) => checkNpx(folder, await repository()),
   registry: async (folder) => checkRegistry(folder, await repository()),
   'source-archive': async () => checkSourceArchive(await repository()),
   'yarn-4': (folder) => checkWithYarn(folder, '@yarnpkg/cli-dist@4.19.0'),

@@ -266,7 +266,7 @@ export const jobs: readonly Job[] = [
   { name: 'etcd-proxies', about: "etcd-client behind etcd's proxy, nginx and HAProxy", lane: 'etcd', run: runProxies },
   {
     name: 'production',
-    about: 'the packed clients and servers with TLS and proxies, on four Nodes',
+    about: 'the packed clients and servers with TLS and proxies, on several Nodes',
     run: runProduction,
   },
   {

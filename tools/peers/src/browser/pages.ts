@@ -5,11 +5,11 @@ import { fileURLToPath } from 'node:url';
 import { formatRecording, parseRecording } from '@tikv-client/sql-session';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
-const harness = 'packages/test-harness/src/cli/main.ts';
+const harness = 'packages/test-harness/dist/cli/main.js';
 
-/** Runs a program of this repository from source. It must exit with `exitCode`. */
+/** Runs a program of this repository on the built packages. It must exit with `exitCode`. */
 function run(program: string, flags: readonly string[], exitCode: number): void {
-  const command = ['--conditions=source', '--import', 'tsx', program, ...flags];
+  const command = [...(program.endsWith('.ts') ? ['--import', 'tsx'] : []), program, ...flags];
   const { status, stdout, stderr } = spawnSync(process.execPath, command, { cwd: root, encoding: 'utf8' });
   if (status !== exitCode)
     throw new Error(`${program} exited with ${status}, not ${exitCode}: ${`${stdout}${stderr}`.slice(-800)}`);

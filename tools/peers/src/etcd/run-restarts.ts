@@ -8,8 +8,8 @@ const rounds = { short: 3, long: 10 };
 
 /**
  * Transfers the leadership and restarts three members one at a time with SIGTERM. Meanwhile clientv3 writes from many
- * callers, watches and renews a lease, and etcdctl writes repeatedly. No call may fail on our server. The failures on
- * etcd are reported for comparison.
+ * callers, watches and renews a lease, and etcdctl writes repeatedly. No call may fail on our server. A long run also
+ * reports the failures on etcd, for comparison.
  */
 export async function runRestarts(length: 'short' | 'long'): Promise<PeerResult> {
   const binaries = buildEtcd();
@@ -17,7 +17,7 @@ export async function runRestarts(length: 'short' | 'long'): Promise<PeerResult>
   const notes: string[] = [];
   const etcd: EtcdProgram = { name: 'etcd', command: [binaries.etcd] };
   const ours = engineNames.map((engine) => ({ ...ourProgram(engine), name: engine }));
-  for (const program of [etcd, ...ours]) {
+  for (const program of length === 'long' ? [etcd, ...ours] : ours) {
     const start = performance.now();
     const { commands, failures, load } = await restartUnderLoad(program, binaries, rounds[length]);
     const seconds = Math.round((performance.now() - start) / 1000);

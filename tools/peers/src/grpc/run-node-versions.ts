@@ -9,7 +9,7 @@ import type { PeerResult, Verdict } from '../runner/peer-result.js';
 import { PeerUnavailable, cacheFolder, installFromConda, installNode } from '../runner/toolchains.js';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
-const versions = [22, 24, 'newest'] as const;
+const versions = { short: ['newest'], long: [22, 24, 'newest'] } as const;
 /** The tests of code that depends on Node's sockets, TLS, certificates or DNS client. */
 const tests = [
   'packages/http2',
@@ -21,16 +21,16 @@ const bunVersion = '1.5.0';
 const denoVersion = '2.8';
 
 /** Tests other runtime versions, because the behaviour of sockets, TLS and timers differs between them. */
-export async function runNodeVersions(): Promise<PeerResult> {
+export async function runNodeVersions(length: 'short' | 'long'): Promise<PeerResult> {
   const verdicts: Verdict[] = [];
-  for (const version of versions) verdicts.push(...(await testsOn(version)));
+  for (const version of versions[length]) verdicts.push(...(await testsOn(version)));
   const [bun, deno] = [`Bun ${bunVersion}`, `Deno ${denoVersion}`];
   const denoArgs = ['run', '--allow-all', '--no-config', '--no-lock', '--node-modules-dir=manual'];
   verdicts.push(
     programOn(bun, installBun(), ['--no-install']),
     programOn(deno, installFromConda(`deno-${denoVersion}`, `deno=${denoVersion}`, 'deno'), denoArgs),
   );
-  return summary({ name: 'node-versions', about: '' }, [...versions, bun, deno].join(', '), verdicts);
+  return summary({ name: 'node-versions', about: '' }, [...versions[length], bun, deno].join(', '), verdicts);
 }
 
 /** Installs Bun from its makers' npm package. The build on conda-forge is too old. */
@@ -77,7 +77,8 @@ async function testsOn(version: number | 'newest'): Promise<Verdict[]> {
   const report = join(folder, 'tests.json');
   try {
     const args = ['node_modules/vitest/vitest.mjs', 'run', '--reporter=json', `--outputFile=${report}`];
-    const child = spawn(node, [...args, ...tests], { cwd: root, stdio: 'ignore' });
+    const env = { ...process.env, TEST_BUILT_PACKAGES: '1' };
+    const child = spawn(node, [...args, ...tests], { cwd: root, env, stdio: 'ignore' });
     await once(child, 'exit');
     const { testResults } = JSON.parse(readFileSync(report, 'utf8')) as Report;
     return testResults.flatMap(({ name, message, assertionResults }): Verdict[] => {

@@ -18,15 +18,17 @@ import { ProxyServer } from './proxy.js';
 import type { ProxyKind } from './proxy.js';
 
 const root = join(peersFolder, '../..');
-const versions = [20, 22, 24, 'newest'] as const;
+const versions = { short: [20, 'newest'], long: [20, 22, 24, 'newest'] } as const;
 const timeoutMs = 180_000;
 
 /**
  * Installs the packed packages. On each Node, it runs all three clients and both servers with mutual TLS, passwords,
  * host names and proxies, through a rolling restart. `PEERS_CASES` selects one of `versions`.
  */
-export async function runProduction(): Promise<PeerResult> {
-  const nodes = versions.filter((one) => `${one}`.startsWith(process.env['PEERS_CASES'] ?? '')).map(installNode);
+export async function runProduction(length: 'short' | 'long'): Promise<PeerResult> {
+  const named = process.env['PEERS_CASES'];
+  const chosen = named === undefined ? versions[length] : versions.long.filter((one) => `${one}`.startsWith(named));
+  const nodes = chosen.map(installNode);
   const names = nodes.map((node) => requireTool(node, ['--version']).trim());
   // A missing proxy is a skip here, and would be a failure later.
   for (const proxy of ['nginx', 'haproxy']) unpackFromDebian(proxy);

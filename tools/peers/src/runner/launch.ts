@@ -10,7 +10,9 @@ export function launch(
   [program, ...args]: readonly string[],
   options: Omit<ServerProcessOptions, 'command'> = {},
 ): ServerProcess {
-  return new ServerProcess({ command: [program!, ...args], detached: false, ...options });
+  // Node parses these certificates at every start. The servers trust only those that the tests generate.
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS: '' };
+  return new ServerProcess({ command: [program!, ...args], detached: false, env, ...options });
 }
 
 /** Starts a server in `folder`, and appends its output to `NAME.log` there. */

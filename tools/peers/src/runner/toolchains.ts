@@ -21,6 +21,8 @@ export const peersFolder = fileURLToPath(new URL('../..', import.meta.url));
 /** Sources of the third-party programs, by product. The `folder` arguments below are relative to it. */
 export const programsFolder = join(peersFolder, 'programs');
 export const cacheFolder = join(peersFolder, 'cache');
+/** With Go's default `GOGC`, the compiler spends much of a build on garbage collection. */
+const goVariables = { CGO_ENABLED: '0', GOGC: '400' };
 
 /**
  * A third-party program cannot be built or installed on this machine. The results table shows the message as the reason
@@ -40,7 +42,7 @@ export function buildGo(folder: string, variant?: string): string {
   const version = requireTool('go', ['version']);
   const others = variant === undefined ? [] : [`-modfile=${variant}.mod`, '-tags', variant];
   const build = ['build', '-mod=readonly', ...others, '-trimpath', '-o', binary, '.'];
-  onceFor(folder, version, () => run('go', build, folder, { CGO_ENABLED: '0' }), name);
+  onceFor(folder, version, () => run('go', build, folder, goVariables), name);
   return binary;
 }
 
@@ -49,7 +51,7 @@ export function buildGoTool(folder: string, tool: string): string {
   const binary = join(cacheFolder, folder, 'tool');
   const version = requireTool('go', ['version']);
   onceFor(folder, version, () => {
-    run('go', ['build', '-mod=readonly', '-trimpath', '-o', binary, tool], folder, { CGO_ENABLED: '0' });
+    run('go', ['build', '-mod=readonly', '-trimpath', '-o', binary, tool], folder, goVariables);
   });
   return binary;
 }
@@ -83,7 +85,7 @@ export function buildEtcd(): EtcdBinaries {
   const version = requireTool('go', ['version']);
   onceFor(folder, version, () => {
     const build = (binary: string, what: string): string =>
-      run('go', ['build', '-mod=readonly', '-trimpath', '-o', binary, what], folder, { CGO_ENABLED: '0' });
+      run('go', ['build', '-mod=readonly', '-trimpath', '-o', binary, what], folder, goVariables);
     build(binaries.driver, '.');
     build(binaries.etcdctl, 'go.etcd.io/etcd/etcdctl/v3');
     build(binaries.etcdutl, 'go.etcd.io/etcd/etcdutl/v3');

@@ -21,7 +21,7 @@ export function runHarness(words: readonly string[]): readonly HarnessResult[] {
   const folder = mkdtempSync(join(tmpdir(), 'peers-harness-'));
   const json = join(folder, 'result.json');
   try {
-    const program = ['--conditions=source', '--import', 'tsx', 'src/cli/main.ts', ...words, '--json', json];
+    const program = ['dist/cli/main.js', ...words, '--json', json];
     const { stderr } = spawnSync(process.execPath, program, { cwd: harnessFolder, encoding: 'utf8' });
     try {
       return (JSON.parse(readFileSync(json, 'utf8')) as { readonly tests: readonly HarnessResult[] }).tests;

@@ -1,5 +1,5 @@
-import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cacheFolder, peersFolder, PeerUnavailable } from '../../runner/toolchains.js';
 import type { EtcdProgram } from '../etcd-servers.js';
@@ -13,7 +13,7 @@ const root = join(peersFolder, '../..');
 const splitOff: Readonly<Record<string, readonly string[]>> = { 'etcd-raft': ['etcd-server'] };
 
 /**
- * Extracts the packages of a commit from git history and returns the command that runs one of its servers from source.
+ * Extracts the packages of a commit from git history, builds them, and returns the command of one of its servers.
  * Nothing is installed: the old packages import each other, and take third-party modules from this checkout.
  * @throws PeerUnavailable in a clone that lacks the commit.
  */
@@ -21,8 +21,13 @@ export function releasedCommand(commit: string, server: 'etcd-raft' | 'etcd-tikv
   const folder = join(cacheFolder, `release-${commit}`);
   if (!existsSync(folder)) extract(commit, folder);
   link(join(folder, 'packages'));
-  const main = join(folder, 'packages', server, 'src/cli/main.ts');
-  return [process.execPath, '--conditions=source', '--import', import.meta.resolve('tsx'), main];
+  const stamp = join(folder, '.built');
+  if (!existsSync(stamp)) {
+    const packages = readdirSync(join(folder, 'packages')).map((name) => join(folder, 'packages', name));
+    execFileSync(process.execPath, [join(root, 'tools/build/bundle.mjs'), ...packages]);
+    writeFileSync(stamp, '');
+  }
+  return [process.execPath, join(folder, 'packages', server, 'dist/cli/main.js')];
 }
 
 function extract(commit: string, folder: string): void {

@@ -25,10 +25,14 @@ const releases = [
   { name: '0.6', commit: '83b27e8b', engines: engineNames, hasFrontEnd: true },
 ] as const;
 
-/** Rolling upgrades: members of an earlier release and of this checkout in one cluster, for both etcd servers. */
-export async function runMixedVersions(): Promise<PeerResult> {
+/**
+ * Rolling upgrades: members of an earlier release and of this checkout in one cluster, for both etcd servers. A short
+ * run starts from the first and the latest release.
+ */
+export async function runMixedVersions(length: 'short' | 'long'): Promise<PeerResult> {
+  const chosen = length === 'long' ? releases : [releases[0], releases.at(-1)!];
   const verdicts: Verdict[] = [];
-  for (const { name, commit, engines, hasFrontEnd } of releases) {
+  for (const { name, commit, engines, hasFrontEnd } of chosen) {
     for (const engine of engines) {
       const old: EtcdProgram = { name, command: [...releasedCommand(commit, 'etcd-raft'), `--engine=${engine}`] };
       verdicts.push(...(await upgrade(engine, old, ourProgram(engine))));
@@ -40,7 +44,7 @@ export async function runMixedVersions(): Promise<PeerResult> {
   // The last release that does not record the origin of a restore.
   const { name, commit } = releases.find((release) => release.name === '0.5')!;
   verdicts.push(...(await upgradeRestored({ name, command: releasedCommand(commit, 'etcd-raft') }, ourProgram())));
-  return summary({ name: 'etcd-mixed-versions', about: '' }, releases.map(({ name }) => name).join(', '), verdicts);
+  return summary({ name: 'etcd-mixed-versions', about: '' }, chosen.map(({ name }) => name).join(', '), verdicts);
 }
 
 async function upgrade(engine: string, old: EtcdProgram, current: EtcdProgram): Promise<Verdict[]> {
