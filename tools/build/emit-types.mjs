@@ -4,14 +4,15 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
 const emitted = mkdtempSync(join(tmpdir(), 'types-'));
 try {
   const tsc = join(root, 'node_modules/typescript-native/bin/tsc');
-  const flags = ['--noEmit', 'false', '--declaration', '--emitDeclarationOnly', '--rootDir', root, '--outDir', emitted];
+  const flags = ['--noEmit', 'false', '--declaration', '--declarationMap', '--emitDeclarationOnly'];
+  flags.push('--rootDir', root, '--outDir', emitted);
   const [argument] = process.argv.slice(2);
   const folder = argument === undefined || argument === '--no-check' ? undefined : resolve(argument);
   const project =
@@ -41,13 +42,18 @@ function collect(name) {
       console.error(`packages/${name}/src/${file}: a byte array has a type parameter, which older compilers reject`);
       process.exitCode = 1;
     }
-    write(join(esm, file), text);
+    const map = JSON.parse(readFileSync(join(from, `${file}.map`), 'utf8'));
+    const source = join(root, 'packages', name, 'src', file.replace(/\.d\.ts$/, '.ts'));
+    write(join(esm, file), text, map, source);
     const asCommonJs = text.replace(/(\b(?:from|import)\s*\(?\s*['"]\.{1,2}\/[^'"]+)\.js(['"])/g, '$1.cjs$2');
-    write(join(cjs, file.replace(/\.ts$/, '.cts')), asCommonJs);
+    write(join(cjs, file.replace(/\.ts$/, '.cts')), asCommonJs, map, source);
   }
 }
 
-function write(file, text) {
+/** Writes a declaration file with its map, which takes an editor's "go to definition" to the source. */
+function write(file, text, map, source) {
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, text);
+  writeFileSync(file, text.replace(/(?<=^\/\/# sourceMappingURL=).*/m, `${basename(file)}.map`));
+  const sources = [relative(dirname(file), source).replaceAll(sep, '/')];
+  writeFileSync(`${file}.map`, JSON.stringify({ ...map, file: basename(file), sources }));
 }

@@ -43,7 +43,7 @@ function copyPackage(folder, manifest) {
   const filter = (path) => !path.endsWith('.map') && basename(path) !== '__pycache__';
   for (const name of manifest.files.filter((pattern) => !/^(!|src$|docs$|CHANGELOG)/.test(pattern)))
     cpSync(join(folder, name), join(copy, name), { recursive: true, filter });
-  for (const name of readdirSync(copy, { recursive: true }).filter((file) => /\.c?js$/.test(file))) {
+  for (const name of readdirSync(copy, { recursive: true }).filter((file) => /\.c?[jt]s$/.test(file))) {
     const code = readFileSync(join(copy, name), 'utf8');
     writeFileSync(join(copy, name), code.replace(/^\/\/# sourceMappingURL=.*\n?/gm, ''));
   }

@@ -1,7 +1,7 @@
 // Runs publint and "Are the types wrong?" on the tarballs in a folder. One process does them all, because starting the
 // tools takes longer than checking a package.
 import { readFileSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/core';
 import { problemAffectsResolutionKind } from '@arethetypeswrong/core/problems';
 import { publint } from 'publint';
@@ -13,7 +13,9 @@ const [folder] = process.argv.slice(2);
 
 for (const file of readdirSync(folder).filter((name) => name.endsWith('.tgz'))) {
   const bytes = new Uint8Array(readFileSync(join(folder, file)));
-  for (const problem of [...(await manifestProblems(bytes)), ...(await typeProblems(bytes))]) {
+  const contents = createPackageFromTarballData(bytes);
+  const problems = [await manifestProblems(bytes), await typeProblems(contents), mapProblems(contents)];
+  for (const problem of problems.flat()) {
     process.stderr.write(`${file}: ${problem}\n`);
     process.exitCode = 1;
   }
@@ -24,8 +26,19 @@ async function manifestProblems(bytes) {
   return messages.filter(({ type }) => type === 'error').map((message) => formatMessage(message, pkg));
 }
 
-async function typeProblems(bytes) {
-  const analysis = await checkPackage(createPackageFromTarballData(bytes));
+/** In a package that ships its sources, the map of each declaration file must lead to one of them. */
+function mapProblems(contents) {
+  const files = contents.listFiles();
+  if (!files.some((file) => file.endsWith('/src/index.ts'))) return [];
+  const hasSource = (file) => {
+    const map = contents.tryReadFile(`${file}.map`);
+    return map !== undefined && contents.fileExists(posix.join(file, '..', JSON.parse(map).sources[0]));
+  };
+  return files.filter((file) => /\.d\.c?ts$/.test(file) && !hasSource(file)).map((file) => `${file} maps to no source`);
+}
+
+async function typeProblems(contents) {
+  const analysis = await checkPackage(contents);
   if (!analysis.types) return ['the package has no types'];
   return analysis.problems
     .filter((problem) => resolutions.some((kind) => problemAffectsResolutionKind(problem, kind, analysis)))
