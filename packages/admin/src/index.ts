@@ -11,3 +11,24 @@ export type { GarbageCollectorOptions } from './gc/collector-options.js';
 export type { GarbageCollector, GarbageCollectorState, GarbageCollectorStatus } from './gc/garbage-collector.js';
 export { openAdminClient } from './open-admin-client.js';
 export { startGarbageCollector } from './start-garbage-collector.js';
+export {
+  BodyMissingError,
+  ClosedError,
+  ClusterMismatchError,
+  ConfigError,
+  DeadlineExceededError,
+  FutureTimestampError,
+  InterruptedError,
+  InvalidArgumentError,
+  PdError,
+  RegionError,
+  RegionUnavailableError,
+  RetriesExhaustedError,
+  ServerError,
+  StoreLimitError,
+  ThrottledError,
+  TikvError,
+  TimestampFallbackError,
+  TxnAbortedByGcError,
+  UndeterminedError,
+} from '@tikv-client/errors';

@@ -6,7 +6,7 @@ import {
 } from '@tikv-client/errors';
 import type { FailedAttempt } from '@tikv-client/errors';
 import type { Clock, Random } from '@tikv-client/runtime';
-import { followSignals } from '@tikv-client/runtime';
+import { followSignals, systemClock, systemRandom } from '@tikv-client/runtime';
 import { BackoffAccount } from './account.js';
 import { afterSleep, nextSleepMs, startOfCurve } from './curve.js';
 import type { CurveState } from './curve.js';
@@ -60,14 +60,15 @@ export class Backoffer {
   /** The absolute deadline, on the clock's monotonic scale. */
   readonly deadline: number;
   readonly #options: BackofferOptions;
-  readonly #deps: BackofferDeps;
+  readonly #deps: Partial<BackofferDeps>;
   readonly #curves = new Map<string, CurveState>();
   #account = new BackoffAccount();
   #parent: Backoffer | undefined;
   #controller: AbortController | undefined;
   #noop = false;
 
-  constructor(options: BackofferOptions, deps: BackofferDeps) {
+  /** The clock and the random source default to the system's. */
+  constructor(options: BackofferOptions, deps: Partial<BackofferDeps> = {}) {
     this.#options = options;
     this.#deps = deps;
     this.signal = deps.signal;
@@ -76,7 +77,7 @@ export class Backoffer {
   }
 
   /** A backoffer that never sleeps: every `backoff` throws the caller's reason. */
-  static noop(deps: BackofferDeps): Backoffer {
+  static noop(deps: Partial<BackofferDeps> = {}): Backoffer {
     const backoffer = new Backoffer({ maxSleepMs: 0 }, deps);
     backoffer.#noop = true;
     return backoffer;
@@ -104,7 +105,7 @@ export class Backoffer {
     this.signal?.throwIfAborted();
     closing?.throwIfAborted();
     if (this.#noop) throw reason;
-    const { clock, random, onSleep } = this.#deps;
+    const { clock = systemClock, random = systemRandom, onSleep } = this.#deps;
     const account = this.#account;
     if (account.isSpent(kind, this.maxSleepMs)) throw this.#exhausted(reason);
     account.record(kind, reason, clock.now());
@@ -124,7 +125,7 @@ export class Backoffer {
   }
 
   async #sleep(ms: number): Promise<void> {
-    const { clock, closing } = this.#deps;
+    const { clock = systemClock, closing } = this.#deps;
     if (closing === undefined || this.signal === undefined) return clock.sleep(ms, this.signal ?? closing);
     const { signal, release } = followSignals(this.signal, closing);
     try {
@@ -242,7 +243,7 @@ export class Backoffer {
     return ` backoff(${this.totalSleepMs}ms ${[...this.#account.kinds.keys()].join(',')})`;
   }
 
-  #copy(deps: BackofferDeps): Backoffer {
+  #copy(deps: Partial<BackofferDeps>): Backoffer {
     const copy = new Backoffer(this.#options, deps);
     copy.maxSleepMs = this.maxSleepMs;
     copy.#account = this.#account.copy();

@@ -8,3 +8,11 @@ export { backoffKinds } from './kinds.js';
 export type { BackoffKind, Jitter } from './kinds.js';
 export { backoffForRegionError, isFakeRegionError } from './region-error.js';
 export type { RegionErrorShape } from './region-error.js';
+export {
+  ClusterMismatchError,
+  DeadlineExceededError,
+  InterruptedError,
+  RegionError,
+  RetriesExhaustedError,
+  TikvError,
+} from '@tikv-client/errors';

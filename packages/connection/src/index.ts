@@ -11,3 +11,24 @@ export type { StoreDisk } from './health/store-disk.js';
 export type { HistoryProtection } from './history/history-protection.js';
 export type { ApiVersion, ConnectionOptions } from './options.js';
 export type { HttpGet } from './server-config/http-get.js';
+export {
+  BodyMissingError,
+  ClosedError,
+  ClusterMismatchError,
+  ConfigError,
+  DeadlineExceededError,
+  FutureTimestampError,
+  InterruptedError,
+  InvalidArgumentError,
+  PdError,
+  RegionError,
+  RegionUnavailableError,
+  RetriesExhaustedError,
+  ServerError,
+  StoreLimitError,
+  ThrottledError,
+  TikvError,
+  TimestampFallbackError,
+  TxnAbortedByGcError,
+  UndeterminedError,
+} from '@tikv-client/errors';

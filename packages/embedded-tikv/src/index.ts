@@ -17,3 +17,4 @@ export type { TikvVersion } from './version/release.js';
 export type { TxnSeededBugs } from './store/txn/txn-seeded-bugs.js';
 export type { ClusterViolation } from './store/violations.js';
 export type { PeerMutations, StoreMutations, TxnMutations } from './deprecated.js';
+export { ClosedError, ConfigError, InvalidArgumentError, TikvError } from '@tikv-client/errors';

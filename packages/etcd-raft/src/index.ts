@@ -44,3 +44,4 @@ export type {
   StopReason,
   StorageErrorCode,
 } from '@tikv-client/raft-node';
+export { ClosedError, ConfigError } from '@tikv-client/errors';

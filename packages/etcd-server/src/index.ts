@@ -6,3 +6,4 @@ export { EtcdStore } from './store/etcd-store.js';
 export type { StoreDeps, StoreResult } from './store/etcd-store.js';
 export type { StoreObserver } from './store/served-store.js';
 export { engineFamilies } from './store/store-space.js';
+export { ConfigError } from '@tikv-client/errors';

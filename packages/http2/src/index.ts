@@ -46,3 +46,4 @@ export type {
   UpgradeHandler,
   UpgradingConnection,
 } from './server/server.js';
+export { ConfigError } from '@tikv-client/errors';

@@ -71,6 +71,13 @@ describe('chains', () => {
     expect(first.interceptors).toHaveLength(1);
   });
 
+  test.each([undefined, ''])('interceptors with the name %j all run', async (name) => {
+    const { log, make } = recorder();
+    const [first, second] = ['1', '2'].map((label) => ({ ...make(label), name: name as string }));
+    await chain(chain(first), second).intercept('r', async () => 'done');
+    expect(log).toEqual(['begin 1', 'begin 2', 'end 2', 'end 1']);
+  });
+
   test('a failure passes through every member', async () => {
     const { log, make } = recorder();
     const failure = new Error('down');

@@ -18,16 +18,17 @@ export interface InterceptorChain<Req, Res> extends Interceptor<Req, Res> {
 
 /**
  * Chains interceptors, and skips `undefined` arguments. If several have the same name, only the last is kept, at its
- * position.
+ * position. Those without a name are all kept.
  */
 export function chain<Req, Res>(...parts: readonly (Interceptor<Req, Res> | undefined)[]): InterceptorChain<Req, Res> {
-  const byName = new Map<string, Interceptor<Req, Res>>();
+  const byName = new Map<string | symbol, Interceptor<Req, Res>>();
   for (const part of parts) {
     if (part === undefined) continue;
     for (const interceptor of isChain(part) ? part.interceptors : [part]) {
+      const name = interceptor.name || Symbol();
       // Delete first, because a `Map` keeps the original position of a key that is set again.
-      byName.delete(interceptor.name);
-      byName.set(interceptor.name, interceptor);
+      byName.delete(name);
+      byName.set(name, interceptor);
     }
   }
   const interceptors = Object.freeze([...byName.values()]);

@@ -34,3 +34,13 @@ export type {
   UpdateServiceGcSafePointArgs,
 } from './pd-client.js';
 export type { AddressMap } from '@tikv-client/transport';
+export {
+  ClosedError,
+  ClusterMismatchError,
+  ConfigError,
+  DeadlineExceededError,
+  FutureTimestampError,
+  PdError,
+  TikvError,
+  TimestampFallbackError,
+} from '@tikv-client/errors';

@@ -26,3 +26,4 @@ export type { BootstrapPlan } from './startup/bootstrap-member.js';
 export { InitialClusterError } from './startup/initial-cluster.js';
 export type { InitialCluster } from './startup/initial-cluster.js';
 export { openRaftNode } from './startup/open-raft-node.js';
+export { ConfigError } from '@tikv-client/errors';

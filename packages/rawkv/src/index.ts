@@ -20,4 +20,27 @@ export type {
 } from './arguments/raw-types.js';
 export { openRawClient } from './open-raw-client.js';
 export type { RawConnection } from './open-raw-client.js';
-export type { OwnedBytes } from '@tikv-client/codec';
+export { bigint, DecodeError, decodeTuple, encodeTuple, json, text, tuple } from '@tikv-client/codec';
+export type { EntryRange, OwnedBytes, PrefixEntry, TupleCodec, TupleKey, ValueCodec } from '@tikv-client/codec';
+export {
+  BodyMissingError,
+  ClosedError,
+  ClusterMismatchError,
+  ConfigError,
+  DeadlineExceededError,
+  FutureTimestampError,
+  InterruptedError,
+  InvalidArgumentError,
+  PdError,
+  RegionError,
+  RegionUnavailableError,
+  RetriesExhaustedError,
+  ServerError,
+  StoreLimitError,
+  ThrottledError,
+  TikvError,
+  TimestampFallbackError,
+  TooLargeError,
+  TxnAbortedByGcError,
+  UndeterminedError,
+} from '@tikv-client/errors';

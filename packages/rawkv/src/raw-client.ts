@@ -424,6 +424,11 @@ export class RawClient {
   /**
    * Returns a typed view of the data under a prefix: `raw.prefix('user/', json<User>())`. Without a codec, values are bytes. Keys are
    * text, or tuples with `{ key: tuple('string', 'integer'), value: json<Order>() }`.
+   * @example
+   * ```ts
+   * const users = client.raw.prefix('user/', json<{ name: string }>());
+   * await users.put('1', { name: 'Alice' });
+   * ```
    */
   prefix(prefix: Bytes): RawPrefix<OwnedBytes>;
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): RawPrefix<V>;

@@ -30,3 +30,4 @@ export type { StoreEngine } from './store/store-engine.js';
 export { regionErrorKind } from './verdict/region-error-kind.js';
 export { regionErrorVerdict, verdictTable } from './verdict/verdict.js';
 export type { Action, Effect, RegionBackoff, Verdict, VerdictFacts, VerdictRow } from './verdict/verdict.js';
+export { ClosedError, ConfigError, DeadlineExceededError, PdError, TikvError } from '@tikv-client/errors';

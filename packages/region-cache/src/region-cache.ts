@@ -1,6 +1,6 @@
 import type { metapb } from '@tikv-client/kvproto';
 import { ClosedError, PdError, TikvError } from '@tikv-client/errors';
-import { shareSignal } from '@tikv-client/runtime';
+import { shareSignal, silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
 import type { Clock, Logger, Random, Timer } from '@tikv-client/runtime';
 import { boundedWait } from './load/bounded-wait.js';
 import type { Flight } from './load/flights.js';
@@ -393,7 +393,15 @@ const finalCodes: ReadonlySet<string> = new Set(['CLUSTER_MISMATCH', 'CONFIG', '
 /** Ranges per request (client-go: 16 × 128). */
 const rangesPerScan = 2048;
 
-/** A region cache over `loader`. Close it to stop its timers. */
-export function createRegionCache(options: RegionCacheOptions, deps: RegionCacheDeps): RegionCache {
-  return new RegionCache(options, deps);
+/**
+ * A region cache over `loader`. Close it to stop its timers. By default it uses the system's clock and randomness, and
+ * logs nothing.
+ */
+export function createRegionCache(
+  options: RegionCacheOptions,
+  deps: Pick<RegionCacheDeps, 'loader'> & Partial<RegionCacheDeps>,
+): RegionCache {
+  const { clock = systemClock, random = systemRandom, logger = silentLogger } = deps;
+  const { loader, probe, askHealth } = deps;
+  return new RegionCache(options, { loader, probe, askHealth, clock, random, logger });
 }

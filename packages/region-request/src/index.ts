@@ -25,3 +25,19 @@ export type { RequestGate } from './send-options.js';
 export type { ContextFields, SendOptions } from './send-options.js';
 export type { BatchContext, ShardJob } from './shard/shard-job.js';
 export type { FeatureName, StoreFeatures } from './versions/store-features.js';
+export {
+  BodyMissingError,
+  ClosedError,
+  ConfigError,
+  DeadlineExceededError,
+  InterruptedError,
+  InvalidArgumentError,
+  PdError,
+  RegionError,
+  RegionUnavailableError,
+  RetriesExhaustedError,
+  ServerError,
+  StoreLimitError,
+  TikvError,
+  UndeterminedError,
+} from '@tikv-client/errors';

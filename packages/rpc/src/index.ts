@@ -19,3 +19,4 @@ export type {
   StoreRpc,
   StoreRpcSnapshot,
 } from './store-rpc.js';
+export { BodyMissingError, ClosedError, ConfigError, StoreLimitError, TikvError } from '@tikv-client/errors';

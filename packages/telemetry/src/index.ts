@@ -2,3 +2,4 @@
 export type { TraceCategory } from './spans.js';
 export { createTelemetry } from './telemetry.js';
 export type { Telemetry, TelemetryOptions } from './telemetry.js';
+export { ConfigError } from '@tikv-client/errors';

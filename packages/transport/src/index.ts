@@ -86,3 +86,4 @@ export { matchRoute } from './server/http/routes.js';
 export type { RouteMatch, RoutePath } from './server/http/routes.js';
 export { decodeRequest, methodHandler } from './server/method-handler.js';
 export type { MinimalChannel, MinimalTransport } from './client/minimal-transport.js';
+export { ConfigError, TikvError } from '@tikv-client/errors';

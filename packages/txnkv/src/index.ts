@@ -58,4 +58,41 @@ export type { BeginOptions } from './client/begin.js';
 export type { TxnClientDeps } from './client/txn-client-deps.js';
 export { openTxnClient } from './client/open-txn-client.js';
 export type { TxnConnection } from './client/open-txn-client.js';
-export type { OwnedBytes } from '@tikv-client/codec';
+export { bigint, DecodeError, decodeTuple, encodeTuple, json, text, tuple } from '@tikv-client/codec';
+export type { EntryRange, OwnedBytes, PrefixEntry, TupleCodec, TupleKey, ValueCodec } from '@tikv-client/codec';
+export {
+  AssertionFailedError,
+  BodyMissingError,
+  ClosedError,
+  ClusterMismatchError,
+  CommitTsLagError,
+  CommitTsTooLargeError,
+  ConfigError,
+  DeadlineExceededError,
+  DeadlockError,
+  FutureTimestampError,
+  InterruptedError,
+  InvalidArgumentError,
+  KeyError,
+  KeyExistsError,
+  KeyLockedError,
+  LatchConflictError,
+  NestedTransactionError,
+  PdError,
+  ReadConflictError,
+  RegionError,
+  RegionUnavailableError,
+  RetriesExhaustedError,
+  RetryableError,
+  ServerError,
+  StoreLimitError,
+  ThrottledError,
+  TikvError,
+  TimestampFallbackError,
+  TooLargeError,
+  TxnAbortedByGcError,
+  TxnAbortedError,
+  TxnNotFoundError,
+  UndeterminedError,
+  WriteConflictError,
+} from '@tikv-client/errors';

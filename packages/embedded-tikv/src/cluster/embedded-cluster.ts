@@ -419,7 +419,13 @@ export class EmbeddedCluster implements ClusterOperator {
     };
   }
 
-  /** Stops the cluster, leaving no timer or socket. Idempotent. */
+  /**
+   * Stops the cluster, leaving no timer or socket. Idempotent.
+   * @example
+   * ```ts
+   * afterAll(() => cluster.close());
+   * ```
+   */
   async close(): Promise<void> {
     if (this.#closed) return;
     this.#closed = true;

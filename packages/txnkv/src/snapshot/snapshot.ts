@@ -58,6 +58,10 @@ export class Snapshot {
   /**
    * Returns a typed view of the data under a prefix: `snapshot.prefix('user/', json<User>())`. Without a codec, values are bytes. Keys are
    * text, or tuples with `{ key: tuple('string', 'integer'), value: json<Order>() }`.
+   * @example
+   * ```ts
+   * const user = await snapshot.prefix('user/', json<{ name: string }>()).get('1');
+   * ```
    */
   prefix(prefix: Bytes): SnapshotPrefix<OwnedBytes>;
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): SnapshotPrefix<V>;
@@ -74,7 +78,14 @@ export class Snapshot {
     );
   }
 
-  /** Reads a key. Resolves to `undefined` if it is absent. */
+  /**
+   * Reads a key. Resolves to `undefined` if it is absent.
+   * @example
+   * ```ts
+   * const snapshot = await client.snapshot();
+   * const value = await snapshot.get('greeting');
+   * ```
+   */
   get(key: Bytes, options?: CallOptions): Promise<OwnedBytes | undefined> {
     return withCallerStack(this.#view.get(key, options), options);
   }
@@ -107,7 +118,13 @@ export class Snapshot {
     return withCallerStack(this.#view.batchGetWithCommitTs(keys, options), options);
   }
 
-  /** Reads the first `limit` pairs of the range, in ascending key order. */
+  /**
+   * Reads the first `limit` pairs of the range, in ascending key order.
+   * @example
+   * ```ts
+   * const firstUsers = await snapshot.scan({ prefix: 'user/' }, { limit: 10 });
+   * ```
+   */
   async scan(range: TxnRange, options?: SnapshotScanOptions): Promise<TxnPair[]> {
     return withCallerStack(this.#view.scan(range, options, false), options);
   }

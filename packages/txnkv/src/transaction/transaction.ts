@@ -149,13 +149,25 @@ export class Transaction {
     }
   }
 
-  /** Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones. */
+  /**
+   * Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones.
+   * @example
+   * ```ts
+   * const [alice, bob] = await txn.batchGet(['user/1', 'user/2']);
+   * ```
+   */
   batchGet(keys: readonly Bytes[], options?: TxnReadOptions): Promise<(OwnedBytes | undefined)[]> {
     if (this.state !== 'active') return Promise.reject(this.#own.core.refusal);
     return abandonable(this.isolation, this.#track(this.#view.batchGet(keys, options), options));
   }
 
-  /** Reads the first `limit` pairs of the range, in ascending key order. */
+  /**
+   * Reads the first `limit` pairs of the range, in ascending key order.
+   * @example
+   * ```ts
+   * const firstUsers = await txn.scan({ prefix: 'user/' }, { limit: 10 });
+   * ```
+   */
   async scan(range: TxnRange, options?: SnapshotScanOptions): Promise<TxnPair[]> {
     return this.#scan(range, options, false);
   }
@@ -238,7 +250,13 @@ export class Transaction {
     else buffer.set(bytes, copy);
   }
 
-  /** Deletes `key`, whether or not it exists. */
+  /**
+   * Deletes `key`, whether or not it exists.
+   * @example
+   * ```ts
+   * txn.delete('greeting'); // buffered until the commit
+   * ```
+   */
   delete(key: Bytes): void;
   delete(key: Bytes, options?: unknown): void {
     rejectOptions(options);
