@@ -11,7 +11,7 @@ import { newBackoffer, regionBackoffKinds } from './backoff.js';
 import { ValueRequestPlan } from './decide/value-request-plan.js';
 import { deadlineError, redacted, serverError, tooLargeError } from './decide/call-errors.js';
 import { attemptTimeout, canFailOver, failoverMs, longestAttemptMs } from './decide/attempt-timeout.js';
-import { mayBeApplied, settlesEarlierAttempts } from './decide/may-be-applied.js';
+import { mayBeApplied, reportsUnknownOutcome, settlesEarlierAttempts } from './decide/may-be-applied.js';
 import { isReplaceable, leaderTarget } from './decide/select-options.js';
 import { sendVerdict } from './decide/send-failure.js';
 import {
@@ -147,22 +147,11 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   #dispatch(region: Region, target: Target, now: number): void {
     const { rpc, contexts, options, interceptors, codec, features } = this.#parts;
     const { deadline, signal } = this.#options;
-    if (signal?.aborted === true) {
-      this.#fail(signal.reason);
-      return;
-    }
     const rest = deadline - now;
-    if (rest <= 0) {
-      this.#fail(this.#deadlineError());
-      return;
-    }
-    if (this.#parts.cache.closed) {
-      this.#fail(new ClosedError('client'));
-      return;
-    }
-    this.#target = target;
-    this.#startedAt = now;
-    this.#attempt += 1;
+    if (signal?.aborted === true) return this.#fail(signal.reason);
+    if (rest <= 0) return this.#fail(this.#deadlineError());
+    if (this.#parts.cache.closed) return this.#fail(new ClosedError('client'));
+    const isFirst = this.#attempt === 0;
     const { replica, proxy } = target;
     const { address, patience } = (proxy ?? replica).store;
     const wanted = this.#ignoresShortTimeout ? undefined : this.#options.attemptTimeoutMs;
@@ -170,53 +159,41 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     const usual = waitsLonger ? patience.of(options.attemptTimeoutMs) : (wanted ?? options.attemptTimeoutMs);
     const fullTimeout = attemptTimeout(rest, usual, this.#repeatable);
     this.#failsOver =
-      this.#attempt === 1 &&
-      wanted === undefined &&
-      fullTimeout > failoverMs &&
-      canFailOver(region, target, this.#options);
+      isFirst && wanted === undefined && fullTimeout > failoverMs && canFailOver(region, target, this.#options);
     const timeout = this.#failsOver ? failoverMs : fullTimeout;
-    this.#earlierOutcomeUnknown = this.#outcomeUnknown;
     // Without a selector, the attempt goes to the leader.
-    const isPlain = this.#attempt === 1 && this.#selector === undefined && this.#options.context === undefined;
+    const isPlain = isFirst && this.#selector === undefined && this.#options.context === undefined;
     const isUsual = isPlain && timeout === contexts.usualMs;
     const context = isUsual ? contexts.usual(region, replica) : this.#contextFor(region, target, timeout);
     const values = this.#values;
     values?.plan(region.valueBytes);
-    let request = requestWith(this.#request, context, this.#attempt === 1, region, values?.count ?? 0);
+    let request = requestWith(this.#request, context, isFirst, region, values?.count ?? 0);
     const limits = { deadline, signal };
-    const held = features.gate(this.#command, request, limits) ?? this.#options.gate?.(this.#command, request, limits);
-    if (held !== undefined) {
-      this.#attempt -= 1;
-      this.#recover(held.then(() => this.#dispatch(region, target, this.#parts.clock.monotonic())));
-      return;
-    }
-    if (codec !== undefined) request = codec.mapRequest(this.#command, request);
-    const command = this.#command as Command<unknown, unknown>;
-    let permit = this.#permit;
+    let held = features.gate(this.#command, request, limits) ?? this.#options.gate?.(this.#command, request, limits);
+    if (held === undefined && codec !== undefined) request = codec.mapRequest(this.#command, request);
+    held ??= this.#admit(region, target, request);
+    // A wait at a gate is not part of the attempt, whose request and timeouts are computed again afterwards.
+    if (held !== undefined)
+      return this.#recover(held.then(() => this.#dispatch(region, target, this.#parts.clock.monotonic())));
+    const permit = this.#permit;
     this.#permit = undefined;
-    if (permit === undefined && this.#parts.admission !== undefined) {
-      const to = rpcTarget(region, target, options.zone);
-      permit = this.#parts.admission.admit({ target: to, command, request, attempt: this.#attempt });
-      if (permit?.granted !== undefined) {
-        this.#recover(this.#dispatchWhenGranted(region, target, permit));
-        return;
-      }
-    }
+    this.#attempt += 1;
+    this.#target = target;
+    this.#startedAt = now;
+    this.#earlierOutcomeUnknown = this.#outcomeUnknown;
     this.#address = address;
     const forwardTo = proxy === undefined ? undefined : replica.store.address;
     const ends = waitsLonger ? this.#startWatch(region, replica.store.id) : signal;
     const attempt = { deadline, silenceMs: timeout, signal: ends, answer: values?.answer ?? 'small', forwardTo };
     const own = this.#options.interceptors;
     if (interceptors === undefined && own === undefined) {
-      rpc.send(address, this.#command, request, attempt, (error, answer) => {
-        if (this.#options.decisive === true || this.#onOutcomeUnknown !== undefined || !this.#repeatable) {
-          this.#outcomeUnknown ||= mayBeApplied(error, answer);
-        }
-        this.#done(error, answer);
-      });
+      rpc.send(address, this.#command, request, attempt, (error, answer) =>
+        this.#done(error, answer, mayBeApplied(error, answer)),
+      );
       return;
     }
     const traffic = { sent: 0, received: 0 };
+    const command = this.#command as Command<unknown, unknown>;
     const to = rpcTarget(region, target, options.zone);
     const call = { target: to, command, request, attempt: this.#attempt, traffic, permit };
     startIntercepted(
@@ -225,26 +202,22 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
       chain(interceptors, own),
       { ...attempt, traffic },
       {
-        settled: (error, answer, outcomeUnknown) => {
-          this.#outcomeUnknown ||= outcomeUnknown;
-          this.#done(error, answer as Res);
-        },
+        settled: (error, answer, outcomeUnknown) => this.#done(error, answer as Res, outcomeUnknown),
         abandoned: (why, names, outcomeUnknown) => this.#abandon(why, names, outcomeUnknown),
       },
     );
   }
 
-  /**
-   * Waits for the admission permit. The wait is not part of the attempt, which starts over once the permit is granted.
-   */
-  async #dispatchWhenGranted(region: Region, target: Target, permit: Permit): Promise<void> {
-    this.#attempt -= 1;
-    this.#permit = permit;
-    await waitForPermit(this.#parts.waits, permit, this.#options, () =>
-      deadlineError(`${this.#operation}: waiting for request units`, this.#backoffer),
-    );
-    this.#options.onAdmissionWait?.();
-    this.#dispatch(region, target, this.#parts.clock.monotonic());
+  /** Requests the next attempt's permit, and returns a promise if the attempt has to wait for it. */
+  #admit(region: Region, target: Target, request: Req): Promise<void> | undefined {
+    const { admission, options, waits } = this.#parts;
+    if (admission === undefined || this.#permit !== undefined) return undefined;
+    const command = this.#command as Command<unknown, unknown>;
+    const to = rpcTarget(region, target, options.zone);
+    this.#permit = admission.admit({ target: to, command, request, attempt: this.#attempt + 1 });
+    if (this.#permit?.granted === undefined) return undefined;
+    const late = (): Error => deadlineError(`${this.#operation}: waiting for request units`, this.#backoffer);
+    return waitForPermit(waits, this.#permit, this.#options, late).then(() => this.#options.onAdmissionWait?.());
   }
 
   /** Starts watching for a leader change, and returns the signal that cancels the attempt. */
@@ -257,14 +230,15 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
 
   #contextFor(region: Region, target: Target, timeout: number): kvrpcpb.Context {
     const sourcePrefix = sourcePrefixOf(region, target);
-    if (this.#attempt === 1) this.#firstPrefix = sourcePrefix;
+    const retry = this.#attempt > 0;
+    if (!retry) this.#firstPrefix = sourcePrefix;
     return this.#parts.contexts.of(region, target.replica, {
       maxExecutionDurationMs: timeout,
-      retry: this.#attempt > 1,
+      retry,
       replicaRead: target.replicaRead,
       staleRead: target.staleRead === true,
       busyThresholdMs: this.#selector?.busyThresholdMs ?? 0,
-      way: this.#attempt === 1 ? sourcePrefix : `retry_${this.#firstPrefix}${sourcePrefix}`,
+      way: retry ? `retry_${this.#firstPrefix}${sourcePrefix}` : sourcePrefix,
       fields: this.#options.context,
     });
   }
@@ -286,7 +260,8 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     this.#fail(error);
   }
 
-  #done(error: unknown, answer: Res | undefined): void {
+  #done(error: unknown, answer: Res | undefined, outcomeUnknown: boolean): void {
+    this.#outcomeUnknown ||= outcomeUnknown || (!this.#repeatable && reportsUnknownOutcome(error, answer));
     const region = this.#region;
     const target = this.#target;
     if (region === undefined || target === undefined) return;
@@ -331,15 +306,12 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     else this.#reject(failure.reason);
   }
 
+  /** Fails the call. Only this method decides whether the failure is an `UndeterminedError`. */
   #fail(reason: unknown): void {
     this.#reportOutcomeUnknown();
     const mustKnow = this.#options.decisive === true || !this.#repeatable;
     const open = this.#outcomeUnknown && mustKnow && !(reason instanceof UndeterminedError);
     this.#end(undefined, { reason: open ? new UndeterminedError(this.#operation, { cause: reason }) : reason });
-  }
-
-  get #onOutcomeUnknown(): (() => void) | undefined {
-    return this.#options.onOutcomeUnknown ?? this.#options.onUnheard;
   }
 
   /** Whether the caller prefers trying another replica to waiting for this one. */
@@ -417,7 +389,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   }
 
   #reportOutcomeUnknown(): void {
-    if (this.#outcomeUnknown) this.#onOutcomeUnknown?.();
+    if (this.#outcomeUnknown) (this.#options.onOutcomeUnknown ?? this.#options.onUnheard)?.();
   }
 
   async #afterRegionError(region: Region, target: Target, error: errorpb.Error): Promise<void> {
@@ -427,10 +399,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     const met = { region, target, selector, error, address: this.#address };
     const caller = { repeatable: this.#repeatable, shortTimeout: this.#hasShortTimeout || this.#failsOver };
     const { action, backoff, reason } = await handleRegionError(this.#parts, { ...met, ...caller }, this.#options);
-    if (!this.#repeatable && (this.#outcomeUnknown || reason.kind === 'undeterminedResult')) {
-      throw new UndeterminedError(this.#operation, { cause: reason });
-    }
-    if (action === 'fail') throw reason;
+    if (action === 'fail' || (this.#outcomeUnknown && !this.#repeatable)) throw reason;
     if (backoff !== undefined) await this.#backoff().backoff(backoff, reason);
     if (action === 'handUp') await this.#handUp();
     else this.#send(region);
@@ -441,12 +410,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     const { deadline, signal } = this.#options;
     const { clock, cache, options } = this.#parts;
     if (signal?.aborted === true) throw signal.reason;
-    if (!(error instanceof RpcError)) {
-      // The store may have applied the request if the client was closed while it was in flight, if the response has no
-      // body, or if an interceptor failed after sending it.
-      const open = this.#outcomeUnknown || error instanceof BodyMissingError || error instanceof ClosedError;
-      throw open && !this.#repeatable ? new UndeterminedError(this.#operation, { cause: error }) : error;
-    }
+    if (!(error instanceof RpcError)) throw error;
     if (error.tooLarge && this.#repeatable) {
       this.#afterTooLarge(region, error);
       return;
@@ -466,7 +430,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
       this.#send(region);
       return;
     }
-    if (verdict.action === 'undetermined') throw new UndeterminedError(this.#operation, { cause: error });
+    if (verdict.action === 'undetermined') throw error;
     if (verdict.action === 'fail') throw serverError(this.#command.name, error);
     learnFromFailure(this.#parts, target, error, verdict, now - this.#startedAt);
     if (now >= deadline) throw this.#deadlineError(error);

@@ -1,4 +1,4 @@
-import { TikvError } from '@tikv-client/errors';
+import { BodyMissingError, ClosedError, TikvError } from '@tikv-client/errors';
 import type { RegionErrorKind } from '@tikv-client/errors';
 import type { errorpb, kvrpcpb } from '@tikv-client/kvproto';
 import { regionErrorKind } from '@tikv-client/region-cache';
@@ -63,6 +63,15 @@ export function mayBeApplied(error: unknown, response: unknown): boolean {
   }
   if (error instanceof RpcError) return error.sent;
   return !(error instanceof TikvError && error.code === 'STORE_LIMIT');
+}
+
+/** Whether a result leaves the outcome open even if an interceptor produced it without passing the request on. */
+export function reportsUnknownOutcome(
+  error: unknown,
+  response: { readonly regionError?: errorpb.Error | undefined } | undefined,
+): boolean {
+  if (error === undefined) return response === undefined || response?.regionError?.undeterminedResult !== undefined;
+  return error instanceof RpcError ? error.sent : error instanceof BodyMissingError || error instanceof ClosedError;
 }
 
 /**
