@@ -550,6 +550,9 @@ importers:
       '@opentelemetry/api':
         specifier: 'catalog:'
         version: 1.9.0
+      '@tikv-client/backoff':
+        specifier: workspace:*
+        version: link:../backoff
       '@tikv-client/change-feed':
         specifier: workspace:^
         version: link:../change-feed
@@ -644,7 +647,7 @@ importers:
   packages/etcd-client:
     dependencies:
       '@tikv-client/backoff':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../backoff
       '@tikv-client/codec':
         specifier: workspace:^

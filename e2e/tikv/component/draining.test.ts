@@ -58,3 +58,18 @@ test('close waits for a call to PD', async () => {
   await simulated.run(client.close({ drainMs }));
   expect((await simulated.run(served)).error).toBeUndefined();
 });
+
+test.each([{ warnOnLeak: false }, { maxBackgroundTasks: 1 }])('close releases all locks with %j', async (options) => {
+  const simulated = await Simulated.start({ stores: 1 });
+  const [client, other] = [await simulated.client({ txn: options }), await simulated.client()];
+  const lock = async (key: string) => {
+    const txn = await client.begin({ mode: 'pessimistic' });
+    await txn.lockKeys([key]);
+    return txn;
+  };
+  const [a, b, committing] = await simulated.run(Promise.all([lock('a'), lock('b'), lock('c')]));
+  committing.put('c', '1');
+  await simulated.run(Promise.all([committing.commit(), client.txn.close()]));
+  expect([a.state, b.state, committing.state]).toEqual(['rolledBack', 'rolledBack', 'committed']);
+  await simulated.run(other.runTransaction((txn) => txn.lockKeys(['a', 'b']), { mode: 'pessimistic', timeoutMs: 100 }));
+});

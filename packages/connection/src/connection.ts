@@ -1,11 +1,11 @@
+import { Shutdown } from '@tikv-client/backoff/internal';
+import type { CloseOptions } from '@tikv-client/backoff/internal';
 import { ConfigError, InvalidArgumentError, checkOptions } from '@tikv-client/errors';
 import type { Keyspace, PdClient } from '@tikv-client/pd-client';
 import { observeGauges } from '@tikv-client/region-request';
 import { resolveCall } from '@tikv-client/runtime';
 import { attachRaw, attachTxn } from './attach.js';
 import type { RawComponents, RawSettings, TxnComponents, TxnSettings } from './attach.js';
-import { toDrainMs } from './close-options.js';
-import type { CloseOptions } from './close-options.js';
 import { createConnectionParts } from './connection-parts.js';
 import type { Closable, ConnectionParts, DiscoveredCluster, Drainable } from './connection-parts.js';
 import type { ConnectionDeps } from './deps.js';
@@ -14,9 +14,6 @@ import type { HealthOptions, TikvHealth } from './health/health.js';
 import { callOptionNames } from './options.js';
 import type { ApiVersion, ResolvedConnectionOptions } from './options.js';
 import { rejectUnencodedSplitKeys } from './regions/split-keys.js';
-
-/** How often `close` checks whether the connection is idle. */
-const drainPollMs = 10;
 
 /** The parts include the TLS key, so they are not a property that logging a connection would print. */
 const partsByConnection = new WeakMap<Connection, ConnectionParts>();
@@ -32,10 +29,7 @@ export class Connection {
   readonly keyspace: Keyspace | undefined;
   readonly pd: PdClient;
   readonly #parts: ConnectionParts;
-  #closing: Promise<void> | undefined;
-  /** Set once new calls are rejected. */
-  #closed: Promise<void> | undefined;
-  #drainUntil = Infinity;
+  readonly #shutdown: Shutdown;
 
   /** Use `connect`. */
   constructor(cluster: DiscoveredCluster, options: ResolvedConnectionOptions, deps: ConnectionDeps) {
@@ -46,7 +40,8 @@ export class Connection {
     this.keyspace = keyspace;
     this.#parts = createConnectionParts(cluster, options, deps);
     partsByConnection.set(this, this.#parts);
-    const { rpc, rawMode, txnModes, telemetry } = this.#parts;
+    const { rpc, rawMode, txnModes, telemetry, clock } = this.#parts;
+    this.#shutdown = new Shutdown(clock, this.#isBusy.bind(this), this.#close.bind(this));
     rejectUnencodedSplitKeys(pd, () => apiVersion === 'v2' || txnModes.size > 0);
     if (telemetry?.meter !== undefined) {
       const caches = () => [rawMode, ...txnModes.values()].map(({ cache }) => cache);
@@ -91,32 +86,11 @@ export class Connection {
    * Idempotent. A second call with a smaller `drainMs` shortens the wait.
    */
   close(options: CloseOptions = {}): Promise<void> {
-    let drainMs: number;
-    try {
-      drainMs = toDrainMs(options);
-    } catch (error) {
-      return Promise.reject(error as Error);
-    }
-    this.#drainUntil = Math.min(this.#drainUntil, this.#parts.clock.monotonic() + drainMs);
-    if (drainMs === 0) this.#closed ??= this.#close();
-    this.#closing ??= this.#closed ?? this.#drain().then(() => (this.#closed ??= this.#close()));
-    return this.#closing;
+    return this.#shutdown.close(options);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
-  }
-
-  /**
-   * Waits until nothing is in flight. It polls on a timer, so that the gap between a caller's consecutive calls is not
-   * mistaken for idleness.
-   */
-  async #drain(): Promise<void> {
-    while (this.#closed === undefined && this.#isBusy()) {
-      const leftMs = this.#drainUntil - this.#parts.clock.monotonic();
-      if (leftMs <= 0) return;
-      await this.#parts.clock.sleep(Math.min(drainPollMs, leftMs));
-    }
   }
 
   #isBusy(): boolean {

@@ -1,5 +1,5 @@
 // Connects to a TiKV cluster, for rawkv, txnkv and admin.
-export type { CloseOptions } from './close-options.js';
+export type { CloseOptions } from '@tikv-client/backoff/internal';
 export { connect } from './connect.js';
 export type { RetryCounts } from './connection-parts.js';
 export { parseConnectionUrl } from './connection-url.js';

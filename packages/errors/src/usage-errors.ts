@@ -65,10 +65,16 @@ export class ClosedError extends TikvError {
   declare readonly code: 'CLOSED';
   /** The object that is closed, such as `client`. */
   readonly what: string;
+  /**
+   * Set if closing an etcd client cut off a write that had been sent and is not idempotent, so it may have been applied.
+   * The TiKV client fails such a write with `UndeterminedError`.
+   */
+  declare readonly outcomeUnknown?: true;
 
-  constructor(what: string, options?: TikvErrorOptions) {
+  constructor(what: string, options?: TikvErrorOptions & { readonly outcomeUnknown?: boolean | undefined }) {
     super('CLOSED', `the ${what} is closed`, options);
     this.what = what;
+    if (options?.outcomeUnknown === true) this.outcomeUnknown = true;
   }
 }
 

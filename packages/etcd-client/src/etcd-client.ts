@@ -1,3 +1,5 @@
+import { Shutdown } from '@tikv-client/backoff/internal';
+import type { CloseOptions } from '@tikv-client/backoff/internal';
 import { copyBytes } from '@tikv-client/codec';
 import { ClosedError, InvalidArgumentError, checkDeps } from '@tikv-client/errors';
 import type { DeepPartial, Method } from '@tikv-client/etcd-proto';
@@ -77,7 +79,7 @@ export class EtcdClient extends EtcdNamespace implements AsyncDisposable {
   readonly #caller: EtcdCaller;
   readonly #endpoints: Endpoints;
   readonly #keys: EtcdKeys;
-  readonly #hub: WatchHub;
+  readonly #shutdown: Shutdown;
 
   /** Creates a client. Prefer `createEtcdClient`, which also validates `deps`. */
   constructor(options: EtcdClientOptions, deps: EtcdClientDeps) {
@@ -93,7 +95,14 @@ export class EtcdClient extends EtcdNamespace implements AsyncDisposable {
     this.#endpoints = endpoints;
     this.#caller = caller;
     this.#keys = new EtcdKeys(caller, KeyPrefix.none);
-    this.#hub = hub;
+    const stop = async (): Promise<void> => {
+      hub.close(new ClosedError('etcd client'));
+      // Calls come before leases, so that a pending `lock` reports the closing and not the loss of its lease.
+      caller.close();
+      leases.close();
+      endpoints.close();
+    };
+    this.#shutdown = new Shutdown(clock, () => caller.isBusy, stop);
     this.leases = leases;
     this.members = new Members(caller);
     this.maintenance = new Maintenance(caller, endpoints);
@@ -131,15 +140,18 @@ export class EtcdClient extends EtcdNamespace implements AsyncDisposable {
   }
 
   /**
+   * Waits up to `drainMs` for calls in flight and software transactions, and then closes the client. It does not wait
+   * for watches, mirrors, or calls that are queued for a lock or election.
+   */
+  close(options: CloseOptions): Promise<void>;
+  /**
    * Cancels all calls, watches and lease renewals, and closes the connections. Leases expire after their TTL.
    * Idempotent.
    */
-  close(): void {
-    this.#hub.close(new ClosedError('etcd client'));
-    // Calls come before leases, so that a pending `lock` reports the closing and not the loss of its lease.
-    this.#caller.close();
-    this.leases.close();
-    this.#endpoints.close();
+  close(): void;
+  close(options?: CloseOptions): Promise<void> | void {
+    const closing = this.#shutdown.close(options);
+    return options === undefined ? undefined : closing;
   }
 
   /** Closes the client, for `await using`. */

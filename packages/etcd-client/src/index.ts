@@ -4,6 +4,7 @@ export type { Alarm, Maintenance, MemberOptions, MemberStatus } from './admin/ma
 export type { Member, Members } from './admin/members.js';
 export type { Bytes } from './arguments/bytes.js';
 export type { KeyOrRange } from './arguments/key-range.js';
+export type { CloseOptions } from '@tikv-client/backoff/internal';
 export { createEtcdClient } from './etcd-client.js';
 export type { EtcdClient, EtcdClientDeps, RpcOptions } from './etcd-client.js';
 export type { EtcdNamespace } from './etcd-namespace.js';

@@ -144,7 +144,7 @@ export class Maintenance {
   async *snapshot(options?: MemberOptions): AsyncGenerator<OwnedBytes, void, undefined> {
     const { endpoint = this.#endpoints.inOrder()[0] as string } = memberOf(options);
     const caller = this.#caller;
-    const { limits, release } = caller.begin(options, Infinity);
+    const { limits, release } = caller.begin(options, { isDrained: true });
     try {
       if (caller.tokens.missing) await caller.tokens.renew(undefined);
       const token = caller.tokens.current;

@@ -139,9 +139,10 @@ export class Attempts<Req, Res> {
     if (this.#aborted === undefined) return;
     const { reason } = this.#aborted;
     const { operation, repeatable } = this.#call.manner;
-    // `ClosedError` itself means that a call in flight may have been applied, and programs expect it at shutdown.
-    const isUndetermined = wasSent && !repeatable && !(reason instanceof ClosedError);
-    throw isUndetermined ? new UndeterminedError(operation, { cause: reason }) : reason;
+    if (!wasSent || repeatable) throw reason;
+    // Programs expect a `ClosedError` at shutdown.
+    if (reason instanceof ClosedError) throw new ClosedError(reason.what, { outcomeUnknown: true });
+    throw new UndeterminedError(operation, { cause: reason });
   }
 
   /** Runs an attempt with a timer that notices a silent member. */

@@ -10,7 +10,14 @@ import {
 } from '@tikv-client/errors';
 import { authMethods } from '@tikv-client/etcd-proto';
 import type { DeepPartial, Method } from '@tikv-client/etcd-proto';
-import { addAbortListener, followSignals, removeAbortListener, resolveCall, waitWithin } from '@tikv-client/runtime';
+import {
+  CallMap,
+  addAbortListener,
+  followSignals,
+  removeAbortListener,
+  resolveCall,
+  waitWithin,
+} from '@tikv-client/runtime';
 import type { CallLimits, CallOptions, Clock, Random, Timer } from '@tikv-client/runtime';
 import type { Metadata, Status } from '@tikv-client/http2';
 import type { Endpoints } from '@tikv-client/http2/building-blocks';
@@ -36,6 +43,14 @@ interface BegunCall {
   readonly release: () => void;
 }
 
+/** How a call that consists of several steps is run. */
+interface LongCall {
+  /** The timeout in milliseconds if the options have none. @default the client's, or none for a stream */
+  readonly defaultTimeoutMs?: number | undefined;
+  /** Whether a drain waits for it. Set it unless the call can wait indefinitely for other clients. */
+  readonly isDrained: boolean;
+}
+
 /** Pauses between rounds over all members. */
 const betweenRounds: BackoffKind = {
   name: 'etcd',
@@ -59,8 +74,8 @@ export class EtcdCaller {
   readonly #deps: CallerDeps;
   readonly #attemptDeps: AttemptDeps;
   readonly #closing = new AbortController();
-  /** The calls that `close` aborts. Adding or removing a listener on `#closing` would take linear time. */
-  readonly #running = new Set<{ abort(reason: unknown): void }>();
+  /** The calls that `close` aborts, each with whether a drain waits for it. */
+  readonly #running = new CallMap<{ abort(reason: unknown): void }, boolean>();
   readonly #requests: Admission;
   /** Operations queue separately, so that the commit of one does not wait behind the first reads of all the others. */
   readonly #operations: Admission;
@@ -82,17 +97,24 @@ export class EtcdCaller {
     return this.#closing.signal;
   }
 
+  /** Whether a drain has a call to wait for. */
+  get isBusy(): boolean {
+    for (const isDrained of this.#running.values()) if (isDrained) return true;
+    return false;
+  }
+
   /** Runs `work` with the deadline and signal of one user call. `close` aborts the signal too. */
   async within<T>(
     options: CallOptions | undefined,
+    { defaultTimeoutMs, isDrained }: LongCall,
     work: (limits: CallLimits) => Promise<T>,
-    defaultTimeoutMs = this.#deps.settings.timeoutMs,
   ): Promise<T> {
     const given = this.#limits(options, defaultTimeoutMs);
-    const turn = this.#operations.enter(given);
-    if (turn !== undefined) await turn;
-    const { limits, release } = this.#follow(given);
+    const { limits, release } = this.#follow(given, isDrained);
     try {
+      const turn = this.#operations.enter(given);
+      if (turn !== undefined) await turn;
+      limits.signal.throwIfAborted();
       return await work(limits);
     } finally {
       release();
@@ -101,22 +123,20 @@ export class EtcdCaller {
   }
 
   /** Like `within`, for a call that is not a single promise, such as a stream. Call `release` when it has finished. */
-  begin(options: CallOptions | undefined, defaultTimeoutMs: number): BegunCall {
-    return this.#follow(this.#limits(options, defaultTimeoutMs));
+  begin(options: CallOptions | undefined, { defaultTimeoutMs = Infinity, isDrained }: LongCall): BegunCall {
+    return this.#follow(this.#limits(options, defaultTimeoutMs), isDrained);
   }
 
-  #limits(options: CallOptions | undefined, defaultTimeoutMs: number): CallLimits {
+  #limits(options: CallOptions | undefined, defaultTimeoutMs = this.#deps.settings.timeoutMs): CallLimits {
     this.#closing.signal.throwIfAborted();
     return resolveCall(this.#deps.clock, options, defaultTimeoutMs, InvalidArgumentError.of);
   }
 
-  #follow({ deadline, signal: given }: CallLimits): BegunCall {
-    this.#closing.signal.throwIfAborted();
+  #follow({ deadline, signal: given }: CallLimits, isDrained: boolean): BegunCall {
     const call = new AbortController();
     const onAbort = (): void => call.abort(given?.reason);
-    if (given?.aborted === true) onAbort();
-    else addAbortListener(given, onAbort);
-    this.#running.add(call);
+    addAbortListener(given, onAbort);
+    this.#running.set(call, isDrained);
     const release = (): void => {
       this.#running.delete(call);
       removeAbortListener(given, onAbort);
@@ -140,9 +160,9 @@ export class EtcdCaller {
     options: CallOptions | undefined,
     manner: CallManner,
   ): Promise<Res> {
-    const limits = this.#limits(options, this.#deps.settings.timeoutMs);
+    const limits = this.#limits(options);
     const attempts = this.#attempts(method, fields, limits, manner);
-    this.#running.add(attempts);
+    this.#running.set(attempts, true);
     try {
       const turn = this.#requests.enter(limits);
       if (turn !== undefined) await turn;
@@ -261,7 +281,7 @@ export class EtcdCaller {
     leaderless: boolean,
   ): AsyncGenerator<Res, void, undefined> {
     const { clock, endpoints, settings } = this.#deps;
-    const { limits, release } = this.begin({ signal: options.signal }, Infinity);
+    const { limits, release } = this.begin({ signal: options.signal }, { isDrained: true });
     const stalled = new AbortController();
     const { signal } = followSignals(limits.signal, stalled.signal);
     const stallMs = Math.min(settings.attemptTimeoutMs, options.timeoutMs ?? settings.timeoutMs);
@@ -308,7 +328,7 @@ export class EtcdCaller {
   close(): void {
     this.#closing.abort(new ClosedError('etcd client'));
     for (const queue of [this.#requests, this.#operations]) queue.close(this.#closing.signal.reason);
-    for (const call of this.#running) call.abort(this.#closing.signal.reason);
+    for (const call of this.#running.keys()) call.abort(this.#closing.signal.reason);
   }
 
   #renewToken(stale: string | undefined, limits: CallLimits, operation: string): Promise<void> {

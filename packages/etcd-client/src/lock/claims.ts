@@ -131,9 +131,9 @@ export class Claims {
     const enter = (callerSignal: AbortSignal): Promise<Claimed | undefined> =>
       this.#enter(prefix, ttlSeconds, callerSignal, (attempt) => acquire({ ...attempt, onWait }));
     // `lock` and `campaign` wait indefinitely by default.
-    const defaultTimeoutMs = what === 'tryLock' ? undefined : Infinity;
+    const call = what === 'tryLock' ? { isDrained: true } : { isDrained: false, defaultTimeoutMs: Infinity };
     const { caller, clock } = this.#deps;
-    return caller.within({ signal, timeoutMs }, (limits) => runWithin(enter, clock, limits, late), defaultTimeoutMs);
+    return caller.within({ signal, timeoutMs }, call, (limits) => runWithin(enter, clock, limits, late));
   }
 
   async #enter(

@@ -59,7 +59,7 @@ export async function openMirror<V>(
   const { maxBytes = defaultMaxBytes, timeoutMs, signal } = options;
   if (typeof maxBytes !== 'number' || !(maxBytes > 0))
     throw InvalidArgumentError.of('maxBytes', 'a number above 0', maxBytes);
-  const { limits, release } = deps.caller.begin({ signal }, Infinity);
+  const { limits, release } = deps.caller.begin({ signal }, { isDrained: false });
   const closing = new AbortController();
   const close = (): void => closing.abort(new ClosedError('mirror'));
   const closed = followSignals(limits.signal, closing.signal).signal;

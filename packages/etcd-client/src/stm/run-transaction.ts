@@ -60,7 +60,7 @@ export async function runTransaction<T>(
     throw InvalidArgumentError.of('maxRetries', 'an integer of at least 0', maxRetries);
   if (typeof validateReads !== 'boolean') throw InvalidArgumentError.of('validateReads', 'a boolean', validateReads);
   const { caller, clock, random, nestedCommits } = deps;
-  return caller.within({ signal, timeoutMs }, async (limits) => {
+  return caller.within({ signal, timeoutMs }, { isDrained: true }, async (limits) => {
     const backoffer = new Backoffer({ maxSleepMs: 0 }, { clock, random, operation: 'runTransaction', ...limits });
     const run = { fn, isolation, validateReads, limits, late: () => backoffer.deadlineError('runTransaction') };
     const ownConflicts: bigint[][] = [];

@@ -82,7 +82,7 @@ export class Watches {
       clusterId,
       filters: only === undefined ? [] : [...filters[only]],
     };
-    return this.#caller.within({ ...call, signal }, async (limits) => {
+    return this.#caller.within({ ...call, signal }, { isDrained: false }, async (limits) => {
       let onCreated = (): void => {};
       let wasInterrupted = false;
       const onChange = (outage: EtcdError | undefined): void => {

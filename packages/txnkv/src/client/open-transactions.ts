@@ -1,3 +1,4 @@
+import { CallMap } from '@tikv-client/runtime';
 import type { CallOptions, Clock, Logger, Timer } from '@tikv-client/runtime';
 import type { TransactionCore } from '../state/transaction-core.js';
 
@@ -14,19 +15,13 @@ interface Held {
   rollback(options: CallOptions): Promise<void>;
 }
 
-interface Watched {
-  readonly core: TransactionCore;
-  readonly owner: Owner;
-}
-
-/** A transaction that began recently, and is still strongly referenced. */
-interface Young {
-  readonly transaction: Held;
+interface Open<Reference> {
+  readonly transaction: Reference;
   readonly owner: Owner;
 }
 
 /**
- * Tracks open transactions. A transaction that V8 garbage-collects while it is open is rolled back, with a warning.
+ * Tracks open transactions. With `warnOnLeak`, one that V8 garbage-collects is rolled back, with a warning.
  *
  * A `FinalizationRegistry` is expensive in V8: a registered object, and all that it references, survives until the next
  * full collection even after the transaction has finished. Most transactions finish within milliseconds, so they are
@@ -35,18 +30,17 @@ interface Young {
 export class OpenTransactions {
   readonly #clock: Clock;
   readonly #logger: Logger;
-  /** `undefined` if leak detection is off. */
-  readonly #registry: FinalizationRegistry<Watched> | undefined;
-  readonly #young = new Map<TransactionCore, Young>();
-  /** Weak references to the registered transactions. */
-  readonly #old = new Map<TransactionCore, WeakRef<Held>>();
+  readonly #warnOnLeak: boolean;
+  readonly #registry = new FinalizationRegistry<TransactionCore>((core) => this.#leaked(core));
+  readonly #young = new CallMap<TransactionCore, Open<Held>>();
+  readonly #old = new Map<TransactionCore, Open<WeakRef<Held>>>();
   #registerTimer: Timer | undefined;
   #count = 0;
 
   constructor(clock: Clock, logger: Logger, warnOnLeak: boolean) {
     this.#clock = clock;
     this.#logger = logger;
-    this.#registry = warnOnLeak ? new FinalizationRegistry((watched) => this.#leaked(watched)) : undefined;
+    this.#warnOnLeak = warnOnLeak;
   }
 
   get count(): number {
@@ -55,7 +49,6 @@ export class OpenTransactions {
 
   begun(core: TransactionCore, transaction: Held, owner: Owner): void {
     this.#count += 1;
-    if (this.#registry === undefined) return;
     this.#young.set(core, { transaction, owner });
     if (this.#registerTimer !== undefined) return;
     this.#registerTimer = this.#clock.setTimer(youngMs, () => this.registerRecent());
@@ -66,37 +59,39 @@ export class OpenTransactions {
     this.#count -= 1;
     if (this.#young.delete(core)) return;
     this.#old.delete(core);
-    this.#registry?.unregister(core);
+    this.#registry.unregister(core);
   }
 
-  /**
-   * Rolls back all open transactions, so that their locks block no other transaction. `start` launches each rollback.
-   * The next call on such a transaction throws `ClosedError`.
-   */
-  close(start: (rollback: (signal: AbortSignal) => Promise<void>) => void): void {
+  /** Rolls back the active transactions, so that they release their locks. Their next call throws `ClosedError`. */
+  async close(signal: AbortSignal): Promise<void> {
     this.registerRecent();
-    for (const [core, held] of this.#old) {
-      const transaction = held.deref();
-      if (transaction === undefined || core.state.kind !== 'active') continue;
+    const rollbacks = [...this.#old].map(async ([core, { transaction, owner }]) => {
+      if (core.state.kind !== 'active') return;
       core.isClosed = true;
-      start(async (signal) => transaction.rollback({ signal }));
-    }
+      const held = transaction.deref();
+      return held === undefined ? owner.abandon() : held.rollback({ signal });
+    });
+    // A rollback logs its own failure.
+    await Promise.allSettled(rollbacks);
   }
 
   /** Registers all recent transactions for leak detection, and drops the strong references to them. */
   registerRecent(): void {
     this.#registerTimer?.cancel();
     this.#registerTimer = undefined;
-    for (const [core, { transaction, owner }] of this.#young) {
-      this.#registry?.register(transaction, { core, owner }, core);
-      this.#old.set(core, new WeakRef(transaction));
+    for (const [core, { transaction, owner }] of this.#young.entries()) {
+      this.#registry.register(transaction, core, core);
+      this.#old.set(core, { transaction: new WeakRef(transaction), owner });
     }
     this.#young.clear();
   }
 
-  #leaked({ core, owner }: Watched): void {
+  #leaked(core: TransactionCore): void {
+    // A transaction with a primary key has locks, which `close` still has to release.
+    if (!this.#warnOnLeak && core.primary !== undefined) return;
+    const open = this.#old.get(core);
     this.#old.delete(core);
-    if (core.state.kind !== 'active') return;
+    if (!this.#warnOnLeak || core.state.kind !== 'active') return;
     const { startTs, mode, buffer } = core;
     this.#logger.warn('an open transaction was garbage-collected: commit it or roll it back', {
       startTs,
@@ -104,6 +99,6 @@ export class OpenTransactions {
       keys: buffer.count,
     });
     this.#count -= 1;
-    owner.abandon();
+    open?.owner.abandon();
   }
 }

@@ -103,11 +103,7 @@ export interface TxnClientOptions {
   readonly localLatches?: boolean | undefined;
   /** Retries of `runTransaction`. May be 0. @default 50 */
   readonly maxRetries?: number | undefined;
-  /**
-   * Tracks open transactions. A transaction that V8 garbage-collects while it is open is rolled back with a warning,
-   * and `close` rolls back those that are still open.
-   * @default true
-   */
+  /** Rolls back a transaction that V8 garbage-collects while it is open, and logs a warning. @default true */
   readonly warnOnLeak?: boolean | undefined;
   /** How keys appear in errors. @default the client's, or `'off'` */
   readonly redactKeys?: RedactMode | undefined;

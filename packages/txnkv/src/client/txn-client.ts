@@ -408,7 +408,8 @@ export class TxnClient {
   async #close(): Promise<void> {
     const { background, clock } = this.#components;
     this.#admission.close(new ClosedError('client'));
-    this.#host.open.close((rollback) => background.tryStart('rollback', rollback));
+    this.#turns.close();
+    background.start('rollback', (signal) => this.#host.open.close(signal));
     const abort = new AbortController();
     const pause = async (ms: number): Promise<void> => clock.sleep(ms, abort.signal).catch(() => undefined);
     const { closeGraceMs, closeAbandonMs } = this.#options;

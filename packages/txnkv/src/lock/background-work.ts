@@ -42,9 +42,14 @@ export class BackgroundWork {
    */
   tryStart(name: string, task: BackgroundTask): boolean {
     if (this.closed || this.#running.size >= this.#limit) return false;
+    this.start(name, task);
+    return true;
+  }
+
+  /** Starts the task even at the task limit. */
+  start(name: string, task: BackgroundTask): void {
     const running = this.#run(name, task).finally(() => this.#running.delete(running));
     this.#running.set(running, name);
-    return true;
   }
 
   /** Resolves when the tasks that are running now have ended. */

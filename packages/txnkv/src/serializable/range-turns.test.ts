@@ -27,3 +27,13 @@ test('turns pass over calls that timed out or were aborted, and leave no timer',
   ]);
   expect(clock.pendingTimers).toBe(0);
 });
+
+test('closing ends the waits at once', async () => {
+  const clock = new SimulatedClock();
+  const turns = new RangeTurns(clock);
+  const take = () => turns.take({ start: new Uint8Array(0), end: new Uint8Array(0) }, unlimited, conflict);
+  const earlier = [take(), take(), take()];
+  turns.close();
+  await clock.runUntil(Promise.all([...earlier, take()]));
+  expect(clock.monotonic()).toBe(0);
+});

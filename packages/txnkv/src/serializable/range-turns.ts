@@ -24,9 +24,16 @@ export type EndTurn = (written: readonly { readonly key: Uint8Array }[]) => void
 export class RangeTurns {
   readonly #clock: Clock;
   readonly #queues = new Map<string, Queue>();
+  #isClosed = false;
 
   constructor(clock: Clock) {
     this.#clock = clock;
+  }
+
+  /** Ends all waits, including later ones, so that their calls find the client closed. */
+  close(): void {
+    this.#isClosed = true;
+    for (const queue of this.#queues.values()) while (queue.waiting.size > 0) startNext(queue);
   }
 
   /** Waits for a turn on the range. A timeout names `conflict` as its cause. */
@@ -52,7 +59,7 @@ export class RangeTurns {
       };
     });
     queue.waiting.add(start);
-    if (queue.active === 0) startNext(queue);
+    if (queue.active === 0 || this.#isClosed) startNext(queue);
     const what = "waiting behind this client's other transactions on a range";
     const attempts = [{ kind: 'txnRetry', reason: conflict, time: clock.now() }];
     try {
