@@ -1421,7 +1421,7 @@ importers:
   packages/txnkv:
     dependencies:
       '@tikv-client/backoff':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../backoff
       '@tikv-client/change-feed':
         specifier: workspace:^

@@ -1,4 +1,4 @@
-import { Shutdown } from '@tikv-client/backoff/internal';
+import { NestedCommits, Shutdown } from '@tikv-client/backoff/internal';
 import type { CloseOptions } from '@tikv-client/backoff/internal';
 import { copyBytes } from '@tikv-client/codec';
 import { ClosedError, InvalidArgumentError, checkDeps } from '@tikv-client/errors';
@@ -21,7 +21,6 @@ import { KeyPrefix } from './kv/key-prefix.js';
 import { Leases } from './lease/leases.js';
 import { depNames, resolveEtcdClientOptions } from './call/options.js';
 import type { EtcdClientOptions } from './call/options.js';
-import { NestedCommits } from './stm/nested-commits.js';
 import { WatchHub } from './watch/watch-hub.js';
 
 /** Dependencies of `createEtcdClient`. All are optional. */
@@ -91,7 +90,7 @@ export class EtcdClient extends EtcdNamespace implements AsyncDisposable {
     const { watchBufferBytes: bufferBytes, attemptTimeoutMs: answerMs, autoSyncIntervalMs } = settings;
     const hub = new WatchHub({ caller, endpoints, clock, logger, bufferBytes, answerMs });
     const leases = new Leases(caller, endpoints, clock);
-    super({ caller, hub, leases, clock, random, logger, nestedCommits: new NestedCommits(random) }, KeyPrefix.none);
+    super({ caller, hub, leases, clock, random, logger, nestedCommits: new NestedCommits() }, KeyPrefix.none);
     this.#endpoints = endpoints;
     this.#caller = caller;
     this.#keys = new EtcdKeys(caller, KeyPrefix.none);

@@ -1,3 +1,4 @@
+import type { NestedCommits } from '@tikv-client/backoff/internal';
 import type { OwnedBytes, TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
 import { InvalidArgumentError, withCallerStack, withOuterCallerStack } from '@tikv-client/errors';
 import type { CallOptions } from '@tikv-client/runtime';
@@ -18,7 +19,7 @@ import type { ClaimsDeps } from './lock/claims.js';
 import type { ClaimOptions, Leadership, Lock, LockOptions, ObserveLeaderOptions } from './lock/lock.js';
 import { openMirror } from './mirror/follower.js';
 import type { Mirror, MirrorOptions } from './mirror/mirror.js';
-import type { NestedCommits } from './stm/nested-commits.js';
+import type { Commit } from './stm/nested-commits.js';
 import { runTransaction } from './stm/run-transaction.js';
 import type { RunTransactionOptions, SoftwareTransaction } from './stm/software-transaction.js';
 import type { WatchHub } from './watch/watch-hub.js';
@@ -29,7 +30,7 @@ import type { WatchOptions } from './watch/watches.js';
 /** The parts of a client that all of its namespaces share. */
 type SharedParts = Omit<ClaimsDeps, 'keys' | 'watches'> & {
   readonly hub: WatchHub;
-  readonly nestedCommits: NestedCommits;
+  readonly nestedCommits: NestedCommits<Commit>;
 };
 
 /**

@@ -33,7 +33,7 @@ export { createSystemDisk } from './system/system-disk.js';
 export type { SystemDiskOptions } from './system/system-disk.js';
 export { systemEnvironment } from './system/system-environment.js';
 export { systemRandom } from './system/system-random.js';
-export { runWithin, waitWithin } from './wait.js';
+export { raceWithin, runWithin, waitWithin } from './wait.js';
 export { awaitingMarks, runMarked } from './await-marks.js';
 export { CallbackCalls } from './callback-calls.js';
 export { CallMap, CallSet } from './call-map.js';

@@ -37,6 +37,31 @@ export async function runWithin<T>(
   }
 }
 
+/** Like `runWithin`, but rejects as soon as the work's signal aborts, even if the work ignores it. */
+export function raceWithin<T>(
+  work: (signal: AbortSignal) => T | Promise<T>,
+  clock: WaitingClock,
+  limits: Limits,
+  late: () => Error,
+): Promise<T> {
+  return new Promise<T>((resolve, reject) => {
+    limits.signal?.throwIfAborted();
+    const controller = new AbortController();
+    const fail = (reason: unknown): void => {
+      reject(reason as Error);
+      controller.abort(reason);
+    };
+    const release = onEnd(clock, limits, fail, late);
+    try {
+      // V8's async stack traces continue here only if `resolve` is the work's single handler.
+      void Promise.resolve(work(controller.signal)).then(resolve, reject).then(release);
+    } catch (error) {
+      release();
+      throw error;
+    }
+  });
+}
+
 /**
  * Calls `end` once, at the deadline or on abort, unless the returned function is called first. It leaves no timer or
  * listener behind.

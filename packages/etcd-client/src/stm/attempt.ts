@@ -52,9 +52,9 @@ export class Attempt implements SoftwareTransaction {
     this.#limits = limits;
   }
 
-  /** The error of a read that found the snapshot compacted. The attempt must then be repeated. */
+  /** The error of a read that found the snapshot compacted. It forces a retry, unless the commit has begun. */
   get compacted(): EtcdError | undefined {
-    return this.#compacted;
+    return this.#isClosed ? undefined : this.#compacted;
   }
 
   async get(given: Bytes): Promise<KeyValue | undefined> {

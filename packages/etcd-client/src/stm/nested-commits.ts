@@ -1,7 +1,5 @@
 import { compareBytes } from '@tikv-client/codec';
 import { etcdserverpb } from '@tikv-client/etcd-proto';
-import { addAbortListener, awaitingMarks, runMarked } from '@tikv-client/runtime';
-import type { Random } from '@tikv-client/runtime';
 import type { WireRange } from '../arguments/key-range.js';
 import type { KeyPrefix } from '../kv/key-prefix.js';
 import { txnRequest } from '../kv/txn.js';
@@ -12,38 +10,6 @@ export interface Commit {
   readonly txn: Txn;
   readonly prefix: KeyPrefix;
   readonly revision: bigint;
-}
-
-/** The number of nested commits that are kept for one run of a callback. */
-const maxCommits = 1000;
-
-/** Finds the software transactions of one client that the callback of another one awaits. */
-export class NestedCommits {
-  readonly #random: Random;
-  readonly #watched = new Map<string, Commit[]>();
-
-  constructor(random: Random) {
-    this.#random = random;
-  }
-
-  /** Runs a callback, and adds its nested commits to `found` until it ends or is aborted. */
-  watch<T>(found: Commit[], signal: AbortSignal, callback: () => Promise<T>): Promise<T> {
-    // A counter would repeat the marks of other clients in the process.
-    const mark = String(this.#random.below(2 ** 32));
-    this.#watched.set(mark, found);
-    const unwatch = (): void => void this.#watched.delete(mark);
-    addAbortListener(signal, unwatch);
-    return runMarked(mark, callback).finally(unwatch);
-  }
-
-  /** Reports a successful commit, from the call that made it. */
-  committed(commit: Commit): void {
-    if (this.#watched.size === 0) return;
-    for (const mark of awaitingMarks()) {
-      const found = this.#watched.get(mark);
-      if (found !== undefined && found.length < maxCommits) found.push(commit);
-    }
-  }
 }
 
 /** Returns the revisions of the nested commits that have made a condition of the failed commit false. */

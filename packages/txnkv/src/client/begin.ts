@@ -1,3 +1,4 @@
+import type { NestedCommits } from '@tikv-client/backoff/internal';
 import { kvrpcpb } from '@tikv-client/kvproto';
 import type { CallLimits, CallOptions, CallbackCalls } from '@tikv-client/runtime';
 import { callOptionNames } from '../arguments/call-options.js';
@@ -17,7 +18,6 @@ import { StartTsCheck } from '../snapshot/start-ts-check.js';
 import { MemBuffer } from '../state/membuffer/mem-buffer.js';
 import { ReadSet } from '../state/read-set.js';
 import { TransactionCore } from '../state/transaction-core.js';
-import type { NestedCommits } from '../transaction/nested-commits.js';
 import type { BegunTransaction } from '../transaction/run-transaction.js';
 import { ObservedTransaction } from '../transaction/observed-transaction.js';
 import type { ResolvedTransactionOptions, TransactionOptions } from '../transaction/transaction-options.js';
@@ -48,7 +48,7 @@ export const beginOptionNames: ReadonlySet<string> = new Set([
 export interface TransactionHost {
   readonly components: ClientComponents;
   readonly open: OpenTransactions;
-  readonly nestedCommits: NestedCommits;
+  readonly nestedCommits: NestedCommits<TransactionCore>;
   readonly broadcast: BroadcastStatus | undefined;
   /** Throws if the client is closed. */
   assertOpen(): void;
@@ -152,6 +152,8 @@ function track(host: TransactionHost, core: TransactionCore): () => void {
   return () => {
     hold?.release();
     host.open.ended(core);
-    if (core.state.kind === 'committed') host.nestedCommits.committed(core);
+    const { oldest } = host.nestedCommits;
+    const mayBeNested = oldest !== undefined && core.startTs > BigInt(oldest) && core.buffer.count > 0;
+    if (mayBeNested && core.state.kind === 'committed') host.nestedCommits.committed(core);
   };
 }

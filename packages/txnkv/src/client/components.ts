@@ -36,6 +36,8 @@ export function createComponents(settings: ResolvedTxnClientOptions, deps: TxnCl
     latches: settings.localLatches ? new LatchScheduler() : undefined,
     borrowed: new BorrowedTimestamps(),
     staleReadGuard: staleReadGuard(timestamps),
+    // Each `runTransaction` copies the components, and V8 is slow to add a property after a spread.
+    retryCause: undefined,
     holdRead: deps.holdRead,
     splitRegions: deps.splitRegions,
     feeds: deps.feeds,

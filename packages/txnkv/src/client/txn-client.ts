@@ -1,4 +1,5 @@
 import { Admission } from '@tikv-client/backoff';
+import { NestedCommits } from '@tikv-client/backoff/internal';
 import type { Change, ChangeFeed, FollowOptions, UndecodableChange, WatchOptions } from '@tikv-client/change-feed';
 import type { TupleKey } from '@tikv-client/codec';
 import {
@@ -41,7 +42,6 @@ import { openSnapshot } from '../snapshot/open-snapshot.js';
 import type { Snapshot } from '../snapshot/snapshot.js';
 import { watchRange } from '../snapshot/watch-range.js';
 import { RangeTurns } from '../serializable/range-turns.js';
-import { NestedCommits } from '../transaction/nested-commits.js';
 import type { RunOptions } from '../transaction/run-transaction.js';
 import { runOptionNames, runTransaction } from '../transaction/run-transaction.js';
 import { resolveTransactionOptions } from '../transaction/transaction-options.js';

@@ -1,5 +1,6 @@
 import {
   AssertionFailedError,
+  DeadlineExceededError,
   InvalidArgumentError,
   LatchConflictError,
   ReadConflictError,
@@ -7,7 +8,7 @@ import {
 } from '@tikv-client/errors';
 import { kvrpcpb } from '@tikv-client/kvproto';
 import type { LatchGuard, LatchScheduler } from '@tikv-client/latch';
-import { jsonReady } from '@tikv-client/runtime';
+import { jsonReady, runWithin } from '@tikv-client/runtime';
 import type { CallLimits } from '@tikv-client/runtime';
 import { keyFlags } from '../state/membuffer/key-flags.js';
 import type { LockTarget } from '../request/pessimistic-lock.js';
@@ -34,7 +35,6 @@ import { contendedRange } from '../serializable/contended-range.js';
 import type { Reads } from '../state/read-set.js';
 import { validateReads } from '../serializable/validate-reads.js';
 import { uncoveredReads } from './uncovered-reads.js';
-import { withDeadline } from './with-deadline.js';
 
 /** Timeout of background commits and clean-ups, in milliseconds (client-go's budgets). */
 const secondariesMs = 41_000;
@@ -209,9 +209,8 @@ export class Committer {
   async #latch(latches: LatchScheduler, plan: MutationPlan, limits: CallLimits): Promise<LatchGuard> {
     const { startTs } = this.#core;
     const keys = plan.mutations.map(({ key }) => key);
-    const guard = await withDeadline(this.#components.clock, limits, 'local latches', async (signal) =>
-      latches.acquire(startTs, keys, signal),
-    );
+    const late = (): Error => new DeadlineExceededError({ what: 'local latches' });
+    const guard = await runWithin((end) => latches.acquire(startTs, keys, end), this.#components.clock, limits, late);
     if (!guard.isStale) return guard;
     guard.release();
     throw new LatchConflictError(startTs);

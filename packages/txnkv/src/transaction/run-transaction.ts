@@ -1,21 +1,15 @@
 import { backoffKinds } from '@tikv-client/backoff';
 import type { BackoffKind } from '@tikv-client/backoff';
-import {
-  DeadlineExceededError,
-  InvalidArgumentError,
-  NestedTransactionError,
-  UndeterminedError,
-} from '@tikv-client/errors';
-import type { CallLimits, CallOptions } from '@tikv-client/runtime';
-import { CallbackCalls } from '@tikv-client/runtime';
+import { missingAwait, retryTransaction } from '@tikv-client/backoff/internal';
+import type { NestedCommits } from '@tikv-client/backoff/internal';
+import { DeadlineExceededError, UndeterminedError } from '@tikv-client/errors';
+import type { CallLimits, CallOptions, CallbackCalls } from '@tikv-client/runtime';
 import { callOptionNames } from '../arguments/call-options.js';
 import type { LockComponents } from '../lock/components.js';
-import { withDeadline } from '../commit/with-deadline.js';
 import { lazyBackoffer } from '../request/new-backoffer.js';
 import { until } from '../lock/until.js';
 import type { EndTurn, RangeTurns } from '../serializable/range-turns.js';
 import type { TransactionCore } from '../state/transaction-core.js';
-import type { NestedCommits } from './nested-commits.js';
 import { conflictingCommits } from './nested-commits.js';
 import { retryVerdict } from './retry-table.js';
 import type { TransactionOptions } from './transaction-options.js';
@@ -45,13 +39,10 @@ const txnRetry: BackoffKind = Object.freeze({
 });
 const noBudget = { maxSleepMs: 0, weighted: false };
 
-/** A nested get-or-create conflicts once. A callback that causes this many of its own conflicts will not stop. */
-const maxOwnConflicts = 2;
-
 /** One call of `runTransaction`. */
 export interface TransactionRun {
   readonly begin: (calls: CallbackCalls) => Promise<BegunTransaction>;
-  readonly nestedCommits: NestedCommits;
+  readonly nestedCommits: NestedCommits<TransactionCore>;
   readonly turns: RangeTurns;
   readonly maxRetries: number;
   readonly limits: CallLimits;
@@ -63,91 +54,62 @@ export interface BegunTransaction {
   readonly core: TransactionCore;
 }
 
-type Callback<T> = (txn: Transaction, signal: AbortSignal) => Promise<T>;
-
 /** Runs `fn` in new transactions until one commits, or fails with an error that a retry cannot fix. */
 export async function runTransaction<T>(
   components: LockComponents,
-  fn: Callback<T>,
+  fn: (txn: Transaction, signal: AbortSignal) => Promise<T>,
   { begin, nestedCommits, turns, maxRetries, limits }: TransactionRun,
 ): Promise<T> {
   const backoffer = lazyBackoffer(components, noBudget, limits);
-  const ownConflicts: bigint[][] = [];
-  let runs = 0;
+  const { clock, retryCause } = components;
+  const late = (): Error => new DeadlineExceededError({ what: 'runTransaction', attempts: retryCause?.attempts });
   let endTurn: EndTurn | undefined;
-  let begun: BegunTransaction | undefined;
+  /** The state of the last attempt that has finished its callback or failed. */
+  let last: TransactionCore | undefined;
   try {
-    for (let retries = 0; ; retries += 1) {
-      const calls = new CallbackCalls(components.clock, limits);
-      const nested: TransactionCore[] = [];
-      begun = undefined;
-      try {
-        begun = await begin(calls);
-        runs += 1;
-        // The first run is not watched, so that transactions without conflicts pay nothing.
-        const callback: Callback<T> =
-          runs === 1 ? fn : (txn, signal) => nestedCommits.watch(txn.startTs, nested, signal, () => fn(txn, signal));
-        return await attempt(callback, begun.txn, calls, components, limits);
-      } catch (error) {
+    return await retryTransaction(({ txn }: BegunTransaction, signal) => fn(txn, signal), clock, limits, {
+      maxRetries,
+      nestedCommits,
+      late,
+      begin,
+      markOf: ({ core }) => String(core.startTs),
+      async commit({ txn, core }, calls) {
+        last = core;
+        const returnedIn = txn.state;
+        if (returnedIn === 'active' && (await calls.writesFollow()) && txn.state === 'active')
+          throw missingAwait('a write or lock');
+        // If closing the client rolled the transaction back, `commit` reports that.
+        if (txn.state === 'active' || txn.isClosed) {
+          const timeoutMs = limits.deadline - clock.monotonic();
+          if (timeoutMs <= 0) throw late();
+          await txn.commit({ signal: limits.signal, timeoutMs });
+        } else if (returnedIn === 'active' || returnedIn === 'committing') {
+          // The callback cannot have seen the result of its own commit.
+          await calls.commit;
+        }
+      },
+      async recover(error, begun, calls) {
+        last = begun?.core;
         const txn = begun?.txn;
         // The callback's own commit may end in an `UndeterminedError`, which a timeout or abort must not hide.
         if (txn?.state === 'committing' || txn?.state === 'undetermined')
           await reportUndetermined(calls, error, limits);
         if (txn?.state === 'active') await release(txn, components, limits);
-        const again = txn === undefined || txn.state === 'rolledBack';
-        const own = begun === undefined ? [] : conflictingCommits(begun.core, nested, error);
-        if (again && own.length > 0 && ownConflicts.push(own) >= maxOwnConflicts) {
-          throw new NestedTransactionError({ runs, committedAt: ownConflicts.flat() }, { cause: error });
-        }
-        // Throw the attempt's error before checking for an abort, so that the abort reason cannot hide an
-        // `UndeterminedError`.
-        if (!again || retries >= maxRetries || retryVerdict(error) === 'fail') throw error;
-        limits.signal?.throwIfAborted();
+        if ((txn !== undefined && txn.state !== 'rolledBack') || retryVerdict(error) === 'fail') throw error;
+        return error as Error;
+      },
+      ownConflicts: (nested, cause) => (last === undefined ? [] : conflictingCommits(last, nested, cause)),
+      async backOff(cause) {
         // A commit that gave way is still waiting for a lock, and short pauses would use up its retries.
-        const kind = begun?.core.hasGivenWay === true ? backoffKinds.txnLockFast : txnRetry;
-        await backoffer().backoff(kind, error as Error);
-        const range = begun?.core.reads?.contendedRange;
-        if (range !== undefined) endTurn ??= await turns.take(range, limits, error as Error);
-      }
-    }
+        await backoffer().backoff(last?.hasGivenWay === true ? backoffKinds.txnLockFast : txnRetry, cause);
+        const range = last?.reads?.contendedRange;
+        if (range !== undefined) endTurn ??= await turns.take(range, limits, cause);
+      },
+    });
   } finally {
     // Only a commit chooses the primary key of an optimistic transaction.
-    endTurn?.(begun?.core.primary === undefined ? [] : begun.core.buffer.entries());
+    endTurn?.(last?.primary === undefined ? [] : last.buffer.entries());
   }
-}
-
-async function attempt<T>(
-  fn: Callback<T>,
-  txn: Transaction,
-  calls: CallbackCalls,
-  { clock, retryCause }: LockComponents,
-  limits: CallLimits,
-): Promise<T> {
-  const run = async (signal: AbortSignal): Promise<T> => {
-    const work = fn(txn, signal);
-    // Do not wait for a callback that ignores the signal. The transaction rejects its further calls.
-    return Promise.race([work, whenAborted(signal)]);
-  };
-  const result = await withDeadline(clock, limits, 'runTransaction', run, retryCause);
-  const returnedIn = txn.state;
-  if (returnedIn === 'active' && (await calls.writesFollow()) && txn.state === 'active') {
-    throw new InvalidArgumentError(
-      'fn',
-      'a callback that awaits all its calls (look for a missing await or an async forEach; nothing was committed)',
-      'a write or lock after it had returned',
-    );
-  }
-  // If closing the client rolled the transaction back, `commit` reports that.
-  if (txn.state === 'active' || txn.isClosed) {
-    const { deadline, signal } = limits;
-    const timeoutMs = deadline - clock.monotonic();
-    if (timeoutMs <= 0) throw new DeadlineExceededError({ what: 'runTransaction', attempts: retryCause?.attempts });
-    await txn.commit({ signal, timeoutMs });
-  } else if (returnedIn === 'active' || returnedIn === 'committing') {
-    // The callback cannot have seen the result of its own commit.
-    await calls.commit;
-  }
-  return result;
 }
 
 /** Rethrows the commit's `UndeterminedError` if the call was interrupted. A callback's own error stays as it is. */
@@ -155,15 +117,6 @@ async function reportUndetermined(calls: CallbackCalls, error: unknown, { signal
   if (!(error instanceof DeadlineExceededError) && signal?.aborted !== true) return;
   await calls.commit?.catch((failure: unknown) => {
     if (failure instanceof UndeterminedError) throw failure;
-  });
-}
-
-/** Never resolves; rejects with the reason of the abort. */
-function whenAborted(signal: AbortSignal): Promise<never> {
-  return new Promise((_resolve, reject) => {
-    const onAbort = (): void => reject(signal.reason as Error);
-    if (signal.aborted) onAbort();
-    else signal.addEventListener('abort', onAbort, { once: true });
   });
 }
 
