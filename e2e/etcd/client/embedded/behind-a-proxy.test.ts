@@ -1,6 +1,6 @@
 // Scripted proxies on a simulated clock. `npm run peers etcd-proxies` runs the real ones.
 import { createEtcdClient } from '@tikv-client/etcd-client';
-import { kvMethods, maintenanceMethods, watchMethods } from '@tikv-client/etcd-proto';
+import { kvMethods, leaseMethods, maintenanceMethods, watchMethods } from '@tikv-client/etcd-proto';
 import type { DeepPartial, etcdserverpb } from '@tikv-client/etcd-proto';
 import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
 import { MemoryNetwork, StatusCode, StatusError } from '@tikv-client/transport';
@@ -10,13 +10,14 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 const { Put, Range } = kvMethods;
 const { Watch } = watchMethods;
 
-async function setUp(handlersOf: (clock: SimulatedClock) => Handlers) {
+async function setUp(handlersOf: (clock: SimulatedClock) => Handlers, proxies = 1) {
   const clock = new SimulatedClock();
   const network = new MemoryNetwork({ clock });
   const run = <T>(work: Promise<T>) => clock.runUntil(work, { limitMs: 600_000 }) as Promise<T>;
-  await run(network.listen(handlersOf(clock), { address: 'proxy:2379' }));
+  const endpoints = Array.from({ length: proxies }, (_, place) => `proxy${place}:2379`);
+  for (const address of endpoints) await run(network.listen(handlersOf(clock), { address }));
   const deps = { clock, transport: network.from('client'), random: new SeededRandom(1) };
-  const client = createEtcdClient({ endpoints: 'proxy:2379' }, deps);
+  const client = createEtcdClient({ endpoints }, deps);
   onTestFinished(() => client.close());
   return { client, clock, run };
 }
@@ -28,10 +29,10 @@ const responseOf = (member: number) =>
 describe('a proxy that passes each call to the next member', () => {
   /** `delays` has each member's time for a read or write. A member with `frozen` responds to nothing. */
   const frozen = 100_000;
-  async function roundRobin(delays: readonly number[]) {
+  async function roundRobin(delays: readonly number[], proxies = 1) {
     const calls: ServerCall[] = [];
-    let turn = 0;
     const proxy = await setUp((clock) => {
+      let turn = 0;
       const serve = async (call?: ServerCall) => {
         const member = turn++ % delays.length;
         if (call !== undefined) calls.push(call);
@@ -42,10 +43,11 @@ describe('a proxy that passes each call to the next member', () => {
         unary: {
           [Range.path]: (request, call) => serve(Range.request.decode(request).countOnly ? undefined : call),
           [Put.path]: (_, call) => serve(call),
+          [leaseMethods.LeaseGrant.path]: (_, call) => serve(call),
           [maintenanceMethods.Status.path]: () => serve(),
         },
       };
-    });
+    }, proxies);
     return { ...proxy, calls };
   }
 
@@ -63,11 +65,26 @@ describe('a proxy that passes each call to the next member', () => {
 
   test.each([
     [[9_000], 1],
-    [[9_000, 9_000, 9_000], 5],
+    [[9_000, 9_000, 9_000], 3],
   ])('a slow read of members %j finishes, and is sent %i times', async (delays, times) => {
     const { client, run, calls } = await roundRobin(delays);
     await run(client.range('a'));
     expect(calls).toHaveLength(times);
+  });
+
+  test.each([1, 2, 5])('equally slow members behind %i proxies get three times the requests', async (proxies) => {
+    const { client, run, calls } = await roundRobin([9_000, 9_000, 9_000], proxies);
+    await run(Promise.all(Array.from({ length: 20 }, () => client.range('a'))));
+    expect(calls).toHaveLength(60);
+  });
+
+  test.each([1, 2, 3])('reads and lease grants through %i proxies get past a frozen member', async (proxies) => {
+    for (const timeoutMs of [10_000, 3_000, 500]) {
+      const { client, run } = await roundRobin([frozen, 0, 0], proxies);
+      const call = (_: unknown, index: number): Promise<unknown> =>
+        index % 2 === 0 ? client.range('a', { timeoutMs }) : client.leases.grantExpiring(5, { timeoutMs });
+      await expect(run(Promise.all(Array.from({ length: 90 }, call)))).resolves.toHaveLength(90);
+    }
   });
 
   test('a read that ends while the members are probed is not sent again', async () => {

@@ -1,14 +1,18 @@
 import { ClosedError, UndeterminedError } from '@tikv-client/errors';
 import type { Method } from '@tikv-client/etcd-proto';
 import { addAbortListener, removeAbortListener } from '@tikv-client/runtime';
-import type { CallLimits, Clock, Timer } from '@tikv-client/runtime';
+import type { CallLimits, Clock } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/http2';
-import type { Channel, Metadata, Status, UnaryDone } from '@tikv-client/http2';
+import type { Metadata, Status, UnaryDone } from '@tikv-client/http2';
 import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import { EtcdError } from './etcd-error.js';
 import type { FailoverRpcOptions } from './failover-channel.js';
 import type { EtcdClientSettings } from './options.js';
+import type { ProxyProbe } from './proxy-probe.js';
+import { decideStall, maxRequests } from './stall.js';
+import type { Stall, StallRemedy } from './stall.js';
 import { firstResponse } from './streams.js';
+import { judgeStatus } from './verdict.js';
 import type { Verdict } from './verdict.js';
 
 /** How a call may be sent and retried. */
@@ -25,14 +29,6 @@ export interface CallManner {
   readonly endpoint?: string | undefined;
   /** Called with the monotonic time at which the successful attempt started. */
   readonly onAnswered?: ((startedAt: number) => void) | undefined;
-}
-
-/** How long to wait for one member before trying the next. */
-export interface AttemptTimeouts {
-  /** The wait for a connection, during which nothing is sent. */
-  readonly connectMs: number;
-  /** The wait for the start of the response, and then for each pause in it. */
-  readonly responseMs: number;
 }
 
 export interface Success<Res> {
@@ -64,8 +60,18 @@ interface Call<Req, Res> {
   readonly manner: CallManner;
 }
 
+interface Attempt {
+  readonly endpoint: string;
+  readonly startedAt: number;
+  /** The functions that cancel the request and its copies. */
+  readonly cancels: (() => void)[];
+  hasStalled: boolean;
+  /** Whether it was cancelled because the member took too long to connect. */
+  isTooSlow: boolean;
+}
+
 /**
- * The attempts of one call, at most one per member at a time. An attempt that was sent is never cancelled for being
+ * The attempts of one call, at most one per endpoint at a time. An attempt that was sent is never cancelled for being
  * slow: a repeatable call goes to the next member as well, and the first response counts.
  *
  * Attempts are cancelled directly. An `AbortController` costs as much as the rest of a call, so one is created only
@@ -73,181 +79,182 @@ interface Call<Req, Res> {
  */
 export class Attempts<Req, Res> {
   readonly deadline: number;
-  readonly hasOthers: boolean;
+  /** The response or final rejection of an attempt that `send` has stopped waiting for. It aborts the other work. */
+  lateOutcome: Outcome<Res> | undefined;
   readonly #deps: AttemptDeps;
   readonly #call: Call<Req, Res>;
-  /** The functions that cancel the attempts in flight. */
-  readonly #inFlight = new Set<() => void>();
-  /** The attempts that `send` has stopped waiting for, by endpoint. */
-  #overdue: Map<string, Promise<void>> | undefined;
+  #inFlight: readonly Attempt[] = [];
+  #onAllEnded: (() => void) | undefined;
   #aborted: { readonly reason: unknown } | undefined;
   #controller: AbortController | undefined;
-  /** Receives the response or final rejection of an attempt that `send` has stopped waiting for. */
-  onLateOutcome: ((outcome: Outcome<Res>) => void) | undefined;
 
   constructor(deps: AttemptDeps, call: Call<Req, Res>) {
     this.#deps = deps;
     this.#call = call;
     this.deadline = call.limits.deadline;
-    this.hasOthers = call.manner.endpoint === undefined && deps.endpoints.addresses.length > 1;
-    const { signal } = call.limits;
-    if (signal?.aborted === true) this.abort(signal.reason);
-    else addAbortListener(signal, this.#onSignal);
+    addAbortListener(call.limits.signal, this);
   }
 
-  /** Returns the call's limits, with a signal that `abort` and `end` trigger too. */
+  get hasOthers(): boolean {
+    return this.#call.manner.endpoint === undefined && this.#deps.endpoints.addresses.length > 1;
+  }
+
+  /** Returns the call's limits, with a signal that `abort` triggers too. */
   limits(): CallLimits {
     this.#controller ??= new AbortController();
     if (this.#aborted !== undefined) this.#controller.abort(this.#aborted.reason);
     return { deadline: this.deadline, signal: this.#controller.signal };
   }
 
-  /** Resolves with the member's outcome, or with a verdict that it is slow while its attempt keeps running. */
-  async send(endpoint: string, timeouts: AttemptTimeouts): Promise<Outcome<Res>> {
-    this.#throwIfAborted();
-    if (this.#overdue?.has(endpoint) === true) return this.#slow(endpoint, 'no response yet', true);
-    const outcome = await (this.hasOthers
-      ? this.#watchedAttempt(endpoint, timeouts)
-      : this.#attempt(endpoint, timeouts.connectMs, undefined));
-    // An abort must not hide the outcome of a write.
-    if (this.#call.manner.repeatable) this.#throwIfAborted();
-    return outcome;
+  /**
+   * Resolves with the member's outcome, or with a verdict that it is slow while its attempt keeps running. If there are
+   * other endpoints, it waits only `connectMs` for a connection.
+   */
+  send(endpoint: string, connectMs: number): Promise<Outcome<Res>> {
+    return new Promise((resolve, reject) => {
+      if (this.#aborted !== undefined) throw this.#aborted.reason;
+      const blocking = this.#inFlight.find((attempt) => attempt.endpoint === endpoint || this.#requests >= maxRequests);
+      if (blocking === undefined) this.#start(endpoint, connectMs, resolve, reject);
+      else resolve(slow(blocking.endpoint, 'no response yet', false));
+    });
   }
 
   async allEnded(): Promise<void> {
-    if (this.#overdue !== undefined) await Promise.all(this.#overdue.values());
+    if (this.#inFlight.length > 0) await new Promise<void>((resolve) => (this.#onAllEnded = resolve));
   }
 
   /** Cancels the attempts in flight, and makes the call reject with `reason`, or as undetermined if it has sent a write. */
   abort(reason: unknown): void {
     if (this.#aborted !== undefined) return;
     this.#aborted = { reason };
-    for (const cancel of this.#inFlight) cancel();
+    for (const { cancels } of this.#inFlight) cancels[0]?.();
     this.#controller?.abort(reason);
   }
 
-  /** Releases the caller's signal and the response, and stops whatever a hedged call has left running. */
+  /** Releases the caller's signal, and stops whatever a hedged call has left running. */
   end(): void {
-    removeAbortListener(this.#call.limits.signal, this.#onSignal);
-    this.onLateOutcome = undefined;
-    if (this.#overdue !== undefined) this.abort(new Error('the call has finished'));
+    removeAbortListener(this.#call.limits.signal, this);
+    if (this.#inFlight.length > 0) this.abort(new Error('the call has finished'));
   }
 
-  readonly #onSignal = (): void => this.abort(this.#call.limits.signal?.reason);
-
-  #throwIfAborted(wasSent = false): void {
-    if (this.#aborted === undefined) return;
-    const { reason } = this.#aborted;
-    const { operation, repeatable } = this.#call.manner;
-    if (!wasSent || repeatable) throw reason;
-    // Programs expect a `ClosedError` at shutdown.
-    if (reason instanceof ClosedError) throw new ClosedError(reason.what, { outcomeUnknown: true });
-    throw new UndeterminedError(operation, { cause: reason });
+  /** Called when the caller's signal aborts. */
+  handleEvent(): void {
+    this.abort(this.#call.limits.signal?.reason);
   }
 
-  /** Runs an attempt with a timer that notices a silent member. */
-  #watchedAttempt(endpoint: string, timeouts: AttemptTimeouts): Promise<Outcome<Res>> {
-    const { endpoints, clock, settings } = this.#deps;
-    const { repeatable } = this.#call.manner;
-    const waitMs = repeatable ? timeouts.responseMs : settings.attemptTimeoutMs;
-    return new Promise((resolve, reject) => {
-      const onSilence = (): void => {
-        const cutShort = waitMs < settings.attemptTimeoutMs;
-        // Make later calls prefer other members. A call that is not repeatable keeps waiting for this member.
-        if (!cutShort) endpoints.noteUnable(endpoint);
-        if (!repeatable) return;
-        this.#keepRunning(endpoint, attempt);
-        resolve(this.#slow(endpoint, `no response within ${Math.round(waitMs)} ms`, cutShort));
-      };
-      let silence: Pick<Timer, 'cancel'> | undefined = Number.isFinite(waitMs)
-        ? clock.setTimer(waitMs, onSilence)
-        : undefined;
-      // While the response keeps arriving, a request to another member would only compete with it for bandwidth.
-      const onHeaders = (channel: Channel): void => {
-        if (silence === undefined || this.#overdue?.has(endpoint) === true) return;
-        silence.cancel();
-        silence = whenStalled(clock, channel, waitMs, onSilence);
-      };
-      const attempt = this.#attempt(endpoint, timeouts.connectMs, onHeaders);
-      attempt.finally(() => silence?.cancel()).then(resolve, reject);
-    });
+  get #requests(): number {
+    return this.#inFlight.reduce((sum, { cancels }) => sum + cancels.length, 0);
   }
 
-  #keepRunning(endpoint: string, attempt: Promise<Outcome<Res>>): void {
-    const overdue = (this.#overdue ??= new Map());
-    const onOutcome = (outcome: Outcome<Res>): void => {
-      const isFinal =
-        'response' in outcome || (outcome.verdict.kind === 'refuse' && outcome.verdict.reason.kind !== 'unimplemented');
-      if (isFinal) this.onLateOutcome?.(outcome);
-    };
-    // `attempt` rejects only when the call has been aborted, and the caller learns of the abort separately.
-    const ended = attempt.then(onOutcome, () => {}).finally(() => overdue.delete(endpoint));
-    overdue.set(endpoint, ended);
-  }
-
-  #slow(endpoint: string, message: string, cutShort: boolean): Outcome<Res> {
-    const reason = new EtcdError({ kind: 'unavailable', message, endpoint }, { trace: false });
-    return { verdict: { kind: 'unknown', reason }, cutShort };
-  }
-
-  async #attempt(
+  #start(
     endpoint: string,
     connectMs: number,
-    onHeaders: ((channel: Channel) => void) | undefined,
-  ): Promise<Outcome<Res>> {
-    const { caller, endpoints, clock, settings } = this.#deps;
-    const { method, request, manner } = this.#call;
-    const startedAt = clock.monotonic();
+    resolve: (outcome: Outcome<Res>) => void,
+    reject: (reason: unknown) => void,
+  ): void {
+    const { endpoints, clock } = this.#deps;
     const channel = endpoints.channel(endpoint);
-    const onMetadata = onHeaders === undefined ? undefined : (): void => onHeaders(channel);
+    const attempt: Attempt = {
+      endpoint,
+      startedAt: clock.monotonic(),
+      cancels: [],
+      hasStalled: false,
+      isTooSlow: false,
+    };
+    this.#inFlight = [...this.#inFlight, attempt];
+    let report = resolve;
+    // A request that waits for a connection has not been sent, so it can still go to another member.
+    const connecting =
+      channel.state !== 'ready' && this.hasOthers
+        ? clock.setTimer(connectMs, () => {
+            attempt.isTooSlow = channel.state !== 'ready';
+            if (attempt.isTooSlow) attempt.cancels[0]?.();
+          })
+        : undefined;
+    const done: UnaryDone = (failure, bytes) => {
+      if (!this.#inFlight.includes(attempt)) return;
+      this.#inFlight = this.#inFlight.filter((other) => other !== attempt);
+      connecting?.cancel();
+      if (attempt.cancels.length > 1) for (const cancel of attempt.cancels) cancel();
+      if (this.#inFlight.length === 0) this.#onAllEnded?.();
+      // An abort must not hide the outcome of a write.
+      if (this.#aborted !== undefined && (bytes === undefined || this.#call.manner.repeatable))
+        reject(abortError(this.#aborted.reason, this.#call.manner, failure?.unsent !== true));
+      else report(bytes === undefined ? this.#failed(attempt, failure) : this.#succeeded(attempt, bytes));
+    };
+    this.#request(attempt, done, (stall, probe) => {
+      const { avoid, tryNext, copiesIfFailing } = this.#decide(attempt, stall);
+      attempt.hasStalled = true;
+      if (avoid) endpoints.noteUnable(endpoint);
+      if (copiesIfFailing > 0) this.#sendCopies(attempt, stall, probe, done).catch(reject);
+      if (!tryNext) return;
+      report = (outcome) => this.#reportLate(outcome);
+      resolve(slow(endpoint, `no response within ${stall.waitedMs} ms`, !avoid));
+    });
+  }
+
+  #request({ endpoint, cancels }: Attempt, done: UnaryDone, onStall?: FailoverRpcOptions['onStall']): void {
+    const { method, request, manner } = this.#call;
+    const channel = this.#deps.endpoints.channel(endpoint);
     const options: FailoverRpcOptions = {
       deadline: this.deadline,
-      metadata: caller.metadata(manner.leaderless),
-      onMetadata,
+      metadata: this.#deps.caller.metadata(manner.leaderless),
       checkConnection: !manner.repeatable,
-      // A call that names its endpoint, such as a defragmentation, is meant for the member that has received it.
-      movable: manner.repeatable && manner.endpoint === undefined,
+      movable: isMovable(manner),
+      onStall,
     };
-    let isTooSlow = false;
-    const [failure, bytes] = await new Promise<[Status | undefined, Uint8Array | undefined]>((resolve) => {
-      // A test double of a channel may call `done` before it has returned the real function.
-      let cancel = (): void => {};
-      // A request that waits for a connection has not been sent, so it can still go to another member.
-      const connecting =
-        this.hasOthers && channel.state !== 'ready'
-          ? clock.setTimer(connectMs, () => {
-              if (channel.state === 'ready') return;
-              isTooSlow = true;
-              cancel();
-            })
-          : undefined;
-      const done: UnaryDone = (...outcome) => {
-        connecting?.cancel();
-        this.#inFlight.delete(cancel);
-        resolve(outcome);
-      };
-      cancel =
-        manner.isStream === true
-          ? firstResponse(channel, method.path, request, options, done)
-          : channel.unary(method.path, request, options, done);
-      this.#inFlight.add(cancel);
-    });
-    if (bytes === undefined) {
-      this.#throwIfAborted(failure?.unsent !== true);
-      const waitedMs = Math.round(clock.monotonic() - startedAt);
-      const status: Status =
-        isTooSlow && failure?.unsent === true
-          ? { code: StatusCode.UNAVAILABLE, message: `no connection within ${waitedMs} ms`, unsent: true }
-          : (failure ?? { code: StatusCode.INTERNAL, message: 'the call returned neither a response nor a status' });
-      const verdict = caller.judge(status, endpoint);
-      const timedOut = status.code === StatusCode.DEADLINE_EXCEEDED || status.code === StatusCode.CANCELLED;
-      // A timeout after less than `attemptTimeoutMs` does not show that the member has failed.
-      const cutShort = (isTooSlow || timedOut) && waitedMs < settings.attemptTimeoutMs;
-      const { kind } = verdict.reason;
-      if (!cutShort && (kind === 'unavailable' || kind === 'noLeader')) caller.noteFailure(endpoint, verdict);
-      return { verdict, cutShort };
-    }
-    endpoints.noteSuccess(endpoint);
+    if (manner.isStream === true) cancels.push(firstResponse(channel, method.path, request, options, done));
+    else cancels.push(channel.unary(method.path, request, options, done));
+  }
+
+  #decide({ hasStalled }: Attempt, stall: Stall): StallRemedy {
+    const { attemptTimeoutMs } = this.#deps.settings;
+    const movable = isMovable(this.#call.manner);
+    const canLeave = !hasStalled && this.hasOthers;
+    return decideStall({ ...stall, attemptTimeoutMs, movable, canLeave, requests: this.#requests });
+  }
+
+  /** The attempt ends with its first request, or earlier with a member's response to a copy. */
+  async #sendCopies(attempt: Attempt, stall: Stall, probe: ProxyProbe, done: UnaryDone): Promise<void> {
+    if (!(await probe.reachesSeveralMembers())) return;
+    const { copies, copiesIfFailing } = this.#decide(attempt, stall);
+    const isFailing = copiesIfFailing > copies && (await probe.hasFailingMember(stall.waitedMs / 4));
+    if (this.#aborted !== undefined || !this.#inFlight.includes(attempt)) return;
+    const onCopy: UnaryDone = (failure, bytes) => {
+      if (failure === undefined || judgeStatus(failure, attempt.endpoint, false).kind === 'refuse')
+        done(failure, bytes);
+    };
+    // The call may have gone to other endpoints during the probe.
+    const count = this.#decide(attempt, stall)[isFailing ? 'copiesIfFailing' : 'copies'];
+    for (let copy = 0; copy < count; copy += 1) this.#request(attempt, onCopy);
+  }
+
+  #reportLate(outcome: Outcome<Res>): void {
+    if ('verdict' in outcome && (outcome.verdict.kind !== 'refuse' || outcome.verdict.reason.kind === 'unimplemented'))
+      return;
+    this.lateOutcome = outcome;
+    this.abort(new Error('the call has finished'));
+  }
+
+  #failed({ endpoint, startedAt, isTooSlow }: Attempt, failure: Status | undefined): Outcome<Res> {
+    const { caller, clock, settings } = this.#deps;
+    const waitedMs = Math.round(clock.monotonic() - startedAt);
+    const status: Status =
+      isTooSlow && failure?.unsent === true
+        ? { code: StatusCode.UNAVAILABLE, message: `no connection within ${waitedMs} ms`, unsent: true }
+        : (failure ?? { code: StatusCode.INTERNAL, message: 'the call returned neither a response nor a status' });
+    const verdict = caller.judge(status, endpoint);
+    const timedOut = status.code === StatusCode.DEADLINE_EXCEEDED || status.code === StatusCode.CANCELLED;
+    // A timeout after less than `attemptTimeoutMs` does not show that the member has failed.
+    const cutShort = (isTooSlow || timedOut) && waitedMs < settings.attemptTimeoutMs;
+    const { kind } = verdict.reason;
+    if (!cutShort && (kind === 'unavailable' || kind === 'noLeader')) caller.noteFailure(endpoint, verdict);
+    return { verdict, cutShort };
+  }
+
+  #succeeded({ endpoint, startedAt }: Attempt, bytes: Uint8Array): Outcome<Res> {
+    const { method, manner } = this.#call;
+    this.#deps.endpoints.noteSuccess(endpoint);
     try {
       return { response: method.response.decode(bytes), startedAt };
     } catch (cause) {
@@ -258,18 +265,19 @@ export class Attempts<Req, Res> {
   }
 }
 
-const checksPerStall = 4;
+/** A call that names its endpoint, such as a defragmentation, is meant for the member that has received it. */
+function isMovable({ repeatable, endpoint }: CallManner): boolean {
+  return repeatable && endpoint === undefined;
+}
 
-/** Calls `onStall` once the channel has received nothing for `stallMs`. */
-function whenStalled(clock: Clock, channel: Channel, stallMs: number, onStall: () => void): Pick<Timer, 'cancel'> {
-  let received = channel.bytesReceived;
-  let quietChecks = 0;
-  const check = (): void => {
-    quietChecks = channel.bytesReceived === received ? quietChecks + 1 : 0;
-    received = channel.bytesReceived;
-    if (quietChecks === checksPerStall) onStall();
-    else timer = clock.setTimer(stallMs / checksPerStall, check);
-  };
-  let timer = clock.setTimer(stallMs / checksPerStall, check);
-  return { cancel: () => timer.cancel() };
+function slow(endpoint: string, message: string, cutShort: boolean): Outcome<never> {
+  const reason = new EtcdError({ kind: 'unavailable', message, endpoint }, { trace: false });
+  return { verdict: { kind: 'unknown', reason }, cutShort };
+}
+
+function abortError(reason: unknown, { operation, repeatable }: CallManner, wasSent: boolean): unknown {
+  if (!wasSent || repeatable) return reason;
+  // Programs expect a `ClosedError` at shutdown.
+  if (reason instanceof ClosedError) return new ClosedError(reason.what, { outcomeUnknown: true });
+  return new UndeterminedError(operation, { cause: reason });
 }

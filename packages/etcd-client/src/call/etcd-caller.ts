@@ -22,7 +22,7 @@ import type { CallLimits, CallOptions, Clock, Random, Timer } from '@tikv-client
 import type { Metadata, Status } from '@tikv-client/http2';
 import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import { Attempts } from './attempts.js';
-import type { AttemptDeps, AttemptTimeouts, CallManner, Outcome, Success } from './attempts.js';
+import type { AttemptDeps, CallManner, Outcome, Success } from './attempts.js';
 import { EtcdError } from './etcd-error.js';
 import { connectTimeoutMs } from './options.js';
 import type { EtcdClientSettings } from './options.js';
@@ -144,7 +144,11 @@ export class EtcdCaller {
     return { limits: { deadline, signal: call.signal }, release };
   }
 
-  /** Makes one call with its own deadline. `close` aborts it. */
+  /**
+   * Makes one call with its own deadline. `close` aborts it.
+   * @throws `EtcdError` if the server rejects it, `UndeterminedError` if a write was sent and got no response,
+   * `DeadlineExceededError`, or the signal's reason.
+   */
   call<Req, Res>(
     method: Method<Req, Res>,
     fields: DeepPartial<Req>,
@@ -161,61 +165,33 @@ export class EtcdCaller {
     manner: CallManner,
   ): Promise<Res> {
     const limits = this.#limits(options);
-    const attempts = this.#attempts(method, fields, limits, manner);
+    const request = method.request.encode(method.request.fromPartial(fields));
+    const attempts = new Attempts(this.#attemptDeps, { method, request, limits, manner });
     this.#running.set(attempts, true);
+    let outcome: Outcome<Res>;
     try {
       const turn = this.#requests.enter(limits);
       if (turn !== undefined) await turn;
-      return await this.#respond(attempts, manner);
+      outcome = await this.#tryMembers(attempts, manner);
+    } catch (error) {
+      if (attempts.lateOutcome === undefined) throw error;
+      outcome = attempts.lateOutcome;
     } finally {
       attempts.end();
       this.#requests.leave(limits);
       this.#running.delete(attempts);
     }
-  }
-
-  /**
-   * Makes one call as part of a longer operation.
-   * @throws `EtcdError` if the server rejects it, `UndeterminedError` if a write was sent and got no response,
-   * `DeadlineExceededError`, or the signal's reason.
-   */
-  async callWithin<Req, Res>(
-    method: Method<Req, Res>,
-    fields: DeepPartial<Req>,
-    limits: CallLimits,
-    manner: CallManner,
-  ): Promise<Res> {
-    const attempts = this.#attempts(method, fields, limits, manner);
-    return this.#respond(attempts, manner).finally(() => attempts.end());
-  }
-
-  #attempts<Req, Res>(
-    method: Method<Req, Res>,
-    fields: DeepPartial<Req>,
-    limits: CallLimits,
-    manner: CallManner,
-  ): Attempts<Req, Res> {
-    const request = method.request.encode(method.request.fromPartial(fields));
-    return new Attempts(this.#attemptDeps, { method, request, limits, manner });
-  }
-
-  /** Resolves with the first response, whether it belongs to the current attempt or to an overdue one. */
-  async #respond<Req, Res>(attempts: Attempts<Req, Res>, manner: CallManner): Promise<Res> {
-    const outcome = await new Promise<Outcome<Res>>((resolve, reject) => {
-      attempts.onLateOutcome = resolve;
-      this.#tryMembers(attempts, manner).then(resolve, reject);
-    });
     if ('verdict' in outcome) throw traced(outcome.verdict.reason);
     manner.onAnswered?.(outcome.startedAt);
     return outcome.response;
   }
 
   async #tryMembers<Req, Res>(attempts: Attempts<Req, Res>, manner: CallManner): Promise<Success<Res>> {
-    const { clock, endpoints, random, settings } = this.#deps;
+    const { clock, endpoints, random } = this.#deps;
     const { operation } = manner;
     const { deadline } = attempts;
     let backoffer: Backoffer | undefined;
-    let timeouts: AttemptTimeouts = { connectMs: connectTimeoutMs, responseMs: settings.attemptTimeoutMs };
+    let connectMs = connectTimeoutMs;
     let renewals = 0;
     let round: string[] = [];
     const cutShort: string[] = [];
@@ -225,12 +201,8 @@ export class EtcdCaller {
       const endpoint = round.shift() as string;
       const token = this.tokens.current;
       // Even a call with a short deadline must reach the next member if this one hangs.
-      const leftMs = deadline - clock.monotonic();
-      const maxMs = round.length === 0 ? leftMs : leftMs / 2;
-      const outcome = await attempts.send(endpoint, {
-        connectMs: Math.min(timeouts.connectMs, maxMs),
-        responseMs: Math.min(timeouts.responseMs, maxMs),
-      });
+      const maxMs = (deadline - clock.monotonic()) / (round.length === 0 ? 1 : 2);
+      const outcome = await attempts.send(endpoint, Math.min(connectMs, maxMs));
       if ('response' in outcome) {
         // Another member responded in the time that was left, so make later calls prefer it to the members that were
         // too slow.
@@ -258,7 +230,7 @@ export class EtcdCaller {
         continue;
       }
       if (round.length > 0) continue;
-      timeouts = { connectMs: timeouts.connectMs * 2, responseMs: timeouts.responseMs * 2 };
+      connectMs *= 2;
       backoffer ??= new Backoffer({ maxSleepMs: 0 }, { clock, random, operation, ...attempts.limits() });
       await backoffer.backoff(betweenRounds, reason).catch(async (error: unknown) => {
         // No time is left for another round, but an attempt that is still running may get a response.
@@ -342,10 +314,9 @@ export class EtcdCaller {
     const { clock, settings, endpoints, random } = this.#deps;
     const { user: _user, password: _password, ...anonymous } = settings;
     const caller = new EtcdCaller({ endpoints, clock, random, settings: anonymous });
-    const limits = { deadline: clock.monotonic() + settings.timeoutMs, signal: this.#closing.signal };
     const manner = { operation: 'authentication', repeatable: true };
     try {
-      return (await caller.callWithin(authMethods.Authenticate, { name, password }, limits, manner)).token;
+      return (await caller.call(authMethods.Authenticate, { name, password }, { signal: this.closing }, manner)).token;
     } catch (error) {
       if (error instanceof EtcdError && error.kind === 'authNotEnabled') return undefined;
       throw error;

@@ -1,4 +1,5 @@
 import { leaseMethods, watchMethods } from '@tikv-client/etcd-proto';
+import { CallSet } from '@tikv-client/runtime';
 import type { Clock, Random, Timer } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/http2';
 import type {
@@ -16,7 +17,8 @@ import { Endpoints } from '@tikv-client/http2/building-blocks';
 import { MemberSearch } from './member-search.js';
 import type { SearchDeps } from './member-search.js';
 import type { EtcdClientSettings } from './options.js';
-import { ProxyHedging } from './proxy-hedging.js';
+import { ProxyProbe } from './proxy-probe.js';
+import type { Stall } from './stall.js';
 import { judgeStatus, movedStatus } from './verdict.js';
 
 interface FailoverDeps extends SearchDeps {
@@ -26,21 +28,30 @@ interface FailoverDeps extends SearchDeps {
 }
 
 export interface FailoverRpcOptions extends RpcOptions {
-  /** Whether the call may be hedged, and its caller repeats it if it ends with `movedStatus`. @default false */
+  /** Whether the caller repeats the call if it stalls, or if it ends with `movedStatus`. @default false */
   readonly movable?: boolean | undefined;
+  /** Called when the call stalls, and again after every further `stallMs`. */
+  readonly onStall?: ((stall: Stall, probe: ProxyProbe) => void) | undefined;
 }
 
 interface Connection {
   readonly channel: Channel;
-  readonly hedging: ProxyHedging;
-  readonly calls: Set<Call>;
+  readonly probe: ProxyProbe;
+  readonly calls: CallSet<Call>;
 }
 
 interface Call {
   readonly connection: Connection;
   readonly path: string;
+  readonly options: FailoverRpcOptions;
   /** When the oldest request without a response was sent, or `Infinity` if there is none. */
   waitingSince: number;
+  /** How long a silence lasts before it is a stall. */
+  waitMs: number;
+  /** When the call stalls, unless its response makes progress. */
+  dueAt: number;
+  /** Once the response has begun, the channel's `bytesReceived` at the last check. */
+  received: number | undefined;
   /** Cancels the call. It is set only while the call may move. */
   cancel: (() => void) | undefined;
   isMoved: boolean;
@@ -51,6 +62,9 @@ const movableStreams = new Set([watchMethods.Watch.path, leaseMethods.LeaseKeepA
 
 /** A call that is cancelled sooner than this casts no doubt on the member. */
 const minCancelledMs = 250;
+
+/** How often a response that has begun is checked for progress within its `waitMs`. */
+const checksPerStall = 4;
 
 /** About as long as an election takes with etcd's defaults. */
 const electionMs = 2_000;
@@ -75,7 +89,7 @@ export function createFailoverEndpoints(
  *
  * A call that fails or stalls starts a `MemberSearch`. If that finds a better connection, new calls use it, and watch
  * streams, lease streams and `movable` calls end with `movedStatus`. All other calls finish on the old connection, so
- * a move never changes the outcome of a write. Only a `movable` call is ever sent twice, by `ProxyHedging`.
+ * a move never changes the outcome of a write.
  */
 class FailoverChannel implements Channel {
   readonly address: string;
@@ -84,7 +98,8 @@ class FailoverChannel implements Channel {
   readonly #draining = new Set<Connection>();
   #current: Connection;
   /** One timer for all calls, because a timer for each would cost CPU on every call. */
-  #watchdog: Timer | undefined;
+  #timer: Timer | undefined;
+  #timerAt = Infinity;
 
   constructor(address: string, deps: FailoverDeps) {
     this.address = address;
@@ -92,7 +107,7 @@ class FailoverChannel implements Channel {
     this.#current = connectionOn(deps.open(), deps);
     this.#search = new MemberSearch(deps, {
       current: () => this.#current.channel,
-      isWaiting: () => this.#waitingSince() !== Infinity,
+      isWaiting: () => [...this.#current.calls].some(({ waitingSince }) => waitingSince !== Infinity),
       moveTo: (channel) => this.#moveTo(channel),
       alternative: () => this.#alternative(),
       evictStreams: () => {
@@ -115,21 +130,24 @@ class FailoverChannel implements Channel {
   }
 
   unary(path: string, request: Uint8Array, options: FailoverRpcOptions, done: UnaryDone): () => void {
-    const call = this.#begin(path);
+    const call = this.#begin(path, options);
     this.#noteRequest(call);
-    const sender = options.movable === true ? call.connection.hedging : call.connection.channel;
-    const cancel = sender.unary(path, request, options, (failure, response) =>
+    const { deadline, metadata, checkConnection, movable } = options;
+    const onMetadata =
+      movable === true ? (): void => this.#checkProgress(call, this.#deps.clock.monotonic()) : undefined;
+    const rpc = { deadline, metadata, checkConnection, onMetadata };
+    const cancel = call.connection.channel.unary(path, request, rpc, (failure, response) =>
       done(this.#end(call, failure), response),
     );
-    if (options.movable === true) call.cancel = cancel;
+    if (movable === true) call.cancel = cancel;
     return cancel;
   }
 
-  stream(path: string, options: RpcOptions, handlers: StreamHandlers): ClientStream {
-    const call = this.#begin(path);
+  stream(path: string, options: FailoverRpcOptions, handlers: StreamHandlers): ClientStream {
+    const call = this.#begin(path, options);
     const stream = call.connection.channel.stream(path, options, {
       onMessage(message) {
-        call.waitingSince = Infinity;
+        call.waitingSince = call.dueAt = Infinity;
         return handlers.onMessage(message);
       },
       onEnd: (status) => handlers.onEnd(this.#end(call, status) ?? status),
@@ -148,12 +166,22 @@ class FailoverChannel implements Channel {
 
   close(): void {
     this.#search.close();
-    this.#watchdog?.cancel();
-    for (const connection of [this.#current, ...this.#draining]) close(connection);
+    this.#timer?.cancel();
+    for (const { channel } of [this.#current, ...this.#draining]) channel.close();
   }
 
-  #begin(path: string): Call {
-    const call: Call = { connection: this.#current, path, waitingSince: Infinity, cancel: undefined, isMoved: false };
+  #begin(path: string, options: FailoverRpcOptions): Call {
+    const call: Call = {
+      connection: this.#current,
+      path,
+      options,
+      waitingSince: Infinity,
+      waitMs: Infinity,
+      dueAt: Infinity,
+      received: undefined,
+      cancel: undefined,
+      isMoved: false,
+    };
     call.connection.calls.add(call);
     return call;
   }
@@ -175,26 +203,48 @@ class FailoverChannel implements Channel {
   }
 
   #noteRequest(call: Call): void {
-    if (call.waitingSince === Infinity) call.waitingSince = this.#deps.clock.monotonic();
-    if (this.#watchdog === undefined) this.#armWatchdog(this.#deps.stallMs);
-  }
-
-  #armWatchdog(ms: number): void {
-    if (ms === Infinity || this.state === 'closed') return;
+    if (call.waitingSince !== Infinity) return;
     const { clock, stallMs } = this.#deps;
-    this.#watchdog = clock.setTimer(ms, () => {
-      this.#watchdog = undefined;
-      const leftMs = this.#waitingSince() + stallMs - clock.monotonic();
-      if (leftMs <= 0) this.#search.start();
-      this.#armWatchdog(leftMs <= 0 ? stallMs : Math.ceil(leftMs));
-    });
-    this.#watchdog.unref();
+    const now = clock.monotonic();
+    // Even a call with a short deadline must have time to reach another member.
+    call.waitMs = call.options.movable === true ? Math.min(stallMs, (call.options.deadline - now) / 2) : stallMs;
+    call.waitingSince = now;
+    call.dueAt = now + call.waitMs;
+    this.#wakeAt(call.dueAt);
   }
 
-  #waitingSince(): number {
-    let oldest = Infinity;
-    for (const { waitingSince } of this.#current.calls) oldest = Math.min(oldest, waitingSince);
-    return oldest;
+  /** Postpones the stall while bytes keep arriving, because another request would only compete for the bandwidth. */
+  #checkProgress(call: Call, now: number): void {
+    const { bytesReceived } = this;
+    if (call.received !== bytesReceived) call.dueAt = now + call.waitMs;
+    call.received = bytesReceived;
+    this.#wakeAt(now + call.waitMs / checksPerStall);
+  }
+
+  #wakeAt(time: number): void {
+    if (time >= this.#timerAt || this.state === 'closed') return;
+    const { clock } = this.#deps;
+    this.#timer?.cancel();
+    this.#timerAt = time;
+    this.#timer = clock.setTimer(Math.max(1, Math.ceil(time - clock.monotonic())), () => this.#findStalls());
+    this.#timer.unref();
+  }
+
+  #findStalls(): void {
+    const { clock, stallMs } = this.#deps;
+    const now = clock.monotonic();
+    this.#timerAt = Infinity;
+    for (const call of this.#current.calls) {
+      const hasBegun = call.received !== undefined;
+      if (hasBegun) this.#checkProgress(call, now);
+      if (call.dueAt <= now) {
+        const waitedMs = Math.ceil(now - call.waitingSince);
+        if (waitedMs >= stallMs) this.#search.start();
+        call.dueAt = (waitedMs >= stallMs ? now : call.waitingSince) + stallMs;
+        call.options.onStall?.({ waitedMs, hasBegun }, call.connection.probe);
+      }
+      this.#wakeAt(call.dueAt);
+    }
   }
 
   #movableStreams(): Call[] {
@@ -217,17 +267,12 @@ class FailoverChannel implements Channel {
   }
 
   #closeIfDrained(connection: Connection): void {
-    if (connection.calls.size === 0 && this.#draining.delete(connection)) close(connection);
+    if (connection.calls.size === 0 && this.#draining.delete(connection)) connection.channel.close();
   }
 }
 
 function connectionOn(channel: Channel, deps: FailoverDeps): Connection {
-  return { channel, hedging: new ProxyHedging(channel, deps), calls: new Set() };
-}
-
-function close({ channel, hedging }: Connection): void {
-  hedging.close();
-  channel.close();
+  return { channel, probe: new ProxyProbe(channel, deps.clock, deps.metadata), calls: new CallSet() };
 }
 
 /** Ends a call with `movedStatus`, if it may move. */
