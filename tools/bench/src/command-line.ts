@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
 import { resolveCommit } from './against/build-commit.js';
-import type { AlternatedRun } from './against/run-against.js';
+import type { AlternatedRun } from './against/alternate.js';
 import { benches } from './benches/registry.js';
 import type { BenchCode } from './benches/registry.js';
 import { moderateRate } from './measure/kubernetes-plan.js';
@@ -44,14 +44,14 @@ export async function usage(): Promise<string> {
   }
   return `npm run bench [name...] [-- --seconds 3 --rounds 3 --in-flight 1,64,256 --operations get,scan]
 
-Measures these packages and comparable programs side by side. Without a name, runs all but etcd-client and kubernetes.
+Measures these packages and comparable programs side by side. Without a name, runs all that do not need one.
 
 ${lines.join('\n')}
 
   --seconds N       Seconds to measure each contender in each round (default: 3; 60 for kubernetes)
   --rounds N        Number of rounds; the tables show medians (default: 3; 1 for kubernetes)
-  --in-flight N,…   Concurrent calls, 1 to 256 (default: 64 for client-go, regions and etcd; 1,256 for etcd-tikv;
-                    otherwise 1,64,256)
+  --in-flight N,…   Concurrent calls, 1 to 256 (default: 64 for per-call, client-go, regions and etcd;
+                    1,256 for etcd-tikv; otherwise 1,64,256)
   --connections N,… Connections of etcd's benchmark tool, at most one per call in flight (default: 8)
   --value-bytes N   Value size in the client-go and transactions benchmarks (default: 100)
   --operations X,…  Run only these operations, in benchmarks that list operations
@@ -59,7 +59,8 @@ ${lines.join('\n')}
   --rate N          Updates per second in the steady operations of the kubernetes benchmark (default: ${moderateRate})
   --servers X,…     Servers of the kubernetes benchmark, and of etcd's footprint and growth operations:
                     ${serverNames.join(', ')} (default: all)
-  --against COMMIT  Build that commit outside the checkout, alternate its rounds with this checkout's, and compare them
+  --against COMMIT  Build that commit outside the checkout, and compare with it. Without a name, runs per-call, which
+                    measures both builds and a control at once. Other benchmarks alternate their rounds.
 
 The full etcd benchmark takes about an hour:
   npm run bench etcd -- --in-flight 1,64,256 --connections 1,8
@@ -75,10 +76,11 @@ export async function parseCommandLine(args: readonly string[]): Promise<Command
   const servers = values.servers?.split(',');
   rejectUnknown('server', servers ?? [], serverNames);
   const operations = givenOperations?.split(',');
+  const names = positionals.length === 0 && against !== undefined ? ['per-call'] : positionals;
   const runs: Run[] = [];
   const known: string[] = [];
   for (const [name, { load, defaults, isOptIn }] of Object.entries(benches)) {
-    if (positionals.length === 0 ? isOptIn : !positionals.includes(name)) continue;
+    if (names.length === 0 ? isOptIn : !names.includes(name)) continue;
     const code = await load();
     known.push(...(code.operations ?? []));
     const chosen = operations?.filter((operation) => code.operations?.includes(operation));

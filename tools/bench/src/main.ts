@@ -1,6 +1,7 @@
 // Measures our packages and third-party equivalents in one run: `npm run bench -- --help`.
 import { loadavg } from 'node:os';
-import { runAgainst } from './against/run-against.js';
+import { alternate } from './against/alternate.js';
+import { buildCommit } from './against/build-commit.js';
 import { parseCommandLine, usage } from './command-line.js';
 import type { CommandLine } from './command-line.js';
 import { pinning } from './measure/processes.js';
@@ -9,7 +10,7 @@ import { say } from './measure/tables.js';
 const parsed = await commandLine();
 if (parsed === undefined) process.stdout.write(await usage());
 else if (parsed.against === undefined) await run(parsed);
-else runAgainst(parsed.against, parsed.runs);
+else await runAgainst(parsed.against, parsed);
 
 async function run({ runs }: CommandLine): Promise<void> {
   say(`Node ${process.version}, ${pinning()}; load average ${load()}`);
@@ -20,6 +21,15 @@ async function run({ runs }: CommandLine): Promise<void> {
   say(
     `load average at the end ${load()}: anything above 2 comes from other programs, which mainly affect ops/s, p50 and p99`,
   );
+}
+
+async function runAgainst(commit: string, { runs }: CommandLine): Promise<void> {
+  const other = { label: commit, tree: buildCommit(commit) };
+  say(`Node ${process.version}, ${pinning()}; load average ${load()}`);
+  for (const bench of runs) {
+    if (bench.code.runPaired === undefined) alternate(other, bench);
+    else await bench.code.runPaired(bench.settings, other);
+  }
 }
 
 async function commandLine(): Promise<CommandLine | undefined> {

@@ -2,11 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { root } from '../measure/processes.js';
 import { say } from '../measure/tables.js';
-
-/** The root of this checkout. */
-export const root = fileURLToPath(new URL('../../../..', import.meta.url));
 
 /** Returns the short hash of a commit. Throws a one-line `Error` if the commit does not exist. */
 export function resolveCommit(name: string): string {

@@ -12,6 +12,8 @@ import { fillRaw, fillRawAnywhere, fillTxn, pdOf, startCluster } from './cluster
 interface Comparison {
   /** The operation's name for the load generators and the command line. */
   readonly operation: string;
+  /** client-go's operation, if its name differs. */
+  readonly goOperation?: string;
   readonly title: string;
   readonly fill: (pd: readonly string[], valueBytes?: number) => Promise<void>;
   /** The goal for our client's CPU time as a multiple of client-go's, at 64 in flight. */
@@ -45,6 +47,7 @@ const reads: readonly Comparison[] = [
 const transactions: readonly Comparison[] = [
   { operation: 'snapshot-get', title: 'snapshot get', fill: fillTxn, cpuGoal: 0.6, p50Goal: 1 },
   { operation: 'begin-get', title: 'begin + get', fill: fillTxn, cpuGoal: 1 },
+  { operation: 'run-transaction', goOperation: 'txn-1', title: 'one-key runTransaction', fill: fillTxn, cpuGoal: 1 },
   ...(['txn-1', 'txn-10'] as const).map((operation) => ({
     operation,
     title: operation === 'txn-1' ? 'one-key transaction' : 'ten-key transaction',
@@ -106,7 +109,7 @@ async function compare(
       const ours = (name: string) => async (): Promise<Measurement> => run(script('client-ours', name, ...load));
       const contenders: Contender[] = [
         { name: 'ours', measure: ours(operation) },
-        { name: 'client-go', measure: go(operation) },
+        { name: 'client-go', measure: go(comparison.goOperation ?? operation) },
       ];
       if (otherProtocols !== undefined) {
         contenders.push({ name: 'ours, two phases', measure: ours(otherProtocols.ours) });

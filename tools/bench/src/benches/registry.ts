@@ -1,8 +1,10 @@
-import type { Settings } from '../measure/settings.js';
+import type { Build, Settings } from '../measure/settings.js';
 
 /** The code of a benchmark. */
 export interface BenchCode {
   readonly run: (settings: Settings) => Promise<void>;
+  /** Measures another build at the same time, for `--against`. Without it, the builds take turns. */
+  readonly runPaired?: (settings: Settings, other: Build) => Promise<void>;
   /** The choices of `--operations`. */
   readonly operations?: readonly string[];
 }
@@ -20,6 +22,12 @@ interface Bench {
 
 /** Every benchmark by the name that the command line takes, in the order in which they run. */
 export const benches: Readonly<Record<string, Bench>> = {
+  'per-call': {
+    about: 'CPU, bytes and promises per call of the clients and etcd-raft; runs only by name or with --against',
+    load: async () => (await import('./per-call/per-call.js')).perCall,
+    defaults: { inFlights: [64] },
+    isOptIn: true,
+  },
   startup: {
     about: 'first and later starts of an embedded cluster',
     load: async () => ({ run: (await import('./startup.js')).startup }),

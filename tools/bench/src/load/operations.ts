@@ -22,23 +22,23 @@ export const operations: Readonly<Record<string, (client: TikvClient, load: Load
   {
     get({ raw }, { keys }) {
       const names = Array.from({ length: keys }, (_, index) => rawKey(index));
-      return async () => raw.get(anyOf(names));
+      return () => raw.get(anyOf(names));
     },
     put({ raw }, { keys, value }) {
       const names = Array.from({ length: keys }, (_, index) => rawKey(index));
-      return async () => raw.put(anyOf(names), value);
+      return () => raw.put(anyOf(names), value);
     },
     'get-anywhere'({ raw }, { keys }) {
       const names = Array.from({ length: keys }, (_, index) => txnKey(index));
-      return async () => raw.get(anyOf(names));
+      return () => raw.get(anyOf(names));
     },
     scan({ raw }, { keys }) {
       const names = Array.from({ length: keys }, (_, index) => txnKey(index));
-      return async () => raw.scan({ start: anyOf(names) }, { limit: many });
+      return () => raw.scan({ start: anyOf(names) }, { limit: many });
     },
     'batch-get'({ raw }, { keys }) {
       const list = manyKeys(keys);
-      return async () => raw.batchGet(list());
+      return () => raw.batchGet(list());
     },
     'large-scan':
       ({ raw }) =>
@@ -50,7 +50,7 @@ export const operations: Readonly<Record<string, (client: TikvClient, load: Load
       const names = Array.from({ length: keys }, (_, index) => txnKey(index));
       // client-go v2.0.7 caches the results of batch gets, but not of single gets.
       const snapshot = await client.snapshot({ cache: false });
-      return async () => snapshot.get(anyOf(names));
+      return () => snapshot.get(anyOf(names));
     },
     async 'snapshot-scan'(client, load) {
       const names = Array.from({ length: load.keys }, (_, index) => txnKey(index));
@@ -75,6 +75,10 @@ export const operations: Readonly<Record<string, (client: TikvClient, load: Load
         await txn.rollback();
       };
     },
+    'run-transaction'(client, load) {
+      const nextKey = ownKeys(load);
+      return (worker) => client.runTransaction(async (txn) => txn.put(nextKey(worker), load.value));
+    },
     'txn-1': (client, load) => transactions(client, load, 1),
     'txn-10': (client, load) => transactions(client, load, 10),
     'txn-1-2pc': (client, load) => transactions(client, load, 1, twoPhases),
@@ -86,22 +90,22 @@ export const operations: Readonly<Record<string, (client: TikvClient, load: Load
   };
 
 /** Each worker cycles through its own keys, so that workers never conflict on locks. */
-function transactions(
-  client: TikvClient,
-  { inFlight, keys, value }: Load,
-  size: number,
-  options?: BeginOptions,
-): Operation {
+function ownKeys({ inFlight, keys }: Load): (worker: number) => Buffer {
   const names = Array.from({ length: keys }, (_, index) => txnKey(index));
   const slots = Math.floor(keys / inFlight);
   const next = Array.from({ length: inFlight }, () => 0);
+  return (worker) => {
+    const slot = next[worker] ?? 0;
+    next[worker] = (slot + 1) % slots;
+    return names[slot * inFlight + worker] as Buffer;
+  };
+}
+
+function transactions(client: TikvClient, load: Load, size: number, options?: BeginOptions): Operation {
+  const nextKey = ownKeys(load);
   return async (worker) => {
     const txn = await client.begin(options);
-    for (let i = 0; i < size; i += 1) {
-      const slot = next[worker] ?? 0;
-      next[worker] = (slot + 1) % slots;
-      txn.put(names[slot * inFlight + worker] as Buffer, value);
-    }
+    for (let i = 0; i < size; i += 1) txn.put(nextKey(worker), load.value);
     await txn.commit();
   };
 }

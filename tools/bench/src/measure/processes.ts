@@ -3,6 +3,8 @@ import { cpus } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { launch } from '../../../peers/src/runner/launch.js';
 
+/** The root of this checkout. */
+export const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const benchFolder = fileURLToPath(new URL('../..', import.meta.url));
 const canPin = cpus().length > 1 && spawnSync('taskset', ['--version']).status === 0;
 

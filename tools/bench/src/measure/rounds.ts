@@ -31,12 +31,15 @@ export async function inRotation(contenders: readonly Contender[], rounds: numbe
   return contenders.map(({ name }, index) => medians(name, samples[index] ?? []));
 }
 
+/** The median, or NaN for an empty list. */
+export function medianOf(values: readonly number[]): number {
+  const sorted = values.toSorted((a, b) => a - b);
+  const middle = (sorted.length - 1) / 2;
+  return ((sorted[Math.floor(middle)] ?? Number.NaN) + (sorted[Math.ceil(middle)] ?? Number.NaN)) / 2;
+}
+
 function medians(name: string, samples: readonly Measurement[]): Result {
-  const median = (figure: (sample: Measurement) => number): number => {
-    const sorted = samples.map(figure).sort((a, b) => a - b);
-    const middle = (sorted.length - 1) / 2;
-    return ((sorted[Math.floor(middle)] ?? Number.NaN) + (sorted[Math.ceil(middle)] ?? Number.NaN)) / 2;
-  };
+  const median = (figure: (sample: Measurement) => number): number => medianOf(samples.map(figure));
   const medianIfAny = (figure: (sample: Measurement) => number | undefined): number | undefined => {
     const value = median((sample) => figure(sample) ?? Number.NaN);
     return Number.isNaN(value) ? undefined : value;

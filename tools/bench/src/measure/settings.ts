@@ -21,6 +21,13 @@ export interface Settings {
   readonly servers?: readonly ServerName[] | undefined;
 }
 
+/** A built checkout that has this checkout's benchmarks. */
+export interface Build {
+  readonly label: string;
+  /** Its root folder. */
+  readonly tree: string;
+}
+
 /** The choices of `--servers`: etcd, `etcd-raft` on each engine, and `etcd-tikv`. */
 export const serverNames = ['etcd', 'memory', 'rocksdb', 'tikv'] as const;
 export type ServerName = (typeof serverNames)[number];

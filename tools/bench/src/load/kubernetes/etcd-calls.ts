@@ -29,7 +29,7 @@ export class EtcdCalls {
   /** The number of calls that failed and of streams that ended early. */
   failures = 0;
 
-  constructor({ endpoints, certificates }: KubernetesPlan) {
+  constructor({ endpoints, certificates }: Pick<KubernetesPlan, 'endpoints' | 'certificates'>) {
     this.#tls = certificates === undefined ? undefined : readTls(certificates);
     this.#endpoints = endpoints;
     this.#channels = endpoints.map((endpoint) => this.#open(endpoint));

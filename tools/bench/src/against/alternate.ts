@@ -3,9 +3,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { medianTables } from '../measure/median-tables.js';
+import { root } from '../measure/processes.js';
+import type { Build } from '../measure/settings.js';
 import { printRows, say, tablesVariable } from '../measure/tables.js';
 import type { TextTable } from '../measure/tables.js';
-import { buildCommit, root } from './build-commit.js';
 import { compareTables } from './compare-tables.js';
 
 /** One benchmark, with the arguments that run a single round of it. */
@@ -15,13 +16,8 @@ export interface AlternatedRun {
   readonly roundArgs: readonly string[];
 }
 
-/** Alternates rounds of each benchmark between a commit and this checkout, and prints their medians side by side. */
-export function runAgainst(commit: string, runs: readonly AlternatedRun[]): void {
-  const other = buildCommit(commit);
-  for (const run of runs) alternate(commit, other, run);
-}
-
-function alternate(commit: string, otherTree: string, { name, rounds, roundArgs }: AlternatedRun): void {
+/** Alternates rounds of a benchmark between another build and this checkout, and prints their medians side by side. */
+export function alternate({ label: commit, tree: otherTree }: Build, { name, rounds, roundArgs }: AlternatedRun): void {
   const other = { label: commit, tree: otherTree, rounds: [] as TextTable[][] };
   const current = { label: 'this checkout', tree: root, rounds: [] as TextTable[][] };
   for (let round = 0; round < rounds; round += 1) {
@@ -38,6 +34,7 @@ function alternate(commit: string, otherTree: string, { name, rounds, roundArgs 
     }
   }
   say(`\n${name}: medians of ${rounds} rounds. In parentheses: this checkout divided by ${commit}.`);
+  say('Alternating rounds show only large differences. To compare CPU per call, use the per-call benchmark.');
   const compared = compareTables(medianTables(current.rounds), medianTables(other.rounds), commit);
   for (const { head, rows } of compared) printRows(head, rows);
 }
