@@ -48,7 +48,7 @@ const general = {
     'Delay acks of the bandwidth-delay product (BDP) pings of Go and Java clients until 16 KiB have been sent or one second has passed. This saves one wake-up for each sequential call.',
   ),
   'tune-gc': boolean(
-    'Set V8 flags that make full garbage collections rarer under a light load, which shortens tail latency. It has no effect on an unknown version of Node, or if Node is given options for the collector.',
+    'Set a V8 flag that makes full garbage collections rarer under a light load, which shortens tail latency. It has no effect on an unknown version of Node, or if Node is given options for the collector.',
     true,
   ),
 } satisfies Record<string, Flag>;

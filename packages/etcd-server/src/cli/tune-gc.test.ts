@@ -33,7 +33,7 @@ function tuned(given: Partial<GcHost> = {}) {
 
 test('a small heap gets 64 MiB of headroom, and a large one is left to V8', async () => {
   const { flagsAt } = tuned();
-  expect(await flagsAt(10)).toEqual(['--minor-gc-task-trigger=12', '--heap-growing-percent=300']);
+  expect(await flagsAt(10)).toEqual(['--heap-growing-percent=300']);
   expect(await flagsAt(128)).toEqual(['--heap-growing-percent=50']);
   expect(await flagsAt(256)).toEqual(['--heap-growing-percent=0']);
   expect(await flagsAt(32)).toEqual(['--heap-growing-percent=200']);
@@ -42,9 +42,11 @@ test('a small heap gets 64 MiB of headroom, and a large one is left to V8', asyn
 test("a server has V8's defaults for as long as it is busy", async () => {
   let utilization = 0.9;
   const { flagsAt } = tuned({ utilization: () => utilization });
-  expect(await flagsAt(32)).toEqual(['--minor-gc-task-trigger=80', '--heap-growing-percent=0']);
+  expect(await flagsAt(32)).toEqual([]);
   utilization = 0.3;
-  expect(await flagsAt(32)).toEqual(['--minor-gc-task-trigger=12', '--heap-growing-percent=200']);
+  expect(await flagsAt(32)).toEqual(['--heap-growing-percent=200']);
+  utilization = 0.6;
+  expect(await flagsAt(32)).toEqual(['--heap-growing-percent=0']);
 });
 
 test.each([

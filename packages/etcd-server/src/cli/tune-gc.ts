@@ -14,9 +14,7 @@ const gcOption =
 const headroom = { bytes: 64 * 1024 * 1024, maxShare: 1 / 16 };
 /** The maximum is V8's own. A heap that would get less than the minimum is large enough to be left to V8. */
 const growthPercent = { min: 30, max: 300 };
-/** How full the young generation is when V8 schedules a scavenge. An early one frees buffers before they add up. */
-const scavengePercent = { early: 12, default: 80 };
-/** From this event-loop utilization on, V8's defaults apply, because they need less CPU per request. */
+/** From this event-loop utilization on, V8 chooses the growth itself. */
 const busyUtilization = 0.6;
 /** A changed flag invalidates the compile cache, which a start uses. */
 const startDelayMs = 5_000;
@@ -56,16 +54,14 @@ function start(clock: Pick<Clock, 'setTimer'>, logger: Pick<Logger, 'info'>, hos
   const { heapLimitBytes, memoryLimitBytes } = host.limits;
   const bytes = Math.min(headroom.bytes, headroom.maxShare * Math.min(heapLimitBytes, memoryLimitBytes));
   logger.info('tuning the garbage collector', { 'headroom-bytes': Math.round(bytes) });
-  let current: readonly string[] = [];
+  let current = 0;
   const adapt = (): void => {
     const isBusy = host.utilization() >= busyUtilization;
     const percent = Math.min(growthPercent.max, Math.round((100 * bytes) / host.usedHeapBytes()));
-    const flags = [
-      `--minor-gc-task-trigger=${isBusy ? scavengePercent.default : scavengePercent.early}`,
-      `--heap-growing-percent=${isBusy || percent < growthPercent.min ? 0 : percent}`,
-    ];
-    for (const flag of flags) if (!current.includes(flag)) host.setFlag(flag);
-    current = flags;
+    // 0 is V8's default.
+    const wanted = isBusy || percent < growthPercent.min ? 0 : percent;
+    if (wanted !== current) host.setFlag(`--heap-growing-percent=${wanted}`);
+    current = wanted;
     clock.setTimer(intervalMs, adapt).unref();
   };
   adapt();
