@@ -1,5 +1,12 @@
-/** Repacks a stream into chunks of `size` bytes, however large its own chunks are. The last chunk may be shorter. */
-export async function* packChunks(chunks: AsyncIterable<Uint8Array>, size: number): AsyncGenerator<Uint8Array> {
+/**
+ * Repacks a stream into chunks of `size` bytes, however large its own chunks are. The last chunk may be shorter. With
+ * `reuses`, the chunks share one buffer, so each is valid only until the next is requested.
+ */
+export async function* packChunks(
+  chunks: AsyncIterable<Uint8Array>,
+  size: number,
+  { reuses = false }: { readonly reuses?: boolean } = {},
+): AsyncGenerator<Uint8Array> {
   let piece = new Uint8Array(size);
   let filled = 0;
   for await (const chunk of chunks) {
@@ -10,7 +17,7 @@ export async function* packChunks(chunks: AsyncIterable<Uint8Array>, size: numbe
       at += taken.length;
       if (filled === size) {
         yield piece;
-        piece = new Uint8Array(size);
+        if (!reuses) piece = new Uint8Array(size);
         filled = 0;
       }
     }

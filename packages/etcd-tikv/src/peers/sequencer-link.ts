@@ -2,6 +2,7 @@ import { commandKind, decodeResult, Refusal } from '@tikv-client/etcd-server/int
 import { ReplicationError } from '@tikv-client/replication';
 import type { Member } from '@tikv-client/replication';
 import { addressOfUrl } from '@tikv-client/replication/internal';
+import { CallMap } from '@tikv-client/runtime';
 import type { Clock, Timer } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
 import type { Channel, ClientStream, Transport } from '@tikv-client/transport';
@@ -55,7 +56,7 @@ export class SequencerLink implements Route {
   readonly #deps: SequencerLinkDeps;
   readonly #channel: Channel;
   readonly #stream: ClientStream;
-  readonly #requests = new Map<number, Request>();
+  readonly #requests = new CallMap<number, Request>();
   readonly #confirmations = new SharedRounds(async () => void (await this.#call(frameKinds.confirm)));
   #state: 'connecting' | 'open' | 'ended' = 'connecting';
   #onEnded!: () => void;

@@ -72,14 +72,14 @@ export class SnapshotStore {
     let stored = 0;
     let synced = 0;
     const append = async (payload: Uint8Array): Promise<void> => {
-      const frame = new Uint8Array(payload.length + frameOverheadBytes);
+      const frame = Buffer.allocUnsafe(payload.length + frameOverheadBytes);
       frame.set(payload, frameHeaderBytes);
       sealFrame(frame, frameNumber++, 0);
       await file.append(frame);
     };
     try {
       await append(encodeSnapshotHead(head));
-      for await (const chunk of packChunks(chunks, chunkBytes)) {
+      for await (const chunk of packChunks(chunks, chunkBytes, { reuses: true })) {
         await append(chunk);
         stored += chunk.length;
         if (stored - synced >= maxUnsyncedBytes) {
