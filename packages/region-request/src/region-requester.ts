@@ -199,7 +199,9 @@ class GatedRequester extends RegionRequester {
 
   #withGate<Options extends SendOptions>(options: Options): Options {
     // In V8, `{ ...options, gate }` costs as much as the rest of a snapshot get, because it adds a property after a spread.
-    const gated = { gate: this.#gate, ...options };
+    // Frequent callers declare `gate`, which allows the cheapest copy.
+    const gated: { gate?: RequestGate | undefined } & Options =
+      'gate' in options ? { ...options } : { gate: undefined, ...options };
     gated.gate = this.#gate;
     return gated;
   }

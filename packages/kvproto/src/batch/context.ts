@@ -4,14 +4,15 @@ import type { ReverseWriter } from '../hot/reverse-writer.js';
 
 /**
  * Writes a `kvrpcpb.Context` as field 1 of a request. A context with rarely used fields goes through the generated
- * encoder.
+ * encoder. Most requests to a region share their context, which is then encoded once per batch.
  */
 export function writeContext(context: Context | undefined, writer: ReverseWriter): void {
-  if (context === undefined) return;
+  if (context === undefined || writer.repeat(context)) return;
   const mark = writer.size;
   if (isRare(context)) writer.raw(Context.encode(context).finish());
   else writeFields(context, writer);
   writer.wrap(mark, 0x0a);
+  writer.remember(context, mark);
 }
 
 function isRare(context: Context): boolean {

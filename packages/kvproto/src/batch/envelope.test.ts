@@ -296,3 +296,19 @@ describe('encoding errors', () => {
     expect(() => commands.RawGet.request.encode(entry.request)).toThrow(expect.objectContaining({ reason: 'range' }));
   });
 });
+
+test.each([1, 3, 40])('requests that share %i contexts are encoded as if each had a copy', (count) => {
+  const contexts = Array.from({ length: count }, (_, index) =>
+    kvrpcpb.Context.fromPartial({ regionId: BigInt(index), requestSource: 'x'.repeat(200 + index) }),
+  );
+  // The long contexts make the buffer grow between their uses.
+  const encode = (pass: (context: kvrpcpb.Context) => kvrpcpb.Context): string => {
+    const entries = Array.from({ length: 100 }, (_, id) => ({
+      id,
+      command: commands.RawGet,
+      request: { context: pass(contexts[id % count]!), key: Buffer.from(`key ${id}`), cf: '' },
+    }));
+    return Buffer.from(encodeBatchRequest(entries)).toString('hex');
+  };
+  expect(encode((context) => context)).toBe(encode((context) => ({ ...context })));
+});

@@ -5,6 +5,15 @@ const words = new Uint32Array(wide.buffer);
 const little = new Uint8Array(new Uint16Array([1]).buffer)[0] === 1;
 const lowWord = little ? 0 : 1;
 const highWord = little ? 1 : 0;
+/** The most messages that a writer remembers, because `repeat` searches them all. */
+const maxRemembered = 16;
+
+/** A message whose bytes were written while the writer's size went from `mark` to `size`. */
+interface Written {
+  readonly message: object;
+  readonly mark: number;
+  readonly size: number;
+}
 
 /**
  * Writes a message from its last byte to its first. A nested message is complete before its length is prepended, so one
@@ -13,6 +22,7 @@ const highWord = little ? 1 : 0;
 export class ReverseWriter {
   private buffer: Uint8Array;
   private start: number;
+  private readonly written: Written[] = [];
 
   /** `hint` is the expected size in bytes. If it is too small, the buffer grows, which costs a copy. */
   constructor(hint: number) {
@@ -31,6 +41,23 @@ export class ReverseWriter {
     this.reserve(10);
     this.varint(length);
     this.varint(tag);
+  }
+
+  /** Remembers everything written since `mark` as the bytes of `message`, which must not change before `finish`. */
+  remember(message: object, mark: number): void {
+    if (this.written.length < maxRemembered) this.written.push({ message, mark, size: this.size });
+  }
+
+  /** Writes the bytes of a remembered message again. For any other message, it writes nothing and returns false. */
+  repeat(message: object): boolean {
+    for (const { message: known, mark, size } of this.written) {
+      if (known !== message) continue;
+      this.reserve(size - mark);
+      this.start -= size - mark;
+      this.buffer.copyWithin(this.start, this.buffer.length - size, this.buffer.length - mark);
+      return true;
+    }
+    return false;
   }
 
   /** Writes a uint32 field, unless it is zero. */

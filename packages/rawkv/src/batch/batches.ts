@@ -117,10 +117,18 @@ export class RawBatches {
     });
   }
 
-  async #send({ deadline, signal }: CallLimits, items: Items): Promise<void> {
+  #send({ deadline, signal }: CallLimits, items: Items): Promise<void> {
     const { batchBytes, batchConcurrency } = this.#options;
-    await this.#requester.sendShards({
-      ...items,
+    const { count, key, bytes, skip, maxItems, readsValues, send } = items;
+    // Written out, because V8 is slow to add fields after a spread.
+    return this.#requester.sendShards({
+      count,
+      key,
+      bytes,
+      skip,
+      maxItems,
+      readsValues,
+      send,
       maxBytes: batchBytes,
       concurrency: batchConcurrency,
       deadline,
@@ -129,9 +137,9 @@ export class RawBatches {
   }
 }
 
-/** A list of `length` empty slots. `Array.from({ length })` costs ten times as much. */
+/** A list of `length` empty slots. `Array.from({ length })` and `push` cost several times as much. */
 function emptyList(length: number): (Uint8Array | undefined)[] {
   const list: (Uint8Array | undefined)[] = [];
-  for (let index = 0; index < length; index += 1) list.push(undefined);
-  return list;
+  list.length = length;
+  return list.fill(undefined);
 }

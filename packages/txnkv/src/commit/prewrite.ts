@@ -170,6 +170,7 @@ export class Prewrite {
         onAdmissionWait: this.#onAdmissionWait,
         context: isRetryRequest ? retryContext : undefined,
         onOutcomeUnknown,
+        gate: undefined,
       },
       (response) => this.#read(response, mode, batch),
     );

@@ -248,6 +248,7 @@ export class SnapshotReader {
         busyThresholdMs,
         attemptTimeoutMs: this.attemptTimeoutMs,
         context: sentWith,
+        gate: undefined,
       },
       (response): GetResult => {
         if (response.error !== undefined) return new MetLock(this.#lockOf(response.error), sentWith);
@@ -314,7 +315,7 @@ export class SnapshotReader {
       readsValues: true,
       deadline: limits.deadline,
       signal: limits.signal,
-      send: async (indexes, context) => this.#batchGetRegion(batch, indexes, context),
+      send: (indexes, context) => this.#batchGetRegion(batch, indexes, context),
     });
     await this.check(limits);
   }
@@ -345,6 +346,7 @@ export class SnapshotReader {
           busyThresholdMs,
           attemptTimeoutMs: this.attemptTimeoutMs,
           context: sentWith,
+          gate: undefined,
         } satisfies BatchContext & ReplicaRoute & SendOptions,
         (response) => this.#takeBatch(response, requested, batch),
       );
@@ -424,7 +426,5 @@ function baseFields(options: SnapshotOptions): ContextFields | undefined {
 }
 
 function keysAt(keys: readonly Uint8Array[], indexes: readonly number[]): Uint8Array[] {
-  const found: Uint8Array[] = [];
-  for (const index of indexes) found.push(keys[index] ?? nothing);
-  return found;
+  return indexes.map((index) => keys[index] ?? nothing);
 }
