@@ -304,7 +304,7 @@ class Plugin:
             at("create")
             handler = self.handlers[name]()
             at("enter")
-            entered = handler.enter(given)
+            entered = rig._enter(handler, given)  # pylint: disable=protected-access
             if isinstance(entered, str) and entered.lower().startswith("error"):
                 outcome["state"] = entered
             else:

@@ -38,6 +38,49 @@ const verdicts = join(import.meta.dirname, 'plugins/verdicts.py');
 
 const manual = join(import.meta.dirname, '../../../docs/testing/python-plugins.md');
 
+test('a handler that defines enter() gets its connections once', async () => {
+  const three = ['conn_0', 'conn_1', 'conn_2'];
+  const cases: [enter: string, sessions: string[]][] = [
+    ['pass', three],
+    ['super().enter(context)', three],
+    ['a, b, c = self.connections', three],
+    ['first = self.connections[0]; super().enter(context); assert first is self.connections[0]', three],
+    ['self.connection_count = 1', ['conn_0']],
+    ['self.connection_count = 1; super().enter(context)', ['conn_0']],
+    ['self.connections = [RealPyConnection(connection_id="own")]', ['own']],
+    ['self.connections.append(RealPyConnection(connection_id="own"))', ['own']],
+  ];
+  const handlers = cases.map(
+    ([enter], at) => `class Case${at}(_Each):\n    def enter(self, context):\n        ${enter}`,
+  );
+  const file = write(
+    'enter.py',
+    `from test_rig_python import *
+class _Each(MultiConnectionTestHandler):
+    def execute(self, context):
+        for connection in self.connections:
+            connection.execute_query("DO 1")
+        return PyState.completed()
+${handlers.join('\n')}
+class State(Case0):
+    def exit(self, context):
+        assert len(context.connections) == 2
+class Flow(PyWorkflow):
+    connection_count = 2
+    initial = "only"
+    states = {"only": State}
+    def enter(self, context):
+        pass
+`,
+  );
+  const results = (await run(file, { server: new ScriptedServer() })).filter(({ title }) => title !== '_Each');
+  const used = results.map(
+    ({ reason, statements }) =>
+      reason ?? statements.filter(({ statement }) => statement === 'DO 1').map(({ session }) => session),
+  );
+  expect(used).toEqual([...cases.map(([, sessions]) => sessions), three.map((name) => expect.stringContaining(name))]);
+});
+
 describe('parameters of a query in Python', () => {
   /** Runs Python statements, in which `c` is the handler's connection. */
   const handler = (name: string, body: string): string =>

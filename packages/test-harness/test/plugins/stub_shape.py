@@ -6,7 +6,7 @@ import sys
 
 shape = {}
 for node in ast.parse(open(sys.argv[1], encoding="utf-8").read()).body:
-    if not isinstance(node, ast.ClassDef):
+    if not isinstance(node, ast.ClassDef) or node.name.startswith("_"):
         continue
     methods = {
         each.name: [argument.arg for argument in each.args.args]

@@ -442,8 +442,39 @@ class PyStateHandler:
         pass
 
 
+class _LazyConnections(list):
+    """A handler's connections, opened on the first read. Until then, `enter` can change their settings or add its own instead."""
+
+    def __init__(self, connect: Callable[[], List[Connection]]) -> None:
+        super().__init__()
+        self._connect: Optional[Callable[[], List[Connection]]] = connect
+        self._lock = threading.Lock()
+
+    def settle(self, connects: bool = True) -> None:
+        with self._lock:
+            connect, self._connect = self._connect, None
+            if connects and connect is not None and super().__len__() == 0:
+                self.extend(connect())
+
+    def __iter__(self) -> Any:
+        self.settle()
+        return super().__iter__()
+
+    def __getitem__(self, index: Any) -> Any:
+        self.settle()
+        return super().__getitem__(index)
+
+    def __len__(self) -> int:
+        self.settle()
+        return super().__len__()
+
+
 class MultiConnectionTestHandler(PyStateHandler):
     """A handler with several connections, in `self.connections` and `context.connections`."""
+
+    connection_count: int = 3
+    #: The connections that were opened during the current `enter`.
+    __opened: Optional[List[Connection]] = None
 
     def __init__(self, connection_count: int = 3) -> None:
         super().__init__()
@@ -451,15 +482,34 @@ class MultiConnectionTestHandler(PyStateHandler):
         self.connections: List[Connection] = []
 
     def enter(self, context: PyStateContext) -> str:
+        self.connections = context.connections = self.__opened or self._default_connections(context)
+        return PyState.connecting()
+
+    def _default_connections(self, context: PyStateContext) -> List[Connection]:
         names = [f"conn_{number}" for number in range(self.connection_count)]
         if isinstance(context.connection, RealPyConnection):
-            self.connections = [
-                RealPyConnection({"id": name}, connection_id=name, database=context.database) for name in names
-            ]
-        else:
-            self.connections = [PyConnection({"id": name}, connection_id=name) for name in names]
-        context.connections = self.connections
-        return PyState.connecting()
+            return [RealPyConnection({"id": name}, connection_id=name, database=context.database) for name in names]
+        return [PyConnection({"id": name}, connection_id=name) for name in names]
+
+    def _enter_with_connections(self, context: PyStateContext) -> str:
+        """Calls `enter`, and provides the connections whether or not an override calls `super().enter`."""
+
+        def connect() -> List[Connection]:
+            self.__opened = self._default_connections(context)
+            if context.connections == [context.connection]:
+                context.connections = self.__opened
+            return self.__opened
+
+        if getattr(self, "connections", []) != []:
+            return self.enter(context)
+        self.connections = lazy = _LazyConnections(connect)
+        try:
+            entered = self.enter(context)
+            lazy.settle(connects=self.connections is lazy and not _is_error(entered))
+            return entered
+        finally:
+            lazy.settle(connects=False)
+            self.__opened = None
 
     def execute_concurrent_operations(self, operations: List[Dict[str, Any]]) -> List[Dict[str, Any]]:
         """Performs operations on all connections at once; those of one connection keep their order.
@@ -510,6 +560,12 @@ def _is_error(state: Any) -> bool:
     return isinstance(state, str) and state.lower().startswith("error")
 
 
+def _enter(handler: PyStateHandler, context: PyStateContext) -> str:
+    if isinstance(handler, MultiConnectionTestHandler):
+        return handler._enter_with_connections(context)  # pylint: disable=protected-access
+    return handler.enter(context)
+
+
 class PyWorkflow(MultiConnectionTestHandler):
     """Named states, each with a handler, as one test. What `execute` of one returns is the next, until `PyState.completed()`.
 
@@ -532,6 +588,9 @@ class PyWorkflow(MultiConnectionTestHandler):
     def enter(self, context: PyStateContext) -> str:
         # One is there already.
         return super().enter(context) if self.connection_count > 1 else PyState.connecting()
+
+    def _default_connections(self, context: PyStateContext) -> List[Connection]:
+        return super()._default_connections(context) if self.connection_count > 1 else list(context.connections or [])
 
     def execute(self, context: PyStateContext) -> str:
         known = [*self.states, PyState.completed()]
@@ -556,7 +615,7 @@ class PyWorkflow(MultiConnectionTestHandler):
     @staticmethod
     def _visit(handler: PyStateHandler, context: PyStateContext) -> str:
         try:
-            entered = handler.enter(context)
+            entered = _enter(handler, context)
             following = entered if _is_error(entered) else handler.execute(context)
         except BaseException:
             try:
