@@ -22,14 +22,15 @@ export interface CircuitBreakerOptions {
 /** The state of a circuit breaker. `closed` allows all calls, `open` none, and `half-open` one trial at a time. */
 export type CircuitState = 'closed' | 'open' | 'half-open';
 
-/** The error for a call that was not made because the circuit is open. */
+/** The error for a call that was not made because the circuit is open. `cause` is the failure that opened it. */
 export class CircuitOpenError extends Error {
   override readonly name = 'CircuitOpenError';
   /** The time until the breaker allows a trial call, in milliseconds. */
   readonly retryAfterMs: number;
 
-  constructor(retryAfterMs: number) {
-    super(`the circuit is open for another ${Math.ceil(retryAfterMs)} ms`);
+  constructor(retryAfterMs: number, options?: { readonly cause?: unknown }) {
+    const reason = options?.cause instanceof Error ? `, after: ${options.cause.message}` : '';
+    super(`the circuit is open for another ${Math.ceil(retryAfterMs)} ms${reason}`, options);
     this.retryAfterMs = retryAfterMs;
   }
 }
@@ -41,6 +42,7 @@ export class CircuitBreaker {
   #failures: number[] = [];
   #state: CircuitState = 'closed';
   #openUntil = 0;
+  #openedBy: unknown;
   #successes = 0;
   #trying = false;
 
@@ -58,7 +60,7 @@ export class CircuitBreaker {
   async run<T>(work: () => Promise<T>): Promise<T> {
     const state = this.state;
     if (state === 'open' || (state === 'half-open' && this.#trying))
-      throw new CircuitOpenError(Math.max(0, this.#openUntil - this.#clock.monotonic()));
+      throw new CircuitOpenError(Math.max(0, this.#openUntil - this.#clock.monotonic()), { cause: this.#openedBy });
     if (state === 'half-open') {
       this.#move('half-open');
       this.#trying = true;
@@ -69,7 +71,7 @@ export class CircuitBreaker {
       return result;
     } catch (error) {
       if (this.#options.counts?.(error) === false) this.#succeeded(state);
-      else this.#failed(state);
+      else this.#failed(state, error);
       throw error;
     } finally {
       if (state === 'half-open') this.#trying = false;
@@ -85,13 +87,14 @@ export class CircuitBreaker {
     this.#move('closed');
   }
 
-  #failed(during: CircuitState): void {
+  #failed(during: CircuitState, error: unknown): void {
     const { failures = 5, windowMs = 60_000, recoveryMs = 30_000 } = this.#options;
     const now = this.#clock.monotonic();
     if (during === 'closed' && this.#state !== 'closed') return;
     this.#failures = [...this.#failures.filter((at) => at > now - windowMs), now];
     if (during === 'closed' && this.#failures.length < failures) return;
     this.#openUntil = now + recoveryMs;
+    this.#openedBy = error;
     this.#successes = 0;
     this.#move('open');
   }

@@ -133,6 +133,44 @@ describe('a SQL transaction', () => {
 });
 
 describe('resilient sessions', () => {
+  it.each([1, 3])('serve %i callers soon after each outage, and report its cause', async (callers) => {
+    const { clock, random } = world();
+    let downUntil = 0;
+    const server = new ScriptedServer(() => (clock.monotonic() < downUntil ? failure(2013) : undefined));
+    await using sessions = new ResilientSessions(server, { clock, random });
+    const errors: unknown[] = [];
+    const callUntilServed = async (): Promise<void> => {
+      try {
+        await sessions.run('save', (session) => session.query('UPDATE'));
+      } catch (error) {
+        errors.push(error);
+        await clock.sleep(100).then(callUntilServed);
+      }
+    };
+    for (let outage = 0; outage < 4; outage++) {
+      downUntil = clock.monotonic() + 2_000;
+      await clock.runUntil(Promise.all(Array.from({ length: callers }, callUntilServed)));
+      expect(clock.monotonic() - downUntil).toBeLessThan(1_300);
+    }
+    expect(new Set(errors.map((error) => sqlErrorOf(error)?.errno))).toEqual(new Set([2013]));
+    expect(errors.at(-1)).toMatchObject({ cause: { name: 'CircuitOpenError' } });
+  });
+
+  it('discard all connections that a restart has broken, after one attempt', async () => {
+    const { clock, random } = world();
+    await using sessions = new ResilientSessions(new ScriptedServer(), { clock, random });
+    const lease = (): Promise<unknown> => sessions.run('fill', async ({ serverId }) => serverId);
+    const broken = new Set(await clock.runUntil(Promise.all(Array.from({ length: 10 }, lease))));
+    let attempts = 0;
+    await clock.runUntil(
+      sessions.run('save', async ({ serverId }) => {
+        attempts++;
+        if (broken.has(serverId)) throw failure(2013);
+      }),
+    );
+    expect([broken.size, attempts]).toEqual([10, 2]);
+  });
+
   it('replace broken connections, and open the circuit when the server is down', async () => {
     const { clock, random } = world();
     let down = 2;

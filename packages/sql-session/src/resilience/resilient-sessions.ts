@@ -3,7 +3,7 @@ import type { ErrorClass } from '../sql/error-class.js';
 import { SqlError } from '../sql/sql-error.js';
 import { SessionPool } from '../session/session-pool.js';
 import type { PooledSession, SessionPoolOptions } from '../session/session-pool.js';
-import { CircuitBreaker } from './circuit-breaker.js';
+import { CircuitBreaker, CircuitOpenError } from './circuit-breaker.js';
 import type { CircuitBreakerOptions, CircuitState } from './circuit-breaker.js';
 import { retry, RetryBudget } from './retry.js';
 import type { RetryOptions } from './retry.js';
@@ -14,7 +14,7 @@ export interface ResilientSessionsOptions {
   readonly pool?: Omit<SessionPoolOptions, 'clock'> | undefined;
   /** The retry policy. */
   readonly retry?: Omit<RetryOptions, 'shouldRetry' | 'worthwhile' | 'clock' | 'random'> | undefined;
-  /** Options of the circuit breaker. */
+  /** Options of the circuit breaker. Here, `recoveryMs` defaults to 1,000. */
   readonly breaker?: Omit<CircuitBreakerOptions, 'counts' | 'clock'> | undefined;
   /** The clock for the pool, the retries and the circuit breaker. Default: the system clock. */
   readonly clock?: RetryOptions['clock'];
@@ -56,7 +56,9 @@ export class ResilientSessions implements AsyncDisposable {
     this.#server = server;
     this.#options = options;
     this.#pool = new SessionPool(server, { ...options.pool, clock });
-    this.#breaker = new CircuitBreaker({ ...options.breaker, counts: isServerFailure, clock });
+    // The attempts of one call can open the circuit, so it must not stay open for much longer than a restart takes.
+    const recoveryMs = options.breaker?.recoveryMs ?? 1_000;
+    this.#breaker = new CircuitBreaker({ ...options.breaker, recoveryMs, counts: isServerFailure, clock });
     this.#budget = options.retry?.budget ?? new RetryBudget();
   }
 
@@ -73,8 +75,14 @@ export class ResilientSessions implements AsyncDisposable {
     const { clock, random } = this.#options;
     const once = (): Promise<T> =>
       this.#breaker.run(async () => {
-        await using session = await this.#pool.acquire(operation);
-        return await work(session);
+        try {
+          await using session = await this.#pool.acquire(operation);
+          return await work(session);
+        } catch (error) {
+          // A restart breaks the idle connections too, and each would cost an attempt or a trial of the breaker.
+          if (sqlErrorOf(error)?.class === 'connection') await this.#pool.closeIdle();
+          throw error;
+        }
       });
     try {
       return await retry(once, {
@@ -82,7 +90,7 @@ export class ResilientSessions implements AsyncDisposable {
         ...this.#options.retry,
         clock,
         random,
-        shouldRetry: isServerFailure,
+        shouldRetry: (error) => !(error instanceof CircuitOpenError) && isServerFailure(error),
       });
     } catch (error) {
       throw new OperationError(operation, this.#server.address, error);

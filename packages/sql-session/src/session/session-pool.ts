@@ -65,12 +65,16 @@ export class SessionPool implements AsyncDisposable {
     }
   }
 
+  /** Closes the connections that are not borrowed, so that later borrowers get new ones. */
+  async closeIdle(): Promise<void> {
+    await Promise.all(this.#idle.splice(0).map(({ connection }) => connection.close()));
+  }
+
   /** Closes every connection, including those that are borrowed. */
   async close(): Promise<void> {
     this.#closed = true;
     for (const next of this.#waiting.splice(0)) next();
-    const idle = this.#idle.splice(0).map(({ connection }) => connection.close());
-    await Promise.all([...idle, ...[...this.#lent].map((session) => session.close())]);
+    await Promise.all([this.closeIdle(), ...[...this.#lent].map((session) => session.close())]);
   }
 
   [Symbol.asyncDispose](): Promise<void> {
