@@ -1,5 +1,6 @@
 import { hintsAtSession, isShortName, reportsWait, stepIn, trailingLabelIn } from './labels.js';
 import { checkCount } from './limits.js';
+import { mentionsAnySession, remarkMarker } from './mentions.js';
 import { isResult, isSession } from './model.js';
 import type { Candidate, Ignored, Note, Reported, Section, Statement, Token } from './model.js';
 import type { Reject } from './problems.js';
@@ -25,11 +26,39 @@ export interface Assigned {
 
 /**
  * Gives each statement of a pasted bug report its session, its step number and the output that the report shows for it.
+ * If the report names no session, all its unlabelled statements run in one.
  */
 export function assignSessions(tokens: readonly Token[], reject: Reject): Assigned {
-  const assigner = new Assigner(tokens, reject);
-  for (const token of tokens) assigner.take(token);
-  return assigner;
+  const assign = (defaultSession: string): Assigner => {
+    const assigner = new Assigner(tokens, defaultSession, reject);
+    for (const token of tokens) assigner.take(token);
+    return assigner;
+  };
+  const labelled = assign('setup');
+  const first = labelled.candidates.find(({ isNamed }) => !isNamed);
+  if (first === undefined || labelled.candidates.some(({ session }) => isSession(session))) return labelled;
+  const end = labelled.candidates.at(-1)?.line ?? 0;
+  const hint = tokens.find((token) => suggestsSessions(token, first.line, end));
+  if (hint !== undefined) {
+    reject(
+      hint.line,
+      `this line suggests several sessions, but no statement has a session; write -- session 1 above the first statement of each session, or put "${remarkMarker}" in front of a remark`,
+    );
+    return labelled;
+  }
+  const single = assign('session1');
+  single.warnings.unshift({ line: first.line, text: 'the report names no session, so it runs as one session' });
+  return single;
+}
+
+/** Whether a token names a session, or may switch to another one for a statement from `firstLine` to `lastLine`. */
+function suggestsSessions(token: Token, firstLine: number, lastLine: number): boolean {
+  const refersToSession = (text: string): boolean =>
+    mentionsAnySession(text) || (token.line <= lastLine && hintsAtSession(text));
+  if (token.type === 'statement') return refersToSession(token.remark);
+  if (token.type !== 'text') return token.type === 'heading';
+  if (token.kind === 'shell') return token.line > firstLine && token.line < lastLine;
+  return (token.kind === 'comment' || token.kind === 'prose') && refersToSession(token.text);
 }
 
 const howToName =
@@ -73,6 +102,8 @@ class Assigner {
   readonly #tableNames: ReadonlySet<string>;
   /** The first spelling of each session name, keyed by the name in lower case. */
   readonly #spellings = new Map<string, string>();
+  /** The session of the statements above the first label. */
+  readonly #defaultSession: string;
   readonly #reject: Reject;
   #scope: Scope = { type: 'setup' };
   #section: Section = 'steps';
@@ -95,7 +126,8 @@ class Assigner {
   /** The queries so far, normalized by `fingerprint` so that case and white space do not matter. */
   readonly #queries = new Set<string>();
 
-  constructor(tokens: readonly Token[], reject: Reject) {
+  constructor(tokens: readonly Token[], defaultSession: string, reject: Reject) {
+    this.#defaultSession = defaultSession;
     this.#reject = reject;
     const names = new Set(
       tokens.flatMap((token) => (token.type === 'statement' ? (createdTable(token.sql) ?? []) : [])),
@@ -290,7 +322,7 @@ class Assigner {
     }
     if (scope.type === 'setup' && scope.mention !== undefined && !isTypicalSetup(statement.sql))
       return unknown(`line ${scope.mention} mentions a session without naming it clearly`);
-    if (scope.type === 'setup') return { session: 'setup', remark, isNamed: false, doubt: undefined };
+    if (scope.type === 'setup') return { session: this.#defaultSession, remark, isNamed: false, doubt: undefined };
     if (trailing?.form === 'remarked' && !/^(?:is )?(?:unblock|resum|return|continu)/i.test(trailing.remark))
       return unknown(`it is below ${scope.session} but its comment names ${trailing.session}`);
     if (scope.type === 'label' && hasPrompt) return unknown('its prompt names only a program');

@@ -19,6 +19,45 @@ function ignored(...lines: string[]): string[] {
   return readScheduleFile(lines.join('\n')).paste?.ignored.map((one) => `${one.line}-${one.until} ${one.reason}`) ?? [];
 }
 
+describe('a report that names no session', () => {
+  test('runs every statement in one session, with a warning', () => {
+    const report = ['mysql> set @a = 1;', 'mysql> insert into t values (@a);', 'ERROR 1062 (23000): Duplicate entry'];
+    expect(read(...report)).toEqual(['1 session1: set @a = 1', '2 session1: insert into t values (@a) >> error 1062']);
+    expect(readScheduleFile(report.join('\n')).paste?.warnings).toEqual([
+      { line: 1, text: 'the report names no session, so it runs as one session' },
+    ]);
+  });
+
+  test('continues across blocks, and takes the output of a quoted step', () => {
+    expect(
+      read(
+        '### 1. Minimal reproduce step',
+        fenced(table),
+        'Run this in a transaction:',
+        fenced('begin;\nselect cash from acct;'),
+        '### 3. What did you see instead',
+        fenced('mysql> select cash from acct;\nERROR 1105 (HY000): oops'),
+        '### 4. What is your TiDB version?',
+        fenced('select tidb_version();'),
+      ).slice(1),
+    ).toEqual(['7 session1: begin', '8 session1: select cash from acct >> error 1105']);
+  });
+
+  test('keeps statements that it runs twice', () => {
+    const round = ['begin;', 'insert into t values (1);', 'select * from t;', 'commit;'];
+    expect(read(...round, ...round)).toHaveLength(8);
+  });
+
+  test.each([
+    '-- in another terminal',
+    '-- sesion 2',
+    'delete from t; -- from the other connection',
+    '$ mysql -u root',
+  ])('is rejected if it has the line %j', (line) => {
+    expect(() => read('begin;', line, 'insert into t values (1);')).toThrow(/^line 2: .*session/);
+  });
+});
+
 describe('sessions', () => {
   test.each(['tx', 'T', 'session '])('a remark can follow the trailing label %s1', (name) => {
     const session = name.trim();
@@ -457,7 +496,7 @@ test.each([
     'which order',
   ],
   ['a loop of mysqltest', '--connection one\nlet $n = 3;', 2, 'not supported'],
-  ['a report without sessions', `Intro\n${fenced(table)}`, 3, 'no statement has a session'],
+  ['a report with only setup', `Intro\n${fenced(`setup: ${table}`)}`, 3, 'no statement has a session'],
   ['a wrong result in a paste', `${table}\n\n\ns1> select 1 => (1`, 4, 'cannot parse'],
   ['a wrong result in a schedule', 'A: DO 1 => done\n  when tidb => done\nA: DO 2 => (1', 3, 'cannot parse'],
 ])('%s is rejected at its line', (_, report, line, remedy) => {

@@ -36,12 +36,6 @@ export function readPaste(paste: string): Reading {
   const rejectInSequence = problems.aboveKnownProblems();
   checkWording(unique.steps, tokens, reject);
   const ordered = orderSteps(unique.steps, rejectInSequence);
-  const prompted = tokens.find((token) => token.type === 'statement' && token.hasPrompt === true);
-  if (prompted !== undefined && !ordered.steps.some(({ session }) => isSession(session)))
-    rejectInSequence(
-      prompted.line,
-      'this prompt names a program and no session; write -- session 1 above the first statement of each session',
-    );
   const warnings = [
     ...assigned.warnings,
     ...ordered.warnings,

@@ -207,7 +207,6 @@ test.each([
     's1> begin;\nthen I saw this:\n',
     'line 2: "then I saw this:" is not a statement; correct it, or put # in front of it',
   ],
-  ['mysql> begin;\nmysql> commit;', 'line 1: this prompt names a program and no session'],
   ['Dear all,\nit hangs', 'line 1: a line must start with a session name'],
 ])('%j is rejected', (text, why) => {
   expect(() => readReport(text)).toThrow(why);
