@@ -6,6 +6,8 @@ import { flagTable as memberTable } from '../../../packages/etcd-raft/src/cli/fl
 import { serverConfig } from '../../../packages/etcd-raft/src/cli/server-config.js';
 import { serverLogLevel } from '../../../packages/etcd-server/src/cli/server-log.js';
 import { snapshotFlags } from '../../../packages/etcd-raft/src/cli/snapshot-flags.js';
+import { snapshotFlagTable } from '../../../packages/etcd-raft/src/cli/snapshot-usage.js';
+import { migrateFlagTable } from '../../../packages/etcd-raft/src/cli/migrate-usage.js';
 import { activeFlags, flagTable, ignoredFlags } from '../../../packages/etcd-tikv/src/cli/flags.js';
 import { frontEndConfig } from '../../../packages/etcd-tikv/src/cli/front-end-config.js';
 import { restoreFlags } from '../../../packages/etcd-tikv/src/cli/restore-flags.js';
@@ -98,16 +100,15 @@ async function harnessRows(): Promise<Row[]> {
 }
 
 function etcdRows(): Row[] {
-  const cli = 'etcd-raft/src/cli';
   const valuesOf = (name: string, help: string): string[] =>
     choicesOf((value) => serverConfig(parseFlagsOf(memberTable, [`--${name}=${value}`], {})), help);
   return [
     ...Object.entries(memberTable.flags).map(([name, { help }]): Row => [`etcd-raft --${name}`, valuesOf(name, help)]),
     ...Object.keys(memberTable.idle).map((name): Row => [`etcd-raft --${name}`]),
     ...sharedServerRows('etcd-raft'),
-    ...keysOfTable(`${cli}/snapshot-flags.ts`, 'defaults').map((name): Row => [`etcd-raft snapshot --${name}`]),
+    ...Object.keys(snapshotFlagTable).map((name): Row => [`etcd-raft snapshot --${name}`]),
     ['etcd-raft snapshot --write-out', choicesOf((value) => snapshotFlags(['file', `--write-out=${value}`]), '')],
-    ...keysOfTable(`${cli}/run-migrate.ts`, 'options').map((name): Row => [`etcd-raft migrate --${name}`]),
+    ...['help', ...Object.keys(migrateFlagTable)].map((name): Row => [`etcd-raft migrate --${name}`]),
   ];
 }
 

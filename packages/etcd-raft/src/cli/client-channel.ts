@@ -3,11 +3,7 @@ import type { Channel } from '@tikv-client/transport';
 import { readFile } from 'node:fs/promises';
 
 /** The paths given as `--cacert`, `--cert` and `--key`. An empty path counts as unset. */
-export interface CertificateFlags {
-  readonly cacert?: string | undefined;
-  readonly cert?: string | undefined;
-  readonly key?: string | undefined;
-}
+type CertificateFlags = Readonly<Record<'cacert' | 'cert' | 'key', string>>;
 
 /**
  * Opens a channel from a subcommand to a member. `flag` names the source of `url` in errors.

@@ -1,4 +1,26 @@
-import { helpSection, helpText, wrap } from '@tikv-client/etcd-server/internal/cli';
+import { boolean, flagSections, helpText, text, wrap } from '@tikv-client/etcd-server/internal/cli';
+
+const clusters = {
+  from: text('URL,...', 'Client URLs of the source cluster.', 'http://127.0.0.1:2379'),
+  to: text('URL,...', 'Client URLs of the destination cluster.', 'http://127.0.0.1:2379'),
+  delete: boolean('Delete keys that exist only on the destination.'),
+};
+const authentication = {
+  'from-user': text('NAME:PASSWORD', 'User with the root role on the source, if authentication is enabled there.'),
+  'to-user': text('NAME:PASSWORD', 'User with the root role on the destination, if authentication is enabled there.'),
+  passwords: text(
+    'FILE',
+    'Passwords for the copied users, one NAME:PASSWORD per line. The API does not expose passwords, so users that are not listed get a random one.',
+  ),
+};
+const tls = {
+  cacert: text('FILE', "CA certificates that verify both clusters (PEM). Default: Node's trusted roots"),
+  cert: text('FILE', 'Client certificate for both clusters (PEM).'),
+  key: text('FILE', 'Private key of the client certificate (PEM).'),
+};
+
+/** The flags of `etcd-raft migrate`. */
+export const migrateFlagTable = { ...clusters, ...authentication, ...tls };
 
 const commands = `Usage:
   etcd-raft migrate --from URL,... [--to URL,...] [flags]
@@ -13,24 +35,7 @@ export const migrateUsage = helpText(
   wrap(
     'Copy keys, leases, roles and users from one running etcd or etcd-raft cluster to another, through the etcd API. Revisions and history are not copied. Run the command again to resume after an interruption, or to copy later changes. It reads no environment variables.',
   ),
-  helpSection('Clusters', [
-    ['--from URL,...  (default: http://127.0.0.1:2379)', 'Client URLs of the source cluster.'],
-    ['--to URL,...  (default: http://127.0.0.1:2379)', 'Client URLs of the destination cluster.'],
-    ['--delete', 'Delete keys that exist only on the destination.'],
-  ]),
-  helpSection('Authentication', [
-    ['--from-user NAME:PASSWORD', 'User with the root role on the source, if authentication is enabled there.'],
-    ['--to-user NAME:PASSWORD', 'User with the root role on the destination, if authentication is enabled there.'],
-    [
-      '--passwords FILE',
-      'Passwords for the copied users, one NAME:PASSWORD per line. The API does not expose passwords, so users that are not listed get a random one.',
-    ],
-  ]),
-  helpSection('TLS', [
-    ['--cacert FILE', "CA certificates that verify both clusters (PEM). Default: Node's trusted roots"],
-    ['--cert FILE', 'Client certificate for both clusters (PEM).'],
-    ['--key FILE', 'Private key of the client certificate (PEM).'],
-  ]),
+  ...flagSections({ Clusters: clusters, Authentication: authentication, TLS: tls }),
   wrap(
     'An https:// URL uses TLS, and an http:// URL uses plain text. An address without a scheme uses TLS if --cacert, --cert or --key is set.',
   ),

@@ -81,7 +81,8 @@ describe('flags', () => {
 
   test('an invalid environment variable is rejected with an error that names it', () => {
     const message = 'invalid value "many" for ETCD_MAX_TXN_OPS: parse error';
-    expect(() => read([], { ETCD_MAX_TXN_OPS: 'many' })).toThrow(new FlagError(message));
+    const remedy = 'ETCD_MAX_TXN_OPS must be a non-negative 64-bit integer';
+    expect(() => read([], { ETCD_MAX_TXN_OPS: 'many' })).toThrow(new FlagError(message, { remedy }));
   });
 
   const readManual = (page: string) => readFile(new URL(`../../../../docs/${page}`, import.meta.url), 'utf8');

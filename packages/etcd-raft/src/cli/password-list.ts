@@ -6,9 +6,9 @@ export interface Login {
 }
 
 /** Splits `NAME:PASSWORD` at the first colon. Returns undefined if there is no name or no colon. */
-export function parseLogin(text: string | undefined): Login | undefined {
-  const colon = text?.indexOf(':') ?? -1;
-  return text === undefined || colon < 1 ? undefined : { name: text.slice(0, colon), password: text.slice(colon + 1) };
+export function parseLogin(text: string): Login | undefined {
+  const colon = text.indexOf(':');
+  return colon < 1 ? undefined : { name: text.slice(0, colon), password: text.slice(colon + 1) };
 }
 
 /**

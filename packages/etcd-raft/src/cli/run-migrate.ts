@@ -1,88 +1,74 @@
-import { clientTlsFlags, memoryReport, withFlagNames } from '@tikv-client/etcd-server/internal/cli';
-import type { CommandProcess } from '@tikv-client/etcd-server/internal/cli';
+import {
+  clientTlsFlags,
+  isTrue,
+  memoryReport,
+  parseSubcommand,
+  runSubcommand,
+  UsageError,
+  withFlagNames,
+} from '@tikv-client/etcd-server/internal/cli';
+import type { CommandProcess, GivenFlags } from '@tikv-client/etcd-server/internal/cli';
 import { systemClock } from '@tikv-client/runtime';
+import { messageOf } from '@tikv-client/runtime/internal';
 import type { Channel } from '@tikv-client/transport';
 import { randomBytes } from 'node:crypto';
-import { parseArgs } from 'node:util';
 import { estimateMemory } from '../migrate/estimate-memory.js';
 import { EtcdEnd } from '../migrate/etcd-end.js';
 import { migrate } from '../migrate/migrate.js';
 import { openChannel } from './client-channel.js';
-import { migrateUsage, migrateUsageLine } from './migrate-usage.js';
+import { migrateFlagTable, migrateUsage, migrateUsageLine } from './migrate-usage.js';
 import { parseLogin, readPasswordList } from './password-list.js';
 
-const text = { type: 'string' } as const;
+type MigrateFlags = GivenFlags<keyof typeof migrateFlagTable>;
 
 /** Runs `etcd-raft migrate`. Resolves with the exit code, which is 0 if both clusters have the same data. */
-export async function runMigrate(io: CommandProcess): Promise<number> {
-  let given;
-  try {
-    given = parseArgs({
-      args: io.args.slice(1),
-      options: {
-        from: text,
-        to: text,
-        'from-user': text,
-        'to-user': text,
-        passwords: text,
-        delete: { type: 'boolean', default: false },
-        cacert: text,
-        cert: text,
-        key: text,
-        help: { type: 'boolean', short: 'h' },
-      },
-    }).values;
-  } catch (error) {
-    io.writeError(`Error: ${(error as Error).message}\n${migrateUsageLine}`);
-    return 2;
-  }
-  if (given.help === true) {
-    io.writeOut(migrateUsage);
-    return 0;
-  }
-  if (given.from === given.to) {
-    const problem = given.from === undefined ? 'set --from, --to or both' : '--from and --to must differ';
-    io.writeError(`Error: ${problem}\n${migrateUsageLine}`);
-    return 2;
-  }
-  const stopping = new AbortController();
-  void io.stopped.then(() => stopping.abort(new Error('interrupted; run the command again to resume')));
-  const printError = (line: string): void => io.writeError(`${withFlagNames(line, clientTlsFlags)}\n`);
+export function runMigrate(io: CommandProcess): Promise<number> {
+  return runSubcommand(io, {
+    usage: migrateUsage,
+    usageLine: migrateUsageLine,
+    interrupted: 'interrupted; run the command again to resume',
+    describeError: (error) => withFlagNames(messageOf(error), clientTlsFlags),
+    parse,
+    run,
+  });
+}
+
+function parse(args: readonly string[]): MigrateFlags {
+  const flags = parseSubcommand(migrateFlagTable, args);
+  const extra = flags.positionals.find((word) => word !== '--' || args.at(-1) !== '--');
+  if (extra !== undefined) throw new UsageError(`expected a flag, got ${JSON.stringify(extra)}`);
+  const [from, to] = (['from', 'to'] as const).map((end) => (flags.given.has(end) ? flags.values[end] : undefined));
+  if (from === to)
+    throw new UsageError(from === undefined ? 'set --from, --to or both' : '--from and --to must differ');
+  return flags;
+}
+
+async function run({ values, given }: MigrateFlags, io: CommandProcess, signal: AbortSignal): Promise<number> {
+  const report = (line: string): void => io.writeError(`${withFlagNames(line, clientTlsFlags)}\n`);
   const channels: Channel[] = [];
   try {
-    const passwords =
-      given.passwords === undefined
-        ? new Map<string, string>()
-        : readPasswordList(given.passwords, (message) => io.writeError(`Warning: ${message}\n`));
-    const login = parseLogin(given['from-user']);
+    const passwords = given.has('passwords')
+      ? readPasswordList(values.passwords, (message) => io.writeError(`Warning: ${message}\n`))
+      : new Map<string, string>();
+    const login = parseLogin(values['from-user']);
     if (login !== undefined && !passwords.has(login.name)) passwords.set(login.name, login.password);
-    const endOf = async (urls: string | undefined, flag: string, user: string | undefined): Promise<EtcdEnd> => {
-      const name = urls ?? 'http://127.0.0.1:2379';
-      const own = await Promise.all(name.split(',').map((url) => openChannel(url, flag, given)));
+    const endOf = async (end: 'from' | 'to'): Promise<EtcdEnd> => {
+      const own = await Promise.all(values[end].split(',').map((url) => openChannel(url, end, values)));
       channels.push(...own);
-      return new EtcdEnd({
-        name,
-        channels: own,
-        clock: systemClock,
-        signal: stopping.signal,
-        report: printError,
-        user: parseLogin(user),
-      });
+      const user = parseLogin(values[`${end}-user`]);
+      return new EtcdEnd({ name: values[end], channels: own, clock: systemClock, signal, report, user });
     };
-    const from = await endOf(given.from, 'from', given['from-user']);
-    const to = await endOf(given.to, 'to', given['to-user']);
+    const from = await endOf('from');
+    const to = await endOf('to');
     io.writeError(memoryReport(await estimateMemory(from)));
     const isEqual = await migrate(from, to, {
       passwords,
       makePassword: () => randomBytes(24).toString('base64'),
-      removesExtra: given.delete,
+      removesExtra: isTrue(values.delete),
       clock: systemClock,
       report: (line) => io.writeOut(`${line}\n`),
     });
     return isEqual ? 0 : 1;
-  } catch (error) {
-    printError(`Error: ${error instanceof Error ? error.message : String(error)}`);
-    return 1;
   } finally {
     for (const channel of channels) channel.close();
   }

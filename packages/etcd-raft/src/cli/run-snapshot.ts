@@ -1,8 +1,10 @@
 import { authMethods, etcdserverpb, maintenanceMethods } from '@tikv-client/etcd-proto';
 import {
   clientTlsFlags,
+  isTrue,
   memoryLimitsOf,
   memoryReport,
+  runSubcommand,
   UsageError,
   withFlagNames,
 } from '@tikv-client/etcd-server/internal/cli';
@@ -16,7 +18,7 @@ import {
 import { restoreMember } from '@tikv-client/raft-node/internal';
 import { createSystemDisk, silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
 import type { Disk } from '@tikv-client/runtime';
-import { callMethod, StatusCode } from '@tikv-client/transport';
+import { callMethod, StatusCode, StatusError } from '@tikv-client/transport';
 import type { Channel } from '@tikv-client/transport';
 import { openChannel } from './client-channel.js';
 import { makeDataFolder } from './data-folder.js';
@@ -24,6 +26,7 @@ import { directoryProblem } from './data-of-etcd.js';
 import { systemResolver } from './discovery/system-resolver.js';
 import { initialClusterOf } from './initial-cluster-flags.js';
 import { assertNoOrphanedEngine } from './orphaned-engine.js';
+import { parseLogin } from './password-list.js';
 import { replaceFile } from './replace-file.js';
 import { replaceMember } from './replace-member.js';
 import type { MemberFolders } from './replace-member.js';
@@ -40,38 +43,30 @@ import { walDirOf } from './wal-dir.js';
 const loginMs = 10_000;
 
 /** `etcd-raft snapshot …`. Resolves with the exit code. */
-export async function runSnapshot(io: CommandProcess): Promise<number> {
-  const [, action = '', ...rest] = io.args;
-  if ([action, ...rest].some((argument) => /^--?(h|help)$/.test(argument))) {
-    io.writeOut(snapshotUsage);
-    return 0;
-  }
-  const run = actions.get(action);
-  let flags: SnapshotFlags;
-  try {
-    if (run === undefined) throw new UsageError(`expected save, restore or status, got ${JSON.stringify(action)}`);
-    flags = snapshotFlags(rest);
-    if (run === save && flags.options.check === 'true') {
-      throw new UsageError('save would overwrite the file. To check a backup, run snapshot restore FILE --check');
-    }
-    if (flags.options['accept-data-loss'] === 'true' && !(run === save && saveSourceOf(flags).kind === 'directory')) {
-      throw new UsageError(
-        '--accept-data-loss applies only to save with --data-dir and without --endpoints, --user or TLS flags',
-      );
-    }
-  } catch (error) {
-    io.writeError(`Error: ${(error as Error).message}\n${snapshotUsageLine}`);
-    return 2;
-  }
-  const stopping = new AbortController();
-  void io.stopped.then(() => stopping.abort(new Error('interrupted; run the command again')));
-  try {
-    await run(flags, io, stopping.signal);
-    return 0;
-  } catch (error) {
-    io.writeError(`Error: ${withFlagNames(directoryProblem(error), clientTlsFlags)}\n`);
-    return 1;
-  }
+export function runSnapshot(io: CommandProcess): Promise<number> {
+  return runSubcommand(io, {
+    usage: snapshotUsage,
+    usageLine: snapshotUsageLine,
+    interrupted: 'interrupted; run the command again',
+    describeError: (error) => withFlagNames(directoryProblem(error), clientTlsFlags),
+    parse([action = '', ...args]) {
+      const run = actions.get(action);
+      if (run === undefined) throw new UsageError(`expected save, restore or status, got ${JSON.stringify(action)}`);
+      const flags = snapshotFlags(args);
+      if (run === save && isTrue(flags.options.check)) {
+        throw new UsageError('save would overwrite the file. To check a backup, run snapshot restore FILE --check');
+      }
+      if (isTrue(flags.options['accept-data-loss']) && !(run === save && saveSourceOf(flags).kind === 'directory')) {
+        throw new UsageError(
+          '--accept-data-loss applies only to save with --data-dir and without --endpoints, --user or TLS flags',
+        );
+      }
+      if (!flags.isTrusted && isTrue(flags.options['skip-hash-check']))
+        io.writeError('Warning: the checksum is still verified. To skip that, write --skip-hash-check=true\n');
+      return { run, flags };
+    },
+    run: ({ run, flags }, _, signal) => run(flags, io, signal),
+  });
 }
 
 function save(flags: SnapshotFlags, io: CommandProcess, signal: AbortSignal): Promise<void> {
@@ -82,9 +77,10 @@ function save(flags: SnapshotFlags, io: CommandProcess, signal: AbortSignal): Pr
 }
 
 async function saveEndpoint({ file, options }: SnapshotFlags, io: CommandProcess, signal: AbortSignal): Promise<void> {
-  const channel = await openChannel(options.endpoints.split(',', 1)[0]!, 'endpoints', options);
-  await replaceFile(file, syncLoggerOf(io), async (out, unfinished) => {
-    const metadata = options.user === '' ? [] : [await tokenOf(options.user, channel)];
+  const endpoint = options.endpoints.split(',', 1)[0]!;
+  const channel = await openChannel(endpoint, 'endpoints', options);
+  const saving = replaceFile(file, syncLoggerOf(io), async (out, unfinished) => {
+    const metadata = options.user === '' ? [] : [await tokenOf(options.user, channel, signal)];
     let written = Promise.resolve();
     await new Promise<void>((resolve, reject) => {
       signal.throwIfAborted();
@@ -99,7 +95,7 @@ async function saveEndpoint({ file, options }: SnapshotFlags, io: CommandProcess
             written = written.then(() => out.appendFile(blob));
             written.catch(reject);
           },
-          onEnd: ({ code, message }) => (code === StatusCode.OK ? resolve() : reject(new Error(message))),
+          onEnd: ({ code, message }) => (code === StatusCode.OK ? resolve() : reject(new StatusError(code, message))),
         },
       );
       stream.send(request.encode(etcdserverpb.SnapshotRequest.fromPartial({})));
@@ -108,16 +104,20 @@ async function saveEndpoint({ file, options }: SnapshotFlags, io: CommandProcess
     await written;
     await openSnapshotFile(unfinished);
   }).finally(() => channel.close());
+  await saving.catch((error: unknown) => {
+    signal.throwIfAborted();
+    if (!(error instanceof StatusError) || error.status.code !== StatusCode.UNAVAILABLE) throw error;
+    throw new Error(`${error.message}; check --endpoints, and the member at ${endpoint}`, { cause: error });
+  });
   io.writeOut(`Snapshot saved at ${file}\n`);
 }
 
 /** Authenticates, and returns the metadata entry with the token. */
-async function tokenOf(user: string, channel: Channel): Promise<readonly [string, string]> {
-  const colon = user.indexOf(':');
-  if (colon < 1) throw new Error('--user must be NAME:PASSWORD');
-  const request = { name: user.slice(0, colon), password: user.slice(colon + 1) };
+async function tokenOf(user: string, channel: Channel, signal: AbortSignal): Promise<readonly [string, string]> {
+  const request = parseLogin(user);
+  if (request === undefined) throw new Error('--user must be NAME:PASSWORD');
   const deadline = systemClock.monotonic() + loginMs;
-  const { token } = await callMethod(channel, authMethods.Authenticate, request, { deadline });
+  const { token } = await callMethod(channel, authMethods.Authenticate, request, { deadline, signal });
   return ['token', token];
 }
 
@@ -127,9 +127,9 @@ async function restore(flags: SnapshotFlags, io: CommandProcess, signal: AbortSi
   const initial = initialClusterOf(options, given);
   // The checksum does not show that the database can be converted. Without a checksum, reading the whole file is also
   // the only way to detect corruption before a member starts on it.
-  if (options.check === 'true' || isTrusted) {
+  if (isTrue(options.check) || isTrusted) {
     const estimate = await checkSnapshot(state, systemClock, signal);
-    if (options.check === 'true') {
+    if (isTrue(options.check)) {
       return io.writeOut(`Checked ${file}. Nothing was written\n${memoryReport(estimate, memoryLimitsOf())}`);
     }
   }
@@ -148,7 +148,7 @@ async function restore(flags: SnapshotFlags, io: CommandProcess, signal: AbortSi
     const chunks = abortable(bump === 0 ? state.chunks() : bumpRevision(state.chunks(), bump), signal);
     return restoreMember(initial, { chunks, term: restoredTerm(state.term, bump) }, deps);
   };
-  if (options.replace === 'true') {
+  if (isTrue(options.replace)) {
     const stamp = String(Math.floor(systemClock.now() / 1000));
     const kept = await replaceMember({ dataDir, walDir }, write, { openDisk, stamp, signal, logger });
     for (const path of kept) io.writeOut(`Kept the old data in ${path}\n`);

@@ -1,6 +1,6 @@
 import type { EtcdStore } from '@tikv-client/etcd-server';
 import { loadableHeap } from '@tikv-client/etcd-server/internal';
-import { memoryLimitsOf } from '@tikv-client/etcd-server/internal/cli';
+import { isTrue, memoryLimitsOf } from '@tikv-client/etcd-server/internal/cli';
 import type { CommandProcess } from '@tikv-client/etcd-server/internal/cli';
 import { EtcdSnapshot, openSnapshotFile, sendSnapshot } from '@tikv-client/etcd-server/internal/snapshot';
 import { StorageError } from '@tikv-client/raft-node';
@@ -95,7 +95,7 @@ function assertAcceptable(
     const problem = 'holds no intact state of a member, and no WAL that starts at the first entry';
     throw new StorageError('corrupt', `${options['data-dir']} ${problem}${walHint}`);
   }
-  if (loss === undefined || options['accept-data-loss'] === 'true') return;
+  if (loss === undefined || isTrue(options['accept-data-loss'])) return;
   const remedy = `To save ${contents} anyway, pass --accept-data-loss`;
   throw new StorageError('corrupt', `acknowledged writes may be lost: ${loss}${walHint}. ${remedy}`);
 }

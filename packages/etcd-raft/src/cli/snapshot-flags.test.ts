@@ -18,6 +18,11 @@ test('a value may start with a dash, and after an equals sign even be a flag', (
   expect(options).toMatchObject({ 'initial-cluster-token': '-x7', name: '--check' });
 });
 
+test.each(['', 'no', '1', 'True'])('the value %j neither skips the checksum nor requires a bump', (value) => {
+  const flags = snapshotFlags(['snap.db', `--skip-hash-check=${value}`, `--mark-compacted=${value}`]);
+  expect(flags).toMatchObject({ isTrusted: false, bump: 0 });
+});
+
 test.each([
   ['snap.db --endpoint x', 'unknown flag --endpoint, did you mean --endpoints?'],
   ['snap.db --endpionts=x', 'unknown flag --endpionts, did you mean --endpoints?'],
@@ -33,8 +38,11 @@ test.each([
   ['snap.db -w yaml', '--write-out must be one of simple, json, table, fields, got "yaml"'],
   ['snap.db --bump-revision 1000', '--bump-revision NUMBER and --mark-compacted must be used together'],
   ['snap.db --mark-compacted', '--bump-revision NUMBER and --mark-compacted must be used together'],
-  ['--mark-compacted snap.db --bump-revision=-1', '--bump-revision must be a non-negative integer, got "-1"'],
-  ['snap.db --check=1', '--check must be true or false, got "1"'],
+  [
+    '--mark-compacted snap.db --bump-revision=-1',
+    '--bump-revision must be an integer of up to 15 digits, without a sign, got "-1"',
+  ],
+  ['snap.db --check=', '--check must be true or false, got ""'],
   ['snap.db --replace=yes', '--replace must be true or false, got "yes"'],
   ['--name one', 'expected one FILE, got 0'],
   ['one two', 'expected one FILE, got 2'],

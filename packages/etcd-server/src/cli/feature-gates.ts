@@ -1,3 +1,5 @@
+import { parseBoolean } from '@tikv-client/runtime/internal';
+
 /** etcd's feature gates and their defaults. */
 const defaults: Readonly<Record<string, boolean>> = {
   CompactHashCheck: false,
@@ -26,7 +28,7 @@ export function gatesProblem(written: string): string | undefined {
   const pairs = pairsOf(written);
   for (const [name, value] of pairs) {
     if (value === undefined) return `missing bool value for ${name}`;
-    if (!/^(1|t|true|0|f|false)$/i.test(value)) {
+    if (parseBoolean(value) === undefined) {
       return `invalid value of ${name}=${value}, err: strconv.ParseBool: parsing ${JSON.stringify(value)}: invalid syntax`;
     }
   }
@@ -36,7 +38,7 @@ export function gatesProblem(written: string): string | undefined {
 
 /** Returns the enabled gates. A setting for one gate overrides `AllAlpha` and `AllBeta`. */
 export function featureGates(written: string): ReadonlySet<string> {
-  const explicit = new Map(pairsOf(written).map(([name, value = '']) => [name, /^(1|t)/i.test(value)]));
+  const explicit = new Map(pairsOf(written).map(([name, value = '']) => [name, parseBoolean(value)]));
   const isOn = (name: string, byDefault: boolean): boolean =>
     explicit.get(name) ?? explicit.get(byDefault ? 'AllBeta' : 'AllAlpha') ?? byDefault;
   return new Set(Object.entries(defaults).flatMap(([name, byDefault]) => (isOn(name, byDefault) ? [name] : [])));

@@ -1,3 +1,4 @@
+import { parseBoolean, parseDuration } from '@tikv-client/runtime/internal';
 import { gatesProblem } from './feature-gates.js';
 import type { FlagKind } from './flag.js';
 import { urlsProblem } from './url-problem.js';
@@ -35,40 +36,30 @@ export function readValue(written: string, kind: FlagKind): ReadValue {
   }
 }
 
-/** Milliseconds of a non-negative duration in Go's syntax, or undefined. */
+/** Describes the valid values of the kinds for which etcd's error text does not. */
+export const expectedValues: Readonly<Partial<Record<FlagKind, string>>> = {
+  boolean: 'true or false',
+  duration: 'a duration with a unit (ms, s, m or h), such as 30s or 1h30m',
+  integer: 'a non-negative 64-bit integer',
+  'signed integer': 'a 64-bit integer',
+  'cluster state': 'new or existing',
+  'discovery fallback': 'exit or proxy',
+};
+
+/** Milliseconds of a non-negative duration in Go's syntax, which has no unit for days, or undefined. */
 export function durationMs(written: string): number | undefined {
-  const text = written.replace(/^\+/, '');
-  if (text === '0') return 0;
-  // Go accepts both the micro sign and the Greek letter mu.
-  const units = {
-    ns: 1e-6,
-    us: 1e-3,
-    '\u00b5s': 1e-3,
-    '\u03bcs': 1e-3,
-    ms: 1,
-    s: 1_000,
-    m: 60_000,
-    h: 3_600_000,
-  } as const;
-  const part = /(\d+(?:\.\d*)?|\.\d+)(ns|[u\u00b5\u03bc]s|ms|s|m|h)/gy;
-  let ms = 0;
-  let end = 0;
-  for (const [whole, amount, unit] of text.matchAll(part)) {
-    ms += Number(amount) * units[unit as keyof typeof units];
-    end += whole.length;
-  }
-  return end === text.length && end > 0 ? ms : undefined;
+  return written.includes('d') ? undefined : parseDuration(written);
 }
 
 export function isTrue(value: string): boolean {
-  return /^(1|t|true)$/i.test(value);
+  return parseBoolean(value) === true;
 }
 
-function readBoolean(written: string): ReadValue {
-  if (/^(?:[01tTfF]|true|True|TRUE|false|False|FALSE)$/.test(written)) return { value: written };
-  if (/^(?:true|false)$/i.test(written))
-    return { value: written, remark: 'etcd rejects this mix of upper and lower case' };
-  return { problem: 'parse error' };
+function readBoolean(value: string): ReadValue {
+  if (parseBoolean(value) === undefined) return { problem: 'parse error' };
+  return /^(?:.[a-z]*|[A-Z]+)$/.test(value)
+    ? { value }
+    : { value, remark: 'etcd rejects this mix of upper and lower case' };
 }
 
 function readDuration(written: string): ReadValue {

@@ -10,9 +10,11 @@ export type FlagKind =
   | 'cluster state'
   | 'discovery fallback';
 
-/** The definition of a server flag. */
+/** The definition of a flag. */
 export interface Flag {
   readonly kind: FlagKind;
+  /** A one-letter alias, for subcommands only. */
+  readonly short?: string;
   /** The name of the value in `--help`, such as `FILE`. Empty for a boolean. */
   readonly placeholder: string;
   /** The default, as it would be written on the command line. */

@@ -30,16 +30,18 @@ export function helpText(...blocks: readonly string[]): string {
 /** Formats the flags by group, and then the names of those without effect. */
 export function flagSections(
   groups: Readonly<Record<string, Readonly<Record<string, Flag>>>>,
-  idleNames: readonly string[],
+  idleNames: readonly string[] = [],
 ): string[] {
   const idle = idleNames.map((name) => `--${name}`);
-  return [
-    ...Object.entries(groups).map(([title, group]) => helpSection(title, Object.entries(group).map(entryOf))),
-    `Accepted for compatibility with etcd, without effect:\n${wrap(idle.sort().join(' '), 2)}`,
-  ];
+  const sections = Object.entries(groups).map(([title, group]) =>
+    helpSection(title, Object.entries(group).map(entryOf)),
+  );
+  if (idle.length === 0) return sections;
+  return [...sections, `Accepted for compatibility with etcd, without effect:\n${wrap(idle.sort().join(' '), 2)}`];
 }
 
 function entryOf([name, flag]: readonly [string, Flag]): HelpEntry {
   const showsDefault = flag.default !== '' && flag.default !== 'false';
-  return [`--${name} ${flag.placeholder}`.trimEnd() + (showsDefault ? `  (default: ${flag.default})` : ''), flag.help];
+  const syntax = `${flag.short === undefined ? '' : `-${flag.short}, `}--${name} ${flag.placeholder}`.trimEnd();
+  return [syntax + (showsDefault ? `  (default: ${flag.default})` : ''), flag.help];
 }

@@ -1,4 +1,4 @@
-import { readValue } from './flag-values.js';
+import { expectedValues, readValue } from './flag-values.js';
 import type { Flag, FlagKind, FlagTable } from './flag.js';
 import { retiredFlags } from './flags.js';
 import type { FlagName } from './flags.js';
@@ -17,6 +17,13 @@ export interface GivenFlags<Name extends string = FlagName> {
 /** An invalid flag value, or an invalid combination of flags. */
 export class FlagError extends Error {
   override readonly name: string = 'FlagError';
+  /** How to correct the flag. It is separate from the message, which matches etcd's. */
+  readonly remedy: string | undefined;
+
+  constructor(message: string, options?: ErrorOptions & { readonly remedy?: string | undefined }) {
+    super(message, options);
+    this.remedy = options?.remedy;
+  }
 }
 
 /** A command line that cannot be parsed. */
@@ -70,7 +77,10 @@ export function parseFlagsOf<Name extends string>(
     }
     const problem = take(fromVariables, variable, name, kind, value);
     if (problem !== undefined)
-      throw new FlagError(`invalid value ${JSON.stringify(value)} for ${variable}: ${problem}`);
+      throw new FlagError(
+        `invalid value ${JSON.stringify(value)} for ${variable}: ${problem}`,
+        remedyOf(variable, kind),
+      );
   }
   for (let at = 0; at < args.length; at++) {
     const argument = args[at]!;
@@ -91,7 +101,8 @@ export function parseFlagsOf<Name extends string>(
     const problem = take(fromArgs, `--${written}`, name, kind, value);
     if (problem !== undefined) {
       const [what, flag] = kind === 'boolean' ? ['boolean value', ''] : ['value', 'flag '];
-      throw new UsageError(`invalid ${what} ${JSON.stringify(value)} for ${flag}-${written}: ${problem}`);
+      const message = `invalid ${what} ${JSON.stringify(value)} for ${flag}-${written}: ${problem}`;
+      throw new UsageError(message, remedyOf(`--${written}`, kind));
     }
   }
   for (const name of fromArgs.keys()) {
@@ -115,6 +126,10 @@ export function nameOf(written: string, table: FlagTable<string>): string {
 export function kindOf(name: string, table: FlagTable<string>): FlagKind | undefined {
   if (Object.hasOwn(table.flags, name)) return table.flags[name]!.kind;
   return Object.hasOwn(table.idle, name) ? table.idle[name]!.kind : undefined;
+}
+
+function remedyOf(flag: string, kind: FlagKind): Pick<FlagError, 'remedy'> {
+  return { remedy: expectedValues[kind] && `${flag} must be ${expectedValues[kind]}` };
 }
 
 function isFlag<Name extends string>(name: string, table: FlagTable<Name>): name is Name {

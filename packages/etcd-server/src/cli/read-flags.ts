@@ -76,7 +76,7 @@ function parseFile<Name extends string>(table: FlagTable<Name>, { args, warnings
     const given = new Set([...flags.given, 'advertise-client-urls' as Name]);
     return { ...flags, given, warnings: [...warnings, ...flags.warnings] };
   } catch (error) {
-    throw error instanceof UsageError ? new FlagError(`configuration file: ${error.message}`) : error;
+    throw error instanceof UsageError ? new FlagError(`configuration file: ${error.message}`, error) : error;
   }
 }
 

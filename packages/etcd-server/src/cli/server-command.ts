@@ -56,11 +56,12 @@ export async function runServerCommand<
     config = command.configure(flags);
     tunesGc = isTrue(flags.values['tune-gc']);
   } catch (error) {
+    const remedy = error instanceof FlagError ? error.remedy : undefined;
     if (error instanceof UsageError) {
-      io.writeError(`${error.message}\n${command.usageLine}`);
+      io.writeError([error.message, remedy, command.usageLine].filter(Boolean).join('\n'));
       return 2;
     }
-    log.warn('failed to verify flags', { error: etcdMessageOf(error) });
+    log.warn('failed to verify flags', { error: etcdMessageOf(error), ...(remedy && { remedy }) });
     return 1;
   }
   io.onUnexpected((message, fatal) => (fatal ? log.fatal(message) : log.warn(message)));

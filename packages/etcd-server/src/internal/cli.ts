@@ -14,11 +14,13 @@ export type { GivenFlags } from '../cli/parse-flags.js';
 export { preferExact, readFlagsOf, withWarning } from '../cli/read-flags.js';
 export type { ParseReading } from '../cli/read-flags.js';
 export { runProcess } from '../cli/run-process.js';
+export { runSubcommand } from '../cli/run-subcommand.js';
 export { announceReady, etcdMessageOf, runServerCommand } from '../cli/server-command.js';
 export type { ServerLogger } from '../cli/server-log.js';
 export { serverResources } from '../cli/server-resources.js';
 export { checkElectionTimeout, featuresOf, maxRequestBytesOf, retentionOf, servicesOf } from '../cli/service-config.js';
 export { settingsOf } from '../cli/settings-of.js';
+export { bumpOf, onlyFile, parseSubcommand } from '../cli/subcommand-flags.js';
 export {
   clientTlsFlags,
   discoveryTlsFlags,

@@ -1,10 +1,12 @@
 import {
   boolean,
+  bumpOf,
   flagSections,
   helpSection,
   helpText,
   isTrue,
-  parseFlagsOf,
+  onlyFile,
+  parseSubcommand,
   text,
   UsageError,
   wrap,
@@ -55,7 +57,7 @@ export const restoreUsageLine = helpText(commands);
 /** The output of `etcd-tikv snapshot --help`. */
 export const restoreUsage = helpText(
   commands,
-  flagSections({ Flags: restoreFlags }, [])[0]!,
+  ...flagSections({ Flags: restoreFlags }),
   wrap(
     'ETCD_PD, ETCD_STORE and ETCD_MAX_COMMAND_BYTES apply as they do to a front end. To save a snapshot, run etcdctl snapshot save. Exit codes: 0 success, 1 failure, 2 usage error.',
   ),
@@ -78,11 +80,9 @@ const tikvTimeoutMs = 60_000;
 
 /** Parses the arguments after `snapshot restore`. @throws FlagError, ConfigError */
 export function restoreConfig(args: readonly string[], environment: CommandProcess['environment']): RestoreConfig {
-  const { files, flags } = splitArguments(args);
   const known = Object.fromEntries(variables.map((name) => [name, environment[name]]));
-  const { values } = parseFlagsOf({ flags: restoreFlags, idle: {} }, flags, known);
-  const [file] = files;
-  if (file === undefined || files.length > 1) throw new UsageError(`expected one FILE, got ${files.length}`);
+  const { values, positionals } = parseSubcommand(restoreFlags, args, known);
+  const file = onlyFile(positionals);
   const isCheck = isTrue(values.check);
   const pd = values.pd.trim();
   if (pd === '' && !isCheck) throw new UsageError('--pd is required');
@@ -103,33 +103,6 @@ export function restoreConfig(args: readonly string[], environment: CommandProce
     isTrusted: isTrue(values['skip-hash-check']),
     isCheck,
   };
-}
-
-function splitArguments(args: readonly string[]): { readonly files: string[]; readonly flags: string[] } {
-  const known: Readonly<Record<string, Flag>> = restoreFlags;
-  const files: string[] = [];
-  const flags: string[] = [];
-  let isValue = false;
-  for (const argument of args) {
-    const name = /^--?([^=]*)/.exec(argument)?.[1] ?? '';
-    // After an empty shell variable, the next flag would become the value. Without `--check`, a restore writes.
-    if (isValue && Object.hasOwn(known, name)) throw new UsageError(`${flags.at(-1)} needs a value`);
-    const isFlag: boolean = !isValue && argument.startsWith('-');
-    (isFlag || isValue ? flags : files).push(argument);
-    isValue = isFlag && !argument.includes('=') && known[name]?.kind !== 'boolean';
-  }
-  return { files, flags };
-}
-
-function bumpOf(written: string, marksCompacted: boolean): number {
-  if (!/^\d{1,15}$/.test(written)) {
-    throw new UsageError(`--bump-revision must be an integer of up to 15 digits, got ${JSON.stringify(written)}`);
-  }
-  const bump = Number(written);
-  if (bump > 0 !== marksCompacted) {
-    throw new UsageError('--bump-revision NUMBER and --mark-compacted must be used together');
-  }
-  return bump;
 }
 
 function clusterIdOf(written: string): bigint | undefined {

@@ -1,4 +1,4 @@
-import { UsageError } from '@tikv-client/etcd-server/internal/cli';
+import { runSubcommand, UsageError } from '@tikv-client/etcd-server/internal/cli';
 import type { CommandProcess } from '@tikv-client/etcd-server/internal/cli';
 import { openSnapshotFile } from '@tikv-client/etcd-server/internal/snapshot';
 import { systemClock, systemRandom } from '@tikv-client/runtime';
@@ -20,37 +20,25 @@ const stepTexts: Readonly<Record<RestoreProgress['step'], string>> = {
 };
 
 /** Runs `etcd-tikv snapshot …`. Resolves with the exit code. */
-export async function runSnapshot(io: CommandProcess): Promise<number> {
-  const [, action = '', ...args] = io.args;
-  if (io.args.some((argument) => /^--?(?:h|help)$/.test(argument))) {
-    io.writeOut(restoreUsage);
-    return 0;
-  }
-  let config: RestoreConfig;
-  try {
-    if (action !== 'restore') {
+export function runSnapshot(io: CommandProcess): Promise<number> {
+  return runSubcommand(io, {
+    usage: restoreUsage,
+    usageLine: restoreUsageLine,
+    interrupted: 'the restore was interrupted; run it again',
+    describeError: messageWithFlags,
+    parse([action = '', ...args]) {
+      if (action === 'restore') return restoreConfig(args, io.environment);
       throw new UsageError(
         `expected restore, got ${JSON.stringify(action)}. To save a snapshot, run etcdctl snapshot save or etcd-raft snapshot save`,
       );
-    }
-    config = restoreConfig(args, io.environment);
-  } catch (error) {
-    io.writeError(`Error: ${messageWithFlags(error)}\n${restoreUsageLine}`);
-    return 2;
-  }
-  const stopping = new AbortController();
-  void io.stopped.then(() => stopping.abort(new Error('the restore was interrupted; run it again')));
-  try {
-    await restore(config, io, stopping.signal);
-    return 0;
-  } catch (error) {
-    io.writeError(`Error: ${messageWithFlags(error)}\n`);
-    return 1;
-  }
+    },
+    run: restore,
+  });
 }
 
 async function restore(config: RestoreConfig, io: CommandProcess, signal: AbortSignal): Promise<void> {
   const { bump, clusterId, file, isTrusted, maxCommandBytes } = config;
+  if (file === '') throw new Error('FILE is empty');
   const { pairs, term } = await openSnapshotFile(file, { isTrusted });
   const local = { layout: new Layout(config.store, config.tikv.txn.maxKeyBytes), openScratchFile };
   const options = { bump, clusterId, term, maxCommandBytes, onProgress: progressPrinter(io), signal };

@@ -1,4 +1,5 @@
 import { describeValue } from '@tikv-client/errors';
+import { formatDuration, parseBoolean, parseDuration } from '@tikv-client/runtime/internal';
 import { z } from 'zod';
 
 /**
@@ -108,10 +109,9 @@ export const fraction = parsedBy((value) => {
 });
 
 export const onOff = parsedBy((value) => {
-  if (typeof value === 'boolean') return value;
-  if (value === 'true' || value === '1') return true;
-  if (value === 'false' || value === '0' || value === '') return false;
-  throw invalid('true or false', value);
+  const parsed = typeof value === 'string' ? parseBoolean(value || 'false') : value;
+  if (typeof parsed !== 'boolean') throw invalid('true or false', value);
+  return parsed;
 });
 
 export function oneOf<const Name extends string>(...choices: readonly Name[]): z.ZodType<Name> {
@@ -130,22 +130,13 @@ export const nameList = parsedBy((value): readonly string[] => {
   return list;
 });
 
-const unitsMs: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1000, ms: 1 };
-
-/** A duration such as `500ms`, `30s`, `2m` or `1h`, parsed to milliseconds. */
+/** A duration such as `500ms`, `1m30s` or `1.5h`, parsed to milliseconds. */
 export function duration(minMs: number, maxMs: number): z.ZodType<number> {
   const range = `${formatDuration(minMs)} to ${formatDuration(maxMs)}`;
   return parsedBy((value) => {
-    const [, number, unit] = /^(\d+(?:\.\d+)?)(ms|s|m|h)$/.exec(String(value)) ?? [];
-    const ms = Number(number) * (unitsMs[unit ?? ''] ?? Number.NaN);
-    if (Number.isNaN(ms)) throw invalid('a duration such as 500ms, 30s or 2m', value);
+    const ms = parseDuration(String(value));
+    if (ms === undefined) throw invalid('a duration such as 500ms, 30s or 2m', value);
     if (ms < minMs || ms > maxMs) throw invalid(`from ${range}`, value);
     return ms;
   }).describe(range);
-}
-
-/** Uses the largest unit that divides the duration. */
-function formatDuration(ms: number): string {
-  const [unit, factor] = Object.entries(unitsMs).find(([, size]) => ms % size === 0) ?? ['ms', 1];
-  return `${ms / factor}${unit}`;
 }

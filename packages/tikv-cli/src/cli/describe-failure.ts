@@ -28,5 +28,6 @@ export function describeFailure(error: unknown, isInterrupted: boolean): Failure
   const { code, errno, path, syscall } = (error ?? {}) as NodeJS.ErrnoException;
   const reason = errno === undefined ? undefined : getSystemErrorMap().get(errno)?.[1];
   if (reason === undefined) return { kind: 'failed', message, code };
+  if (path === '') return { kind: 'failed', message: 'the file name is empty', code };
   return { kind: 'failed', message: `${path ?? `cannot ${syscall}`}: ${reason}`, code };
 }

@@ -1,3 +1,4 @@
+import { parseDuration } from '@tikv-client/runtime/internal';
 import { Command } from 'commander';
 import type { Option, OutputConfiguration } from 'commander';
 import { dump } from '../commands/dump.js';
@@ -9,7 +10,7 @@ import { restore } from '../commands/restore.js';
 import { watch } from '../commands/watch.js';
 import { put, remove } from '../commands/write.js';
 import type { CommonFlags, Context } from '../context/context.js';
-import { parseCount, parseDuration, parseFeedStart, parseSize } from '../format/quantities.js';
+import { parseCount, parsePositiveDuration, parseFeedStart, parseSize } from '../format/quantities.js';
 import {
   atFlag,
   commonFlags,
@@ -122,7 +123,7 @@ function keyCommands(): Definition[] {
         flag(
           '--ttl <duration>',
           'Expire a raw key after this time, such as 30s or 12h (default: never)',
-          parseDuration,
+          parsePositiveDuration,
         ),
         forceFlag(),
         ...formatFlags(),
@@ -238,12 +239,12 @@ function clusterCommands(): Definition[] {
         flag(
           '--keep <duration>',
           'Keep this much history, such as 1h or 7d (required)',
-          parseDuration,
+          parsePositiveDuration,
         ).makeOptionMandatory(),
         flag(
           '--grace <duration>',
           'Wait this long between announcing the safe point and applying it. Use 0s only if nothing is reading',
-          (text) => (text === '0s' ? 0 : parseDuration(text)),
+          (text) => (parseDuration(text) === 0 ? 0 : parsePositiveDuration(text)),
         ).default(100_000, '100s'),
         flag('--all-keyspaces', 'Also advance the safe points of other keyspaces that have their own'),
         flag('--force', 'Allow keeping less than 10m of history, which can abort running transactions'),
@@ -285,14 +286,14 @@ function dumpCommands(): Definition[] {
         flag(
           '--keep-snapshot <duration>',
           'Hold back garbage collection for this long after an interruption, so that the dump can be resumed',
-          parseDuration,
+          parsePositiveDuration,
         )
           .default(3_600_000, '1h')
           .conflicts('raw'),
         flag(
           '--hold-for <duration>',
           'Hold back garbage collection for this long after the dump is complete, so that a watch can start at its timestamp',
-          parseDuration,
+          parsePositiveDuration,
         ).conflicts('raw'),
         ...rangeFlags('default: all keys'),
         keyFormatFlag(),

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { equalBytes } from '@tikv-client/codec';
-import { messageOf } from '@tikv-client/runtime/internal';
+import { messageOf, formatDuration } from '@tikv-client/runtime/internal';
 import { TxnAbortedByGcError } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
 import { CommandError } from '../command-error.js';
@@ -15,7 +15,7 @@ import { writeDump } from '../dump/write-dump.js';
 import type { Destination } from '../dump/write-dump.js';
 import { escapeMessage, toJson } from '../format/escape.js';
 import { describePlace, placeOf } from '../format/place.js';
-import { formatDuration, formatTimestamp } from '../format/quantities.js';
+import { formatTimestamp } from '../format/quantities.js';
 import { allKeys, parseRange } from '../format/range.js';
 import type { Range, RangeFlags } from '../format/range.js';
 import { holdsKind } from '../guard/data-kind.js';

@@ -1,9 +1,10 @@
+import { formatDuration } from '@tikv-client/runtime/internal';
 import { logicalBits } from '@tikv-client/codec';
 import { TxnAbortedByGcError } from 'tikv-client';
 import { CommandError } from '../command-error.js';
 import type { Context } from '../context/context.js';
 import { escapeMessage } from '../format/escape.js';
-import { formatCount, formatDuration, formatTimestamp } from '../format/quantities.js';
+import { formatCount, formatTimestamp } from '../format/quantities.js';
 
 export interface GcFlags {
   /** Milliseconds. */

@@ -1,8 +1,8 @@
+import { formatDuration } from '@tikv-client/runtime/internal';
 import type { GcHold } from 'tikv-client';
 import { CommandError } from '../command-error.js';
 import type { Context } from '../context/context.js';
 import { asBuffer, escapeBytes, unescapeBytes } from '../format/escape.js';
-import { formatDuration } from '../format/quantities.js';
 import { formatTable } from '../format/table.js';
 
 /** The flags of `tikv holds`. */

@@ -6,10 +6,9 @@ import { escapeBytes, escapeMessage, toJson } from './escape.js';
 import { Formats, keyFormats, valueFormats } from './formats.js';
 import { joinFields, pieceBytes, toLongJson } from './long-text.js';
 import {
-  formatDuration,
   formatSize,
   parseCount,
-  parseDuration,
+  parsePositiveDuration,
   parseFeedStart,
   parseSize,
   parseTimestamp,
@@ -145,10 +144,10 @@ describe('keys and values', () => {
 
 describe('quantities', () => {
   test('durations need a unit', () => {
-    expect(['250ms', '1h30m', '7d'].map(parseDuration)).toEqual([250, 5_400_000, 604_800_000]);
-    expect([0, 250, 5_400_000, 90_061_000].map(formatDuration)).toEqual(['0s', '250ms', '1h30m', '1d1h1m1s']);
-    for (const text of ['', '10', '0s', '-1h', '1.5h', '1w', '1h5', '1234567890s'])
-      expect(() => parseDuration(text)).toThrow('duration');
+    expect(['250ms', '1h30m', '7d'].map(parsePositiveDuration)).toEqual([250, 5_400_000, 604_800_000]);
+    expect(['1.5h', '1.1s'].map(parsePositiveDuration)).toEqual([5_400_000, 1100]);
+    for (const text of ['', '10', '0s', '-1h', '1us', '1w', '1h5', '1234567890s'])
+      expect(() => parsePositiveDuration(text)).toThrow('duration');
   });
 
   test('times are exact and unambiguous', () => {

@@ -1,27 +1,16 @@
 import { dateToTimestamp, timestampToDate } from '@tikv-client/codec';
+import { parseDuration } from '@tikv-client/runtime/internal';
 import { CommandError } from '../command-error.js';
 
-const unitMs: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 const isoTime = /^(\d{4}-\d\d-\d\d)T\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?(?:Z|[+-]\d\d:\d\d)$/;
 /** PD's timestamps have exceeded this since 1971. A smaller number is probably Unix time. */
 const minTimestamp = 10n ** 16n;
 
-/** Parses a positive duration such as `30s` or `1h30m` into milliseconds. */
-export function parseDuration(text: string): number {
-  const parts = /^(?:\d{1,9}(?:ms|[smhd]))+$/.test(text) ? [...text.matchAll(/(\d+)([a-z]+)/g)] : [];
-  const ms = parts.reduce((sum, [, count, unit]) => sum + Number(count) * unitMs[unit!]!, 0);
+/** Parses a positive duration such as `30s` or `1.5h` into whole milliseconds. Its numbers have at most nine digits. */
+export function parsePositiveDuration(text: string): number {
+  const ms = /\d{10}/.test(text) ? 0 : Math.round(parseDuration(text) ?? 0);
   if (ms === 0) throw usage('Expected a positive duration with a unit (ms, s, m, h or d), such as 30s or 1h30m.');
   return ms;
-}
-
-/** Formats a duration as `parseDuration` reads it, such as `1h30m`. */
-export function formatDuration(ms: number): string {
-  let [text, rest] = ['', ms];
-  for (const [unit, size] of Object.entries(unitMs).toReversed()) {
-    if (rest >= size) text += `${Math.floor(rest / size)}${unit}`;
-    rest %= size;
-  }
-  return text === '' ? '0s' : text;
 }
 
 /** Parses a positive size such as `256MiB` into bytes. */

@@ -1,3 +1,4 @@
+import { formatDuration, parseDuration } from '@tikv-client/runtime/internal';
 import type { HttpRequest, HttpResponse } from '@tikv-client/transport';
 import type { Store } from '../../store/store.js';
 
@@ -48,8 +49,8 @@ function configOf(store: Store, { apiVersion, enableTtl }: ConfigFacts): Record<
     raftstore: { 'raft-entry-max-size': `${peers.maxEntryBytes / 1024 / 1024}MiB` },
     ...(splitKeys === undefined ? {} : { coprocessor: { 'region-max-keys': splitKeys } }),
     'pessimistic-txn': {
-      'wait-for-lock-timeout': durationText(timeoutMs),
-      'wake-up-delay-duration': durationText(wakeUpDelayMs),
+      'wait-for-lock-timeout': formatDuration(timeoutMs),
+      'wake-up-delay-duration': formatDuration(wakeUpDelayMs),
     },
   };
 }
@@ -82,37 +83,8 @@ function changeOf(store: Store, facts: ConfigFacts, name: string, value: string)
   if (!(field.replaceAll('_', '-') in known)) return `unexpect fields: ${field}`;
   if (rest.length > 0) return `unexpect fields: ${rest.join('.')}`;
   if (section !== 'pessimistic_txn') return `config ${field} can not be changed`;
-  const ms = durationMs(value);
+  const ms = /^(\d+(\.\d+)?(d|h|ms|m|s))+$/.test(value) ? parseDuration(value) : undefined;
   if (ms === undefined) return `failed to parse: ${value}`;
   const { waits } = store.txn;
   return () => waits.tune(field === 'wait_for_lock_timeout' ? { timeoutMs: ms } : { wakeUpDelayMs: ms });
-}
-
-const units: readonly (readonly [name: string, ms: number])[] = [
-  ['d', 86_400_000],
-  ['h', 3_600_000],
-  ['m', 60_000],
-  ['s', 1000],
-  ['ms', 1],
-];
-
-/** Parses a duration such as `1h30m`, `1s` or `20ms`. Returns undefined if the text is invalid. */
-function durationMs(text: string): number | undefined {
-  if (!/^(\d+(\.\d+)?(d|h|ms|m|s))+$/.test(text)) return undefined;
-  let ms = 0;
-  for (const [, count, unit] of text.matchAll(/(\d+(?:\.\d+)?)(d|h|ms|m|s)/g)) {
-    ms += Number(count) * (units.find(([name]) => name === unit)?.[1] ?? 0);
-  }
-  return ms;
-}
-
-function durationText(ms: number): string {
-  let text = '';
-  let left = ms;
-  for (const [name, size] of units) {
-    const count = Math.floor(left / size);
-    left -= count * size;
-    if (count > 0) text += `${count}${name}`;
-  }
-  return text === '' ? '0s' : text;
 }
