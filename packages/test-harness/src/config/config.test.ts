@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { z } from 'zod';
 import { parseConfig, readConfigFile } from './config-file.js';
 import { resolveConfig } from './resolve-config.js';
 import type { Given } from './resolve-config.js';
@@ -12,6 +13,31 @@ import { describeConfig, generateConfig } from './show-config.js';
 function given(parts: Partial<Given>): Given {
   return { flags: {}, environment: {}, ...parts };
 }
+
+describe("a module's flag", () => {
+  const parse = (schema: z.ZodType, value: unknown): unknown =>
+    resolveConfig({ n: { flag: '--n <n>', about: '', schema } }, given({ flags: { n: value } })).values.n;
+
+  test.each<[unknown, unknown, z.ZodType]>([
+    ['-7.5', -7.5, z.number()],
+    ['007', '007', z.union([z.number(), z.string()])],
+    ['2', 2, z.literal([1, 2])],
+    ['9007199254740993', 9_007_199_254_740_993n, z.bigint()],
+    ['0', false, z.boolean()],
+    [['1', '2'], [1, 2], z.array(z.number())],
+  ])('converts %j to the type of its schema', (written, value, schema) => {
+    expect(parse(schema, written)).toEqual(value);
+  });
+
+  test.each([
+    ['', 'expected number'],
+    ['many', 'expected number'],
+    ['1.5', 'expected int'],
+    ['11', '<=10'],
+  ])('rejects %j', (written, message) => {
+    expect(() => parse(z.number().int().max(10), written)).toThrow(new RegExp(`^--n: .*${message}`));
+  });
+});
 
 describe('configuration', () => {
   test('the first source that has a setting wins, even if its value equals the default', () => {

@@ -1,3 +1,5 @@
+import { parseBoolean } from '@tikv-client/runtime/internal';
+import type { z } from 'zod';
 import { SettingsError } from './settings-error.js';
 import type { Setting, Settings, Values } from './setting.js';
 
@@ -37,7 +39,7 @@ export function resolveConfig<const Rows extends Settings>(
     const found = firstOf(key, row, given, inFile);
     if (found === undefined) continue;
     written.set(key, found);
-    const parsed = row.schema.safeParse(found.value);
+    const parsed = parseValue(row.schema, found.value);
     if (parsed.success) values[key] = parsed.data;
     else {
       const why = parsed.error.issues.map(({ message }) => message).join('; ');
@@ -48,6 +50,26 @@ export function resolveConfig<const Rows extends Settings>(
   }
   if (problems.length > 0) throw new SettingsError(problems);
   return { values: values as Values<Rows>, written };
+}
+
+/** The types that text can represent. Each conversion returns undefined for text that is not of its type. */
+const conversions: readonly ((text: string) => unknown)[] = [
+  (text) => (text.trim() !== '' && Math.abs(Number(text)) <= Number.MAX_SAFE_INTEGER ? Number(text) : undefined),
+  (text) => (/^-?\d+$/.test(text) ? BigInt(text) : undefined),
+  parseBoolean,
+];
+
+/** Flags and variables are text, which is converted if a module's schema, such as `z.number()`, needs another type. */
+function parseValue(schema: z.ZodType, value: unknown): z.ZodSafeParseResult<unknown> {
+  const hasRightType = ({ error }: z.ZodSafeParseResult<unknown>): boolean =>
+    error?.issues.some(({ code }) => /^invalid_(?:type|union|value|literal)$/.test(code)) !== true;
+  const asWritten = schema.safeParse(value);
+  if (hasRightType(asWritten)) return asWritten;
+  const results = conversions.map((convert) => {
+    const converted = (one: unknown): unknown => (typeof one === 'string' ? (convert(one) ?? one) : one);
+    return schema.safeParse(Array.isArray(value) ? value.map(converted) : converted(value));
+  });
+  return results.find(hasRightType) ?? results[0] ?? asWritten;
 }
 
 function firstOf(
