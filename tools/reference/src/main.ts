@@ -10,11 +10,13 @@ import { Docstrings } from './docstrings.js';
 import { regenerate } from './generated-blocks.js';
 import { optionTable } from './option-table.js';
 import { documentedEntries, publicEntries, publishedCommands } from './published.js';
+import { SharedFlags } from './shared-flags.js';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const { write } = parseArgs({ options: { write: { type: 'boolean', default: false } } }).values;
 const docstrings = new Docstrings(publicEntries(root));
 const commands = publishedCommands(root);
+const shared = new SharedFlags();
 
 /** `options ENTRY TYPE [without NAME…]`, `help COMMAND [SUBCOMMAND…]` or `deprecated`. */
 function generate([kind, subject = '', ...rest]: readonly string[]): string {
@@ -22,14 +24,14 @@ function generate([kind, subject = '', ...rest]: readonly string[]): string {
   if (kind === 'options') return optionTable(docstrings.options(subject, rest[0] ?? ''), rest.slice(2));
   const program = kind === 'help' ? commands.get(subject) : undefined;
   if (program === undefined) throw new Error(`cannot generate "${kind} ${subject}"`);
-  return helpBlock(program, rest);
+  return shared.shorten([subject, ...rest].join(' '), helpBlock(program, rest));
 }
 
 const documented = documentedEntries(root).map(({ specifier }) => specifier);
 const problems = docstrings
   .undocumented(documented)
   .map((place) => `${relative(root, place)} is public and has no docstring`);
-for (const name of readdirSync(join(root, 'docs/reference'))) {
+for (const name of readdirSync(join(root, 'docs/reference')).sort()) {
   const path = `docs/reference/${name}`;
   const page = readFileSync(join(root, path), 'utf8');
   try {
