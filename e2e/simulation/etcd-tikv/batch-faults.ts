@@ -1,9 +1,8 @@
 import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
 import type { kvrpcpb } from '@tikv-client/kvproto';
-import type { World } from '@tikv-client/simulator';
+import type { PausableProcess, World } from '@tikv-client/simulator';
 import { UndeterminedError } from 'tikv-client';
 import type { RpcInterceptor, Transaction } from 'tikv-client';
-import type { PausableProcess } from '../faults/pausable-process.js';
 import { over } from '../over.js';
 import type { Totals } from '../totals.js';
 import { isRow } from './store-keys.js';

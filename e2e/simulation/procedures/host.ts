@@ -2,7 +2,7 @@ import type { Clock, Disk, Random, Timer } from '@tikv-client/runtime';
 import type { Transport } from '@tikv-client/transport';
 import { TikvError } from 'tikv-client';
 import type { RpcInterceptor, TikvClient, TikvClientDeps } from 'tikv-client';
-import { PausableProcess } from '../faults/pausable-process.js';
+import { PausableProcess } from '@tikv-client/simulator';
 import { over } from '../over.js';
 import { withProcedureBug } from './procedure-bugs.js';
 import { between, idle, minutes, oneOf, seconds } from './run.js';

@@ -36,6 +36,8 @@ export { MachineFaults, maxClockDrift } from './world/machine-faults.js';
 export type { MachineFault, MachineFaultPlan, MachineProgram } from './world/machine-faults.js';
 export type { ClockSkew } from './world/machine-clock.js';
 export type { CrashKind, Machine } from './world/machines.js';
+export { PausableProcess } from './world/pausable-process.js';
+export { wrapChannel } from './world/wrap-channel.js';
 export type { PlayedAction, World } from './world/world.js';
 export { drawLatency, mostClockDrift, shrinkSchedule } from './deprecated.js';
 export type { PacketFate, Troublemaker } from './deprecated.js';

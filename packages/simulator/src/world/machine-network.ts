@@ -13,6 +13,7 @@ import type {
 } from '@tikv-client/transport';
 import type { Lifetime } from './lifetime.js';
 import type { MachineClock } from './machine-clock.js';
+import { wrapChannel } from './wrap-channel.js';
 
 /**
  * One machine's view of the network, with deadlines on that machine's clock. When its process dies, the peers see their
@@ -38,17 +39,7 @@ export class MachineNetwork implements Transport, Listener {
     const channel = this.#network.from(this.#name).open(address, options);
     if (lifetime.over) channel.close();
     else this.#channels.add(channel);
-    return {
-      address,
-      get state() {
-        return channel.state;
-      },
-      get bytesReceived() {
-        return channel.bytesReceived;
-      },
-      get bytesSent() {
-        return channel.bytesSent;
-      },
+    return wrapChannel(channel, {
       unary: (path, request, rpc, done) => channel.unary(path, request, this.#sent(rpc), lifetime.guard(done)),
       stream: (path, rpc, handlers) =>
         channel.stream(path, this.#sent(rpc), {
@@ -60,7 +51,7 @@ export class MachineNetwork implements Transport, Listener {
         this.#channels.delete(channel);
         channel.close();
       },
-    };
+    });
   }
 
   async listen(handlers: Handlers, options: ServerOptions): Promise<Server> {

@@ -1,5 +1,4 @@
 import type { Clock } from '@tikv-client/runtime';
-import type { Machine } from '@tikv-client/simulator';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type {
   Channel,
@@ -9,7 +8,8 @@ import type {
   StreamHandler,
   Transport,
 } from '@tikv-client/transport';
-import { over } from '../over.js';
+import type { Machine } from './machines.js';
+import { wrapChannel } from './wrap-channel.js';
 
 /**
  * The events that are held while a process is paused. They then run in order, each in a separate event-loop iteration.
@@ -49,16 +49,17 @@ class HeldEvents {
 
 /**
  * The clock and network of a process that can be paused, as by SIGSTOP. Its connections stay open and its clock keeps
- * running, but no timer fires and no gRPC message
- * is received. HTTP handlers are not paused.
+ * running, but no timer fires and no gRPC message is received. HTTP handlers are not paused.
  */
 export class PausableProcess {
+  /** The clock to give to the process. */
   readonly clock: Clock;
+  /** The network to give to the process. */
   readonly network: Transport & Listener;
   readonly #timers: HeldEvents;
   readonly #events: HeldEvents;
 
-  constructor({ clock, network }: Machine) {
+  constructor({ clock, network }: Pick<Machine, 'clock' | 'network'>) {
     const timers = (this.#timers = new HeldEvents(clock));
     this.#events = new HeldEvents(clock);
     this.clock = {
@@ -99,7 +100,7 @@ export class PausableProcess {
 
   #channel(channel: Channel): Channel {
     const events = this.#events;
-    return over(channel, {
+    return wrapChannel(channel, {
       unary: (path, request, options, done) =>
         channel.unary(path, request, options, (...result) => events.run(() => done(...result))),
       stream: (path, options, handlers) =>
