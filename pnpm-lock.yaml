@@ -285,6 +285,9 @@ importers:
       '@tikv-client/admin':
         specifier: workspace:^
         version: link:../packages/admin
+      '@tikv-client/app-simulator':
+        specifier: workspace:^
+        version: link:../packages/app-simulator
       '@tikv-client/backoff':
         specifier: workspace:^
         version: link:../packages/backoff
@@ -442,6 +445,9 @@ importers:
 
   examples:
     dependencies:
+      '@tikv-client/app-simulator':
+        specifier: workspace:^
+        version: link:../packages/app-simulator
       '@tikv-client/embedded-tikv':
         specifier: workspace:^
         version: link:../packages/embedded-tikv
@@ -494,6 +500,42 @@ importers:
       '@tikv-client/txnkv':
         specifier: workspace:^
         version: link:../txnkv
+
+  packages/app-simulator:
+    dependencies:
+      '@tikv-client/codec':
+        specifier: workspace:^
+        version: link:../codec
+      '@tikv-client/embedded-tikv':
+        specifier: workspace:^
+        version: link:../embedded-tikv
+      '@tikv-client/errors':
+        specifier: workspace:^
+        version: link:../errors
+      '@tikv-client/etcd-client':
+        specifier: workspace:^
+        version: link:../etcd-client
+      '@tikv-client/etcd-proto':
+        specifier: workspace:^
+        version: link:../etcd-proto
+      '@tikv-client/etcd-raft':
+        specifier: workspace:^
+        version: link:../etcd-raft
+      '@tikv-client/kvproto':
+        specifier: workspace:^
+        version: link:../kvproto
+      '@tikv-client/runtime':
+        specifier: workspace:*
+        version: link:../runtime
+      '@tikv-client/simulator':
+        specifier: workspace:^
+        version: link:../simulator
+      '@tikv-client/transport':
+        specifier: workspace:^
+        version: link:../transport
+      tikv-client:
+        specifier: workspace:^
+        version: link:../tikv-client
 
   packages/backoff:
     dependencies:
@@ -1500,6 +1542,9 @@ importers:
       '@grpc/grpc-js':
         specifier: 'catalog:'
         version: 1.14.7
+      '@tikv-client/app-simulator':
+        specifier: workspace:^
+        version: link:../../packages/app-simulator
       '@tikv-client/checkers':
         specifier: workspace:^
         version: link:../../packages/checkers

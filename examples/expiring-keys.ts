@@ -7,18 +7,18 @@ const entriesOf = (txn: Transaction) => txn.prefix('entry/', json<{ value: strin
 const expiriesOf = (txn: Transaction) => txn.prefix('expiry/', { key: tuple('integer', 'string'), value: text() });
 
 /** Writes or renews an entry. The sweeper removes the index row of an earlier write. */
-function put(txn: Transaction, key: string, value: string, expiresAt: number): void {
+export function put(txn: Transaction, key: string, value: string, expiresAt: number): void {
   entriesOf(txn).put(key, { value, expiresAt });
   expiriesOf(txn).put([expiresAt, key], '1');
 }
 
-async function get(txn: Transaction, key: string, now: number): Promise<string | undefined> {
+export async function get(txn: Transaction, key: string, now: number): Promise<string | undefined> {
   const entry = await entriesOf(txn).get(key);
   return entry !== undefined && entry.expiresAt > now ? entry.value : undefined;
 }
 
 /** Deletes the expired entries in small transactions. A concurrent renewal is a write conflict, so it is never lost. */
-async function sweep(client: TikvClient, now: number, limit = 256): Promise<void> {
+export async function sweep(client: TikvClient, now: number, limit = 256): Promise<void> {
   let after: readonly [number, string] | undefined;
   do {
     after = await client.runTransaction(async (txn) => {

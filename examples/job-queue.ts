@@ -1,5 +1,4 @@
 // A job queue that survives worker crashes. One worker claims a job, and another takes over only if the claim expires.
-import { randomInt } from 'node:crypto';
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { KeyLockedError, createTikvClient, text, tuple } from 'tikv-client';
 import type { TikvClient, Transaction } from 'tikv-client';
@@ -20,14 +19,19 @@ export function enqueue(txn: Transaction, id: string, task: string, now: number)
   queueOf(txn).put([now, id], task);
 }
 
-/** Claims a job for `forMs`. After `undefined`, pause and try again. */
-export function claim(client: TikvClient, now: number, forMs: number): Promise<Claim | undefined> {
+/** Claims a job for `forMs`. After `undefined`, pause and try again. `random` is like `Math.random`. */
+export function claim(
+  client: TikvClient,
+  now: number,
+  forMs: number,
+  random: () => number,
+): Promise<Claim | undefined> {
   return client.runTransaction(
     async (txn) => {
       const queue = queueOf(txn);
       const available = await queue.scan({ end: [now + 1], limit: choices });
       while (available.length > 0) {
-        const [job] = available.splice(randomInt(available.length), 1);
+        const [job] = available.splice(Math.floor(random() * available.length), 1);
         // Like SQL's SKIP LOCKED: pass over a job that another worker is claiming, or has claimed since the scan.
         const task = job && (await queue.getForUpdate(job.key, { noWait: true }).catch(skipLocked));
         if (job === undefined || task === undefined) continue;
@@ -68,13 +72,16 @@ export async function main(print: (line: string) => void): Promise<void> {
   });
 
   // Two workers claim concurrently, and receive different jobs.
-  const [quick, slow] = await Promise.all([claim(client, start, 30_000), claim(client, start, 30_000)]);
+  const [quick, slow] = await Promise.all([
+    claim(client, start, 30_000, Math.random),
+    claim(client, start, 30_000, Math.random),
+  ]);
   if (quick === undefined || slow === undefined) throw new Error('a worker got no job');
   print(`taken: ${[quick.task, slow.task].sort().join(', ')}`);
   print(`finished by its worker: ${await finish(client, quick, 'ok')}`);
 
   // The other worker stalls. A minute later its job is taken over, so it can no longer complete the job.
-  const takeover = await claim(client, start + 60_000, 30_000);
+  const takeover = await claim(client, start + 60_000, 30_000, Math.random);
   if (takeover?.id !== slow.id) throw new Error('the job was not taken over');
   print(
     `finished by the slow worker: ${await finish(client, slow, 'ok')}, by the new worker: ${await finish(client, takeover, 'ok')}`,

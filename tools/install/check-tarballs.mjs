@@ -15,6 +15,7 @@ import {
   runDemo,
   runFrontEnd,
   runJest,
+  runSimulationExample,
   shortDemo,
   userProgram,
 } from './user-project.mjs';
@@ -58,6 +59,7 @@ export async function checkPnpm(folder, packed) {
     project,
     publishedPackages().flatMap(({ manifest }) => entryPoints(manifest)),
   );
+  await runSimulationExample(project);
 }
 
 /** `yarn` is the npm package of a Yarn release. Current releases install with Plug'n'Play, without `node_modules`. */

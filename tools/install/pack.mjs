@@ -5,7 +5,13 @@ const rocksDb = '@tikv-client/engine-rocksdb';
 const etcd3 = '@tikv-client/etcd3';
 
 /** Every package is one of these or their dependency. */
-const defaultSelection = [etcd3, '@tikv-client/etcd-tikv', '@tikv-client/test-harness', '@tikv-client/tikv-cli'];
+const defaultSelection = [
+  etcd3,
+  '@tikv-client/app-simulator',
+  '@tikv-client/etcd-tikv',
+  '@tikv-client/test-harness',
+  '@tikv-client/tikv-cli',
+];
 
 /** Returns an error message if `args` has a name that is not a package. pnpm ignores one as long as another matches. */
 export function unknownPackages(args) {

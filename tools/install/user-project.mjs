@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { node, npx, readManifest, root } from '../commands.mjs';
@@ -103,6 +103,15 @@ export async function runJest(cwd, entryPoints) {
     'jest.config.json': { globals: { entryPoints }, cacheDirectory: '<rootDir>/.jest', testTimeout: 60_000 },
   });
   await run(cwd, node(join(root, 'examples/node_modules/jest/bin/jest.js')));
+}
+
+/** Runs the example of a simulated application under each test runner. */
+export async function runSimulationExample(project) {
+  const cwd = createProject(join(project, 'simulation'), { 'jest.config.json': { cacheDirectory: '<rootDir>/.jest' } });
+  cpSync(join(root, 'examples/simulation'), cwd, { recursive: true });
+  await run(cwd, node('--test', 'node.test.mjs'));
+  await run(cwd, node(join(root, 'examples/node_modules/jest/bin/jest.js'), 'jest.test.cjs'));
+  await run(cwd, node(join(root, 'node_modules/vitest/vitest.mjs'), 'run', 'vitest.test.mjs'));
 }
 
 /** Bundles a program that uses the servers with the esbuild command of the manual, and runs the bundle. */

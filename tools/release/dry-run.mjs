@@ -52,7 +52,16 @@ async function checkScenarios() {
     { 'tikv-toolkit': 'patch', percolator: 'patch', 'embedded-tikv': 'patch' },
     'a patch changes the packages that pin it',
   );
-  const dependents = ['txnkv', 'admin', 'telemetry', 'tikv-client', 'tikv-cli', 'etcd-tikv', 'test-harness'];
+  const dependents = [
+    'txnkv',
+    'admin',
+    'telemetry',
+    'tikv-client',
+    'tikv-cli',
+    'etcd-tikv',
+    'test-harness',
+    'app-simulator',
+  ];
   assert.deepEqual(
     await release({ latch: 'minor', 'engine-rocksdb': 'minor' }),
     Object.fromEntries(['tikv-toolkit', 'latch', 'engine-rocksdb', ...dependents].map((name) => [name, 'minor'])),

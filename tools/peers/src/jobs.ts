@@ -1,3 +1,4 @@
+import { runCorrectedApplications, runReplays } from './applications/run-applications.js';
 import { runBrowser } from './browser/run-browser.js';
 import { runKeyv } from './tikv/adapters/run-keyv.js';
 import { runLevel } from './tikv/adapters/run-level.js';
@@ -258,6 +259,20 @@ export const jobs: readonly Job[] = [
     about: 'the suites of the harness on the TiDB at TIDB_URL',
     lane: 'other',
     run: runSuitesOnTidb,
+  },
+  {
+    name: 'simulated-seeds',
+    about: 'correct applications under 1,000 seeds',
+    long: true,
+    group: 'simulated-applications',
+    run: runCorrectedApplications,
+  },
+  {
+    name: 'simulated-replays',
+    about: "applications' bugs, replayed on Node 20 and 26",
+    long: true,
+    group: 'simulated-applications',
+    run: runReplays,
   },
   { name: 'browser', about: 'our HTML reports in chromium', lane: 'other', run: runBrowser },
   { name: 'grpc', about: 'grpc-go and our HTTP/2 at both ends', lane: 'other', run: runGrpc },

@@ -125,6 +125,22 @@ export const layers: Readonly<Record<string, Layer>> = {
 
   checkers: { layer: 'testing', mayImport: [] },
   simulator: { layer: 'testing', mayImport: ['runtime', 'transport'] },
+  'app-simulator': {
+    layer: 'testing',
+    mayImport: [
+      'codec',
+      'embedded-tikv',
+      'errors',
+      'etcd-client',
+      'etcd-proto',
+      'etcd-raft',
+      'kvproto',
+      'runtime',
+      'simulator',
+      'transport',
+      'tikv-client',
+    ],
+  },
   workflow: { layer: 'testing', mayImport: ['runtime', 'errors'] },
   'sql-session': { layer: 'testing', mayImport: ['runtime', 'errors'] },
   'sql-schedule': { layer: 'testing', mayImport: ['runtime', 'errors', 'text-file', 'simulator', 'sql-session'] },

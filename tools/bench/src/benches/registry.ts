@@ -81,6 +81,10 @@ export const benches: Readonly<Record<string, Bench>> = {
     about: 'checking histories, compared with porcupine',
     load: async () => ({ run: (await import('./checkers.js')).checkers }),
   },
+  'app-simulation': {
+    about: 'CPU time and memory of simulating an application',
+    load: async () => ({ run: (await import('./app-simulation.js')).appSimulation }),
+  },
   etcd: {
     about: 'etcd-raft compared with etcd',
     load: async () => (await import('./etcd/etcd.js')).etcd,
