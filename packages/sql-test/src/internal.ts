@@ -1,5 +1,9 @@
 // Shared with sibling packages of this workspace. Not public API: it may change in any release.
 export { isSteady } from './differential/compare-runs.js';
+export { showsOutage } from './differential/describe-example.js';
+export { rules as fuzzRules } from './fuzz/one-server/checks.js';
+export { fuzzFeatures } from './fuzz/one-server/features.js';
+export { reservedSettingIn } from './fuzz/one-server/fuzz-server.js';
 export { describeAnswer } from './suite/answer.js';
 export { isUrl } from './suite/data-location.js';
 export { describeOpen, noteWaits } from './suite/open-statements.js';
@@ -13,6 +17,7 @@ export type { Heal } from './suite/test-faults.js';
 export { anomalyTests } from './suites/isolation/anomaly-matrix.js';
 export type { AnomalyFound } from './suites/isolation/anomaly-matrix.js';
 export { interleavingTest } from './suites/isolation/interleaving-test.js';
+export { oneServerFuzzTest } from './suites/isolation/one-server-test.js';
 export { isOrdersTest, runOrdersTest } from './suites/isolation/orders-test.js';
 export type { OrdersTest, RunOrdersTestOptions } from './suites/isolation/orders-test.js';
 export { scheduleTests } from './suites/isolation/schedule-tests.js';

@@ -3,6 +3,7 @@ import { runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
 import { failure, ScriptedServer } from '@tikv-client/sql-session/internal';
 import { expect, test } from 'vitest';
 import { generateSchedule } from '../src/fuzz/generate-schedule.js';
+import { isAccepted } from '../src/fuzz/signature.js';
 import { fuzzServers } from '../src/index.js';
 
 const count = ({ log }: ScriptedServer, pattern: RegExp): number => log.filter((line) => pattern.test(line)).length;
@@ -24,7 +25,7 @@ test('a seed determines the schedules, which cover every combination of indexes'
 
 test('schedules share tables and connections, and leave neither behind', async () => {
   const server = new ScriptedServer();
-  const result = await fuzzServers(server, new ScriptedServer(), { schedules: 30, workers: 1 });
+  const result = await fuzzServers(atOneLevel(server), new ScriptedServer(), { schedules: 30, workers: 1 });
   expect(result).toMatchObject({ verdict: 'same', summary: 'no difference in 30 schedules' });
   expect([count(server, /CREATE TABLE/), count(server, /: close/)]).toEqual([3, 5]);
   expect(server.log.findLast((line) => line.includes('DATABASE'))).toContain('DROP');
@@ -47,6 +48,10 @@ test('schedules use only the levels and locks that both servers have', async () 
   await fuzzServers(server, Object.assign(new ScriptedServer(), { product: 'tidb', has: () => false }), {
     schedules: 20,
   });
+  server.log.splice(
+    0,
+    server.log.findLastIndex((line) => line.includes('_probe')),
+  );
   expect(
     [/READ COMMITTED/, /REPEATABLE/, /SERIALIZABLE|UNCOMMITTED|SHARE/].map((one) => count(server, one) > 0),
   ).toEqual([true, true, false]);
@@ -55,7 +60,7 @@ test('schedules use only the levels and locks that both servers have', async () 
 test('differences are grouped and shrunk, with data first, and each replays', async () => {
   const { groups } = await fuzzServers(atOneLevel(), faulty(), { schedules: 30 });
   expect(groups.map(({ signature, example }) => [signature, example.length])).toEqual([
-    ['data: different rows in an upsert', 1],
+    ['data: the second server affects more rows in an upsert', 1],
     ['error: UPDATE, succeeds versus error 1020', 1],
   ]);
   for (const { schedule } of groups) {
@@ -107,4 +112,51 @@ test('an example that does not replay once the workers have stopped is replaced'
   const { groups } = await fuzzServers(atOneLevel(), server, { schedules: 20, workers: 1, database: 'th_x', save });
   expect(groups[0]?.schedule).not.toBe(underLoad);
   await expect(runSchedule(server, groups[0]!.schedule!)).rejects.toThrow(ScheduleError);
+});
+
+test('a level that an engine rejects only when it is used is left out', async () => {
+  const serializable = new Set<number>();
+  const engine = new ScriptedServer((sql, id) => {
+    if (sql.includes('ISOLATION')) serializable[sql.endsWith('SERIALIZABLE') ? 'add' : 'delete'](id);
+    return serializable.has(id) && sql.startsWith('INSERT') ? failure(4057, 'unsupported') : undefined;
+  });
+  expect(await fuzzServers(new ScriptedServer(), engine, { schedules: 12 })).toMatchObject({
+    verdict: 'same',
+    leftOut: ['SERIALIZABLE on mariadb 10.11.0 (second): error 4057 unsupported'],
+  });
+});
+
+test.each([
+  ['REPEATABLE READ', /: START TRANSACTION WITH CONSISTENT SNAPSHOT$/, /BEGIN/],
+  ['READ COMMITTED', /: BEGIN$/, /SNAPSHOT/],
+] as const)('at %s, transactions start with %s', async (isolation, used, unused) => {
+  const server = new ScriptedServer();
+  await fuzzServers({ server, isolation }, new ScriptedServer(), { schedules: 1 });
+  expect([count(server, used) > 1, count(server, unused)]).toEqual([true, 0]);
+});
+
+const returning = (ids: readonly number[]): ScriptedServer =>
+  new ScriptedServer((sql) => (/FOR UPDATE/.test(sql) ? { columns: ['id'], rows: ids.map((id) => ({ id })) } : {}));
+const rowKinds = { missing: [], extra: [1, 2, 2], changed: [1, 3], 'missing and changed': [3] };
+
+test.each(Object.entries(rowKinds))('%s rows are reported although the other kinds are accepted', async (kind, ids) => {
+  const signatureOf = (name: string): string => `data: the second server has ${name} rows in a locking read`;
+  const accepted = [
+    'wait: *',
+    ...Object.keys(rowKinds)
+      .filter((name) => name !== kind)
+      .map(signatureOf),
+  ];
+  const run = (list: string[]) =>
+    fuzzServers(atOneLevel(returning([1, 2])), returning(ids), { schedules: 5, accepted: list });
+  expect(await run(accepted)).toMatchObject({ groups: [{ signature: signatureOf(kind) }], warnings: [] });
+  expect(await run(['data: different rows in a locking read'])).toMatchObject({
+    verdict: 'same',
+    warnings: [expect.stringContaining('hides missing, extra and changed rows alike')],
+  });
+});
+
+test('the wildcard accepts every wait, and no deadlock', () => {
+  const signatures = ['wait: only the first server blocks an insert', 'error: only the first server deadlocks'];
+  expect(signatures.map((signature) => isAccepted(signature, ['wait: *']))).toEqual([true, false]);
 });

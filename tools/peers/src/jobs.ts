@@ -50,6 +50,7 @@ import { runRealEtcd, runRealEtcdLarge } from './etcd/real-tikv/run-real-etcd.js
 import { runRealFullDisks } from './real-operations/full-disks.js';
 import { runRealTls } from './real-operations/mutual-tls.js';
 import { runSoak } from './tikv/txn/soak.js';
+import { runOneServerFuzz } from './sql/run-one-server-fuzz.js';
 import { runSql } from './sql/run-sql.js';
 import { runSuites, runSuitesOnTidb } from './sql/run-suites.js';
 import { runTwoServers } from './sql/run-two-servers.js';
@@ -253,6 +254,12 @@ export const jobs: readonly Job[] = [
     about: '2,000 generated schedules on MariaDB and MySQL, each against itself',
     long: true,
     run: () => runTwoServers('sql-fuzz-self'),
+  },
+  {
+    name: 'sql-fuzz-one-server',
+    about: 'ten minutes of generated schedules on each of MariaDB, MySQL and MyRocks',
+    long: true,
+    run: runOneServerFuzz,
   },
   {
     name: 'tidb-suites',

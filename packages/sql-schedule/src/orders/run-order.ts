@@ -47,6 +47,11 @@ export interface OrderMode extends SessionSettings {
   readonly purpose: 'check' | 'observe';
   /** Whether the run ends when every session with work left is blocked. Otherwise it waits for a timeout. */
   readonly mayEndInWait: boolean;
+  /**
+   * Whether each statement finishes before the next is sent, however slow it is. The run then reads neither the lock
+   * views nor the final state, so it has exactly one event for each line.
+   */
+  readonly isSequential?: boolean | undefined;
   /** Whether the previous run had the same tables, so that the setup empties them instead of creating them. */
   readonly keepsTables?: boolean | undefined;
   /** Called before a line is sent, with the events so far. The list grows afterwards. */
@@ -134,7 +139,7 @@ class OrderRun {
     const isSettled = await this.#runSessions();
     const endsInWait = this.#blocked.length > 0;
     if (this.#options.purpose === 'observe') {
-      await (isSettled ? this.#readFinalState() : this.#probe());
+      if (this.#options.isSequential !== true) await (isSettled ? this.#readFinalState() : this.#probe());
     } else if (!this.#hasStoppedSession && !endsInWait) for (const rule of this.#order.finally) await this.#check(rule);
     return {
       events: this.#events,
@@ -153,11 +158,15 @@ class OrderRun {
     await observer.query(`USE ${database}`, { signal });
     await this.#sandbox.open(signal);
     for (const statement of this.#sandbox.prepare) await observer.query(statement, { signal });
-    for (const line of this.#order.setup) {
-      if (isSkipped(this.#expectedOf(line))) continue;
-      const sql = this.#statementOf(line);
-      const kept = keepsTables ? /^CREATE TABLE (\w+)/.exec(sql)?.[1] : undefined;
-      const outcome = await observer.query(kept === undefined ? sql : `DELETE FROM ${kept}`, { signal }).then(
+    const { setup } = this.#order;
+    const keptBy = ({ sql }: QueryLine): string | undefined =>
+      keepsTables ? /^CREATE TABLE (\w+)/.exec(sql)?.[1] : undefined;
+    // A child table is created after its parent, and must be emptied before it.
+    for (const table of setup.flatMap((line) => keptBy(line) ?? []).toReversed())
+      await observer.query(`DELETE FROM ${table}`, { signal });
+    for (const line of setup) {
+      if (isSkipped(this.#expectedOf(line)) || keptBy(line) !== undefined) continue;
+      const outcome = await observer.query(this.#statementOf(line), { signal }).then(
         (result): StepOutcome => ({ ok: true, result }),
         (error: unknown): StepOutcome => ({ ok: false, error }),
       );
@@ -202,7 +211,9 @@ class OrderRun {
 
   /** Records what a new statement and the blocked ones did, before the next line starts. */
   async #collect(fresh: Sent | undefined): Promise<void> {
-    const settled = await settle(fresh, this.#blocked, this.#options.clock);
+    const isAwaited = fresh !== undefined && this.#options.isSequential === true;
+    if (isAwaited) await fresh.step.outcome();
+    const settled = isAwaited ? [fresh] : await settle(fresh, this.#blocked, this.#options.clock);
     this.#options.signal?.throwIfAborted();
     this.#blocked = settled.filter(({ wait }) => wait !== undefined);
     const isLate = ({ line }: Sent): boolean => line !== fresh?.line;

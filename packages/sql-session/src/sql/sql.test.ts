@@ -97,12 +97,14 @@ describe('lock waits', () => {
         { waiter: 7, state: 'Waiting for table metadata lock', statement: 'x' },
         { waiter: 8, state: 'Waiting for backup lock', statement: 'COMMIT' },
         { waiter: 9, state: 'User lock', statement: null },
+        { waiter: 10, state: 'Waiting for row lock', statement: 'x' },
       ],
     );
     expect(waits).toMatchObject([
       { waiter: 7, blockers: [5, 6], kind: 'row', table: 'test.t', key: '1' },
       { waiter: 8, kind: 'global' },
       { waiter: 9, kind: 'named' },
+      { waiter: 10, kind: 'row' },
     ]);
   });
 });

@@ -7,7 +7,8 @@ import type { ComparedServer, ComparisonOptions, ServerComparison } from './comp
 import type { Example } from './describe-example.js';
 import { comparedOrders, describeProgress } from './describe-orders.js';
 import { Findings } from './findings.js';
-import { databaseOf, OutageError, ServerPair, sideOf } from './server-pair.js';
+import { OutageError } from './outage.js';
+import { databaseOf, ServerPair, sideOf } from './server-pair.js';
 
 /** Options of {@link compareServers}. */
 export interface CompareServersOptions extends ComparisonOptions {

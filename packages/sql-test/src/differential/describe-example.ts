@@ -7,7 +7,7 @@ import { describeAnswer, warned } from '../suite/answer.js';
 import { shorten } from '../suite/show.js';
 import type { Disagreement } from './compare-order.js';
 import type { Round } from './observe.js';
-import type { Outage } from './server-pair.js';
+import type { Outage } from './outage.js';
 
 const maxTextLength = 300;
 const maxAlternatives = 3;
@@ -133,4 +133,9 @@ export function describeOutage({ verdict, side, message, schedule, order, events
     example: [...sent.filter(({ isLate }) => !isLate).map((event) => row(event.text, resultOf(event))), last],
     schedule: step === undefined ? undefined : writeOrder(schedule, order, lines),
   };
+}
+
+/** Whether `describeOutage` wrote this schedule, in this release or an earlier one. */
+export function showsOutage(schedule: string): boolean {
+  return /^# .+, during (?:the setup|or after this line)$/m.test(schedule);
 }

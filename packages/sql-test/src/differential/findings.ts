@@ -8,8 +8,9 @@ import { categoryOf, describeOutage, sideBySide, writeExample } from './describe
 import type { Example } from './describe-example.js';
 import { hasEvidence, remarksOn } from './evidence.js';
 import type { Round } from './observe.js';
+import type { Outage } from './outage.js';
 import { describeSettings, namesOf } from './server-pair.js';
-import type { Outage, ServerPair } from './server-pair.js';
+import type { ServerPair } from './server-pair.js';
 
 /** A difference must repeat this often. Two fair coins, such as deadlock victims, pass that once in 2^19 orders. */
 const confirmingRounds = 10;
@@ -17,7 +18,7 @@ const confirmingRounds = 10;
 const shrinkingRounds = 2;
 const maxCandidates = 4;
 const maxWarnings = 50;
-const verdicts = ['crash', 'hang', 'differs', 'unconfirmed', 'varies'] as const;
+const verdicts: readonly OrderGroup['verdict'][] = ['crash', 'hang', 'differs', 'unconfirmed', 'varies'];
 const categories = ['data', 'error', 'wait', undefined] as const;
 
 /** A schedule under comparison, and how its disagreements are grouped. */

@@ -1,45 +1,19 @@
-import { deadlineAfter, systemClock, systemRandom, waitWithin } from '@tikv-client/runtime';
+import { systemClock, systemRandom } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
 import { runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
 import type { RunScheduleOptions, Schedule } from '@tikv-client/sql-schedule';
 import { dropSchema, OrderRunner, recreateSchema } from '@tikv-client/sql-schedule/internal';
-import type { Order, OrderEvent, OrderResult } from '@tikv-client/sql-schedule/internal';
-import { SqlError } from '@tikv-client/sql-session';
+import type { Order, OrderResult } from '@tikv-client/sql-schedule/internal';
 import type { SqlServer } from '@tikv-client/sql-session';
 import { checkServer } from '@tikv-client/sql-session/internal';
 import { randomRunTag, schemaNameOf } from '../suite/schema-name.js';
 import type { ComparedServer, ComparisonOptions } from './comparison.js';
 import { observe } from './observe.js';
 import type { Round } from './observe.js';
+import { defaultTimeoutMs, OutageError, watchRun } from './outage.js';
 
 type Both<Item> = readonly [Item, Item];
 
-/** How far a run has come: the last line that it sent, and the events before that line. */
-interface Position {
-  readonly schedule: Schedule;
-  readonly order: Order;
-  events: readonly OrderEvent[];
-  step: string | undefined;
-}
-
-/** A crash or a hang of one side. */
-export interface Outage extends Readonly<Position> {
-  readonly verdict: 'crash' | 'hang';
-  readonly side: 0 | 1;
-  readonly message: string;
-}
-
-export class OutageError extends Error {
-  readonly outage: Outage;
-
-  constructor(outage: Outage) {
-    super(outage.message);
-    this.outage = outage;
-  }
-}
-
-/** How long a cancelled run may take to kill its statements and undo its changes. */
-const stopGraceMs = 10_000;
 /** A replay on the second server is expected to fail, often by staying blocked. */
 const secondReplayMs = 3_000;
 
@@ -53,13 +27,16 @@ export function databaseOf({ database }: ComparisonOptions): string {
   return database ?? schemaNameOf('compare', randomRunTag(systemRandom));
 }
 
-/** Short names that tell two sides apart, such as `mariadb 10.11.6` and `tidb v8.5.1 with tidb_txn_mode=optimistic`. */
+/** A short name, such as `mariadb 10.11.6` or `tidb v8.5.1 with tidb_txn_mode=optimistic`. */
+export function nameOf(side: ComparedServer): string {
+  const { product, version } = side.server;
+  const settings = describeSettings(side);
+  return `${product} ${/TiDB-(\S+)/.exec(version)?.[1] ?? version.split('-')[0]}${settings && ` with ${settings}`}`;
+}
+
+/** Short names that tell two sides apart. */
 export function namesOf(sides: Both<ComparedServer>): Both<string> {
-  const [one = '', other = ''] = sides.map((side) => {
-    const { product, version } = side.server;
-    const settings = describeSettings(side);
-    return `${product} ${/TiDB-(\S+)/.exec(version)?.[1] ?? version.split('-')[0]}${settings && ` with ${settings}`}`;
-  });
+  const [one = '', other = ''] = sides.map(nameOf);
   return one === other ? [`${one} (first)`, `${other} (second)`] : [one, other];
 }
 
@@ -89,7 +66,7 @@ export class ServerPair implements AsyncDisposable {
     this.#databases = databases;
     this.#options = options;
     this.#clock = options.clock ?? systemClock;
-    this.#timeoutMs = options.timeoutMs ?? 60_000;
+    this.#timeoutMs = options.timeoutMs ?? defaultTimeoutMs;
   }
 
   /** Runs an order in empty schemas, or with `keepsTables` on the tables of the previous run. */
@@ -110,12 +87,11 @@ export class ServerPair implements AsyncDisposable {
       this.#loaded = { schedule, runners };
     }
     const { runners } = this.#loaded;
-    const results = await this.#onBoth((side) => {
-      const position: Position = { schedule, order, events: [], step: undefined };
-      const onSend = (step: string, events: readonly OrderEvent[]): void =>
-        void Object.assign(position, { step, events: [...events] });
-      return this.#watch(side, position, (signal) => runners[side]!.run(order, { signal, keepsTables, onSend }));
-    });
+    const results = await this.#onBoth((side) =>
+      watchRun({ side, name: this.#names[side] }, { schedule, order }, this.#options, (hooks) =>
+        runners[side]!.run(order, { ...hooks, keepsTables }),
+      ),
+    );
     const now = this.#clock.now();
     const [ours = [], theirs = []] = results.map(({ events }) => events.map((event) => observe(event, now)));
     return { results, round: [ours, theirs] };
@@ -124,7 +100,7 @@ export class ServerPair implements AsyncDisposable {
   /** Runs the text that was written for an order as an ordinary schedule, and returns whether it passes on each side. */
   replay(text: string, schedule: Schedule, order: Order): Promise<Both<boolean>> {
     return this.#onBoth((side) =>
-      this.#watch(side, { schedule, order, events: [], step: undefined }, async (signal) => {
+      watchRun({ side, name: this.#names[side] }, { schedule, order }, this.#options, async ({ signal }) => {
         const { server } = this.#sides[side];
         await using connection = await server.connect({ name: 'schema', signal });
         await recreateSchema(connection, this.#databases[side], signal);
@@ -170,32 +146,5 @@ export class ServerPair implements AsyncDisposable {
     for (const one of await Promise.allSettled(both))
       if (one.status === 'rejected' && one.reason instanceof OutageError) throw one.reason;
     return Promise.all(both);
-  }
-
-  async #watch<Result>(
-    side: 0 | 1,
-    position: Position,
-    work: (signal: AbortSignal) => Promise<Result>,
-  ): Promise<Result> {
-    const { signal, onRun } = this.#options;
-    const clock = this.#clock;
-    const name = this.#names[side];
-    const outage = (verdict: Outage['verdict'], problem: string): OutageError =>
-      new OutageError({ ...position, verdict, side, message: `${name} ${problem}` });
-    const hang = (): OutageError => outage('hang', `did not finish the order within ${this.#timeoutMs} ms`);
-    signal?.throwIfAborted();
-    onRun?.();
-    const stop = new AbortController();
-    const running = work(stop.signal);
-    try {
-      return await waitWithin(running, clock, { deadline: deadlineAfter(clock, this.#timeoutMs), signal }, hang);
-    } catch (error) {
-      stop.abort(error);
-      await waitWithin(running, clock, { deadline: deadlineAfter(clock, stopGraceMs) }, hang).catch(() => undefined);
-      if (!(error instanceof SqlError)) throw error;
-      if (error.class === 'connection') throw outage('crash', `dropped its connections (error ${error.errno})`);
-      error.message = `on ${name}: ${error.message}`;
-      throw error;
-    }
   }
 }

@@ -1,29 +1,20 @@
-import { InvalidArgumentError } from '@tikv-client/errors';
-import { systemClock } from '@tikv-client/runtime';
 import { parseSchedule } from '@tikv-client/sql-schedule';
 import { orderToCompare } from '@tikv-client/sql-schedule/internal';
 import type { IsolationLevel, SqlServer } from '@tikv-client/sql-session';
 import { compareRounds } from '../differential/compare-order.js';
-import type { ComparedServer, ComparisonOptions, ServerComparison } from '../differential/comparison.js';
+import type { ComparedServer, ServerComparison } from '../differential/comparison.js';
 import type { Example } from '../differential/describe-example.js';
 import { format } from '../differential/describe-orders.js';
 import { Findings } from '../differential/findings.js';
-import { databaseOf, OutageError, ServerPair, sideOf } from '../differential/server-pair.js';
-import { generateSchedule, schedulesPerTable } from './generate-schedule.js';
+import { OutageError } from '../differential/outage.js';
+import { databaseOf, ServerPair, sideOf } from '../differential/server-pair.js';
+import { Budget } from './budget.js';
+import type { FuzzServersOptions } from './budget.js';
+import { generateSchedule } from './generate-schedule.js';
+import { allLevels, probeLevels } from './probe-levels.js';
 import { reuseConnections } from './reuse-connections.js';
-import { signatureOf } from './signature.js';
-
-/** Options of {@link fuzzServers}. */
-export interface FuzzServersOptions extends Omit<ComparisonOptions, 'allow'> {
-  /** How long to start new schedules, in milliseconds. Default 60,000, or no limit if `schedules` is set. */
-  readonly durationMs?: number | undefined;
-  /** The maximum number of schedules. Default: no limit. */
-  readonly schedules?: number | undefined;
-  /** The number of schedules that run concurrently. Each needs up to nine connections on each side. Default 8. */
-  readonly workers?: number | undefined;
-  /** The signatures of known differences, which are only counted. */
-  readonly accepted?: readonly string[] | undefined;
-}
+import { SequentialRunner } from './sequential-runner.js';
+import { broadEntryWarnings, isAccepted, signatureOf } from './signature.js';
 
 type Sides = readonly [ComparedServer, ComparedServer];
 
@@ -39,11 +30,6 @@ export async function fuzzServers(
   second: SqlServer | ComparedServer,
   options: FuzzServersOptions = {},
 ): Promise<ServerComparison> {
-  for (const name of ['durationMs', 'schedules', 'workers'] as const) {
-    const value = options[name];
-    if (value !== undefined && !(Number.isSafeInteger(value) && value > 0))
-      throw InvalidArgumentError.of(name, 'a positive integer', value);
-  }
   return await new Fuzzer([sideOf(first), sideOf(second)], options).run();
 }
 
@@ -51,28 +37,45 @@ class Fuzzer {
   readonly #sides: Sides;
   readonly #options: FuzzServersOptions;
   readonly #findings: Findings;
-  readonly #hasTime: () => boolean;
+  readonly #budget: Budget;
   readonly #counts = { tried: 0, accepted: 0, varying: 0 };
   readonly #errors: unknown[] = [];
-  #tables = 0;
+  readonly #leftOut: string[] = [];
+  /** The levels that both servers have. If the list is empty, the schedules set none. */
+  #levels: readonly IsolationLevel[] = [];
 
   constructor(sides: Sides, options: FuzzServersOptions) {
-    const { clock = systemClock, durationMs = options.schedules === undefined ? 60_000 : Infinity } = options;
-    const end = clock.monotonic() + durationMs;
     this.#sides = sides;
     this.#options = options;
     this.#findings = new Findings(sides, options.save);
-    this.#hasTime = () => clock.monotonic() < end;
+    this.#budget = new Budget(options);
   }
 
   /** Workers mostly wait for the next poll of the lock views, which they share. */
   async run(): Promise<ServerComparison> {
     const database = databaseOf(this.#options);
-    await Promise.all(Array.from({ length: this.#options.workers ?? 8 }, (_, at) => this.#work(`${database}_${at}`)));
+    for (const warning of broadEntryWarnings(this.#options.accepted ?? [])) this.#findings.warn(warning);
+    await this.#chooseLevels(database).catch((error: unknown) => this.#stop(error));
+    if (this.#errors.length === 0)
+      await Promise.all(Array.from({ length: this.#budget.workers }, (_, at) => this.#work(`${database}_${at}`)));
     if (this.#errors.length === 0 && this.#findings.result.verdict === 'different') await this.#replay(database);
     const result = this.#report();
     if (this.#errors.length > 0 && this.#findings.outage === undefined) throw this.#errors[0];
     return result;
+  }
+
+  async #chooseLevels(database: string): Promise<void> {
+    if (this.#sides.some(({ isolation }) => isolation !== undefined)) return;
+    const missing = [...(await this.#missingLevels(0, database)), ...(await this.#missingLevels(1, database))];
+    this.#levels = allLevels.filter((level) => !missing.includes(level));
+  }
+
+  async #missingLevels(side: 0 | 1, database: string): Promise<IsolationLevel[]> {
+    const name = this.#findings.names[side];
+    await using runner = new SequentialRunner({ ...this.#sides[side], side, name }, `${database}_probe`, this.#options);
+    const missing = await probeLevels(this.#sides[side].server, runner);
+    for (const [level, reason] of missing) this.#leftOut.push(`${level} on ${name}: ${reason}`);
+    return [...missing.keys()];
   }
 
   async #work(database: string): Promise<void> {
@@ -90,14 +93,11 @@ class Fuzzer {
       this.#options,
     );
     try {
-      for (;;) {
-        const start = this.#tables++ * schedulesPerTable;
-        let hasTable = false;
-        for (let number = start; number < start + schedulesPerTable; number++) {
-          if (number >= (this.#options.schedules ?? Infinity) || this.#errors.length > 0 || !this.#hasTime()) return;
-          hasTable = await this.#compare(screening, pair, number, hasTable);
-          this.#report();
-        }
+      let hasTable = false;
+      for (const { number, sharesTable } of this.#budget.schedules()) {
+        if (this.#errors.length > 0) return;
+        hasTable = await this.#compare(screening, pair, number, hasTable && sharesTable);
+        this.#report();
       }
     } catch (error) {
       this.#stop(error);
@@ -117,11 +117,13 @@ class Fuzzer {
   /** Compares one schedule, and returns whether it left its table for the next. */
   async #compare(screening: ServerPair, pair: ServerPair, number: number, hasTable: boolean): Promise<boolean> {
     const { seed = 1, accepted = [] } = this.#options;
-    const levels = levelsOf(this.#sides);
-    const level = levels[number % levels.length];
+    const level = this.#levels[number % this.#levels.length];
+    const startsSnapshot = this.#sides.every(
+      ({ isolation = level ?? 'REPEATABLE READ' }) => isolation === 'REPEATABLE READ',
+    );
     // TiDB rejects LOCK IN SHARE MODE by default.
     const hasSharedLocks = this.#sides.every(({ server }) => server.product !== 'tidb');
-    const schedule = parseSchedule(generateSchedule(seed, number, { level, hasSharedLocks }));
+    const schedule = parseSchedule(generateSchedule(seed, number, { level, hasSharedLocks, startsSnapshot }));
     const order = orderToCompare(schedule);
     let { round } = await screening.run(schedule, order, hasTable);
     this.#counts.tried++;
@@ -134,9 +136,9 @@ class Fuzzer {
     const keyOf = (example: Example): string => signatureOf(example, level);
     const subject = { pair, schedule, keyOf, pinned: order.lines.filter(({ sql }) => sql.startsWith('SET')) };
     const seen = { ...found, order, rounds: [round] };
-    const example = accepted.includes(keyOf(seen)) ? seen : await this.#findings.confirm(subject, order, round);
+    const example = isAccepted(keyOf(seen), accepted) ? seen : await this.#findings.confirm(subject, order, round);
     if (example === undefined || example.verdict === 'varies') this.#counts.varying++;
-    else if (accepted.includes(keyOf(example))) this.#counts.accepted++;
+    else if (isAccepted(keyOf(example), accepted)) this.#counts.accepted++;
     else await this.#findings.add(subject, example, keyOf(example));
     return false;
   }
@@ -161,17 +163,8 @@ class Fuzzer {
     ]
       .filter(Boolean)
       .join('; ');
-    const result = { ...found, summary, tried, upperBound: String(tried), isExhaustive: false };
-    this.#options.onProgress?.(result, this.#hasTime() ? progress : `${progress}; shrinking and replaying`);
+    const result = { ...found, summary, leftOut: this.#leftOut, tried, upperBound: String(tried), isExhaustive: false };
+    this.#options.onProgress?.(result, this.#budget.hasTime() ? progress : `${progress}; shrinking and replaying`);
     return result;
   }
-}
-
-/** The levels that both servers have. If a side has its own level, the schedules set none. */
-function levelsOf(sides: Sides): readonly (IsolationLevel | undefined)[] {
-  if (sides.some(({ isolation }) => isolation !== undefined)) return [undefined];
-  const levels: IsolationLevel[] = ['REPEATABLE READ', 'READ COMMITTED'];
-  if (sides.every(({ server }) => server.has('serializable'))) levels.push('SERIALIZABLE');
-  if (sides.every(({ server }) => server.has('read-uncommitted'))) levels.push('READ UNCOMMITTED');
-  return levels;
 }

@@ -1,6 +1,7 @@
 import { SeededRandom } from '@tikv-client/runtime';
 import type { Random } from '@tikv-client/runtime';
 import type { IsolationLevel } from '@tikv-client/sql-session';
+import { pick } from './pick.js';
 
 /** This many consecutive schedules have the same table definition, so that they can share the table. */
 export const schedulesPerTable = 10;
@@ -14,6 +15,11 @@ interface Dialect {
   /** The isolation level that each session sets, if any. */
   readonly level: IsolationLevel | undefined;
   readonly hasSharedLocks: boolean;
+  /**
+   * Whether a transaction takes its snapshot when it starts. After a plain BEGIN, TiDB takes it at once, and InnoDB at
+   * the first read. That harmless difference would have the same signatures as wrong rows.
+   */
+  readonly startsSnapshot?: boolean;
 }
 
 /**
@@ -22,7 +28,11 @@ interface Dialect {
  * No statement's result depends on the order in which the server visits rows. There is therefore no LIMIT, and no
  * arithmetic on a unique column.
  */
-export function generateSchedule(seed: number | string, number: number, { level, hasSharedLocks }: Dialect): string {
+export function generateSchedule(
+  seed: number | string,
+  number: number,
+  { level, hasSharedLocks, startsSnapshot = false }: Dialect,
+): string {
   const forTable = new SeededRandom(String(seed)).fork(`table ${Math.floor(number / schedulesPerTable)}`);
   const definition = ['id INT NOT NULL, u INT, k INT, v INT', ...indexes.filter(() => forTable.below(3) > 0)];
   const random = new SeededRandom(String(seed)).fork(`schedule ${number}`);
@@ -30,10 +40,11 @@ export function generateSchedule(seed: number | string, number: number, { level,
     .filter((key) => key === 30 || random.below(4) > 0)
     .map((key) => `(${key}, ${key}, ${pick(random, keys)}, 0)`);
   const sessions = random.below(3) === 0 ? ['A', 'B', 'C'] : ['A', 'B'];
+  const begin = startsSnapshot ? 'START TRANSACTION WITH CONSISTENT SNAPSHOT' : 'BEGIN';
   let writes = 0;
   const transactions = sessions.map((session) => {
     const statements = Array.from({ length: 1 + random.below(4) }, () => statement(random, ++writes, hasSharedLocks));
-    return ['BEGIN', ...statements, random.below(5) === 0 ? 'ROLLBACK' : 'COMMIT'].map((sql) => `${session}: ${sql}`);
+    return [begin, ...statements, random.below(5) === 0 ? 'ROLLBACK' : 'COMMIT'].map((sql) => `${session}: ${sql}`);
   });
   // One ticket for each line makes every interleaving equally likely.
   const tickets = transactions.flatMap((lines) => lines.map(() => lines));
@@ -73,8 +84,4 @@ function statement(random: Random, value: number, hasSharedLocks: boolean): stri
     `UPDATE t SET ${pick(random, ['id', 'u', 'k'])} = ${key()}${where}`,
     `DELETE FROM t${where}`,
   ]);
-}
-
-function pick<Item>(random: Random, items: readonly Item[]): Item {
-  return items[random.below(items.length)]!;
 }

@@ -137,18 +137,21 @@ export interface OrdersResult {
   readonly servers?: readonly [string, string] | undefined;
   /** The sessions' lines that were taken as preparation, and ran first in every order. */
   readonly preparation?: readonly string[] | undefined;
+  /** For generated schedules: the features and isolation levels that were not used, each with the reason. */
+  readonly leftOut?: readonly string[] | undefined;
   /** The groups of orders in which the servers did not agree: crashes and hangs, then differences by `category`. */
   readonly groups?: readonly OrderGroup[] | undefined;
 }
 
-/** The orders in which two servers first disagree at the same step, and in the same way. */
+/** The orders in which two servers first disagree at the same step, and in the same way, or one server fails a check. */
 export interface OrderGroup {
   /**
    * `differs`: each server repeated its own result. `varies`: a server's result changed between runs. `unconfirmed`: a
    * statement stayed pending on one server only, but no lock view reported a wait, so it may just be slow. `crash`: a
-   * server dropped all connections. `hang`: it did not finish the order in time.
+   * server dropped all connections. `hang`: it did not finish the order in time. `wrong`: a single server failed a
+   * check of `fuzzServer`.
    */
-  readonly verdict: 'differs' | 'varies' | 'unconfirmed' | 'crash' | 'hang';
+  readonly verdict: 'differs' | 'varies' | 'unconfirmed' | 'crash' | 'hang' | 'wrong';
   /** For `differs`: whether the servers differ in rows, in an error, or in a lock wait. */
   readonly category?: 'data' | 'error' | 'wait' | undefined;
   /** For generated schedules: what the group's differences have in common. It does not depend on the seed. */
@@ -157,10 +160,21 @@ export interface OrderGroup {
   readonly step: string;
   /** The number of orders in the group. */
   readonly orders: number;
-  /** One order of the group, up to that step, with the result on each server. For `differs`, it has been shrunk. */
+  /**
+   * One order of the group, up to that step, with the result on each server. For `wrong`, the second result is the
+   * expected one. For `differs` and `wrong`, the order has been shrunk.
+   */
   readonly example: readonly { readonly step: string; readonly results: readonly [string, string] }[];
-  /** The example as a schedule. For `differs`, it expects the first server's results, and has been replayed. */
+  /**
+   * The example as a schedule. For `differs`, it expects the first server's results, and has been replayed. For `wrong`,
+   * it expects consistent results.
+   */
   readonly schedule?: string | undefined;
+  /**
+   * On one server, further findings that probably have the same cause. For `wrong`, they fail the same check, and need
+   * this group's features and more. For `crash`, they are the other schedules that were in flight.
+   */
+  readonly variants?: readonly OrderGroup[] | undefined;
   /** The file to which the schedule was written. */
   readonly file?: string | undefined;
 }

@@ -1,12 +1,15 @@
+import { fuzzRules } from '@tikv-client/sql-test/internal';
 import { z } from 'zod';
 import { readSettingsFile } from './config-file.js';
 import { SettingsError } from './settings-error.js';
 
-const version = 1;
+/** A signature has the same meaning in every version that has it, so one list can hold those of both. */
+const version = 2;
+const signature = new RegExp(`^(?:data|wait|${Object.keys(fuzzRules).join('|')}): `);
 const format = z.strictObject({
-  version: z.literal(version, `must be ${version}, the only version that this release reads`),
+  version: z.literal([1, version], `must be 1 or ${version}, the versions that this release reads`),
   accepted: z.array(
-    z.string().regex(/^(?:data|error|wait): /, 'must be a signature that "fuzz" printed'),
+    z.string().regex(signature, 'must be a signature that "fuzz" printed'),
     'must be a list of signatures',
   ),
 });

@@ -1,10 +1,11 @@
-import { duration, inGroup, integer, text } from './setting.js';
+import { fuzzFeatures } from '@tikv-client/sql-test/internal';
+import { duration, inGroup, integer, nameList, text } from './setting.js';
 
 /** The settings that only `fuzz` has. */
 export const fuzzSettings = inGroup('Generated schedules', {
   'fuzz.duration': {
     flag: '--duration <time>',
-    about: 'How long to start new schedules. Shrinking the last differences takes additional time',
+    about: 'How long to start new schedules. Shrinking the last findings takes additional time',
     defaultText: '1m, or no limit with --schedules',
     schema: duration(100, 86_400_000),
   },
@@ -15,14 +16,20 @@ export const fuzzSettings = inGroup('Generated schedules', {
     schema: integer(1, 256),
     fallback: 8,
   },
+  'fuzz.exclude': {
+    flag: '--exclude <features>',
+    about: `Features to leave out when checking one server: ${fuzzFeatures.join(', ')}`,
+    schema: nameList,
+  },
   'fuzz.accepted': {
     flag: '--accepted <file>',
-    about: 'A TOML or JSON file of known differences, which do not fail the run',
+    about: 'A TOML or JSON file of known findings, which do not fail the run',
     schema: text,
   },
   'fuzz.saveTo': {
     flag: '--save-to <dir>',
-    about: 'The directory in which each difference is saved as fuzz.difference-N.txt',
+    about:
+      'The directory in which each finding is saved as fuzz.finding-N.txt, or with --against as fuzz.difference-N.txt',
     schema: text,
     fallback: 'differences',
   },

@@ -7,6 +7,7 @@ import { plural } from './headline.js';
 /** The widths at which the step and the two results wrap in a terminal. */
 const maxWidths = [56, 28, 28] as const;
 const labels = {
+  wrong: 'WRONG',
   differs: 'DIFFERENT',
   unconfirmed: 'INCONCLUSIVE',
   varies: 'VARIES',
@@ -14,19 +15,20 @@ const labels = {
   hang: 'HANG',
 } as const;
 
-/** An example of a group of orders, with both servers side by side. They disagree in the last row. */
+/** An example of a group of orders, with two results side by side. They disagree in the last row. */
 export interface OrderTable {
   readonly caption: string;
   readonly head: readonly string[];
   readonly rows: readonly (readonly string[])[];
 }
 
-export function orderTables({ servers = ['', ''], groups = [] }: OrdersResult): OrderTable[] {
+export function orderTables({ servers = ['result', 'expected'], groups = [], leftOut }: OrdersResult): OrderTable[] {
+  const unit = leftOut === undefined ? 'order' : 'schedule';
   return groups.map(({ verdict, orders, step, example, signature }) => ({
     caption:
       signature !== undefined
         ? `${labels[verdict]} in ${plural(orders, 'schedule')}, ${signature}`
-        : `${labels[verdict]} in ${plural(orders, 'order')}, first at ${onOneLine(step)}`,
+        : `${labels[verdict]} in ${plural(orders, unit)}, first at ${onOneLine(step)}`,
     head: ['step', ...servers],
     rows: example.map((row) => [onOneLine(row.step), ...row.results]),
   }));
@@ -38,8 +40,24 @@ export function scheduleLines({ verdict, schedule, file }: OrderGroup, { servers
     return verdict === 'differs' ? [`No schedule is saved, because none passed a replay on ${servers?.[0]}.`] : [];
   const lines = schedule.trimEnd().split('\n');
   const content =
-    verdict === 'differs' ? `expects the results of ${servers?.[0]}` : `has the lines up to the ${verdict}`;
+    verdict === 'differs'
+      ? `expects the results of ${servers?.[0]}`
+      : verdict === 'wrong'
+        ? 'fails in its last line'
+        : `has the lines up to the ${verdict}`;
   return [`${file ?? 'This schedule'} ${content}:`, ...lines.map((line) => `  ${line}`)];
+}
+
+/** The start of a report on generated schedules: one line for each group, and then what the schedules left out. */
+export function indexLines(orders: OrdersResult): string[] {
+  const { groups = [], leftOut } = orders;
+  if (leftOut === undefined) return [];
+  const entries = orderTables(orders).flatMap(({ caption }, at) => {
+    const group = groups[at]!;
+    const variants = (group.variants ?? []).map((one) => `     also ${one.signature ?? 'in flight'}${fileOf(one)}`);
+    return [`${at + 1}. ${shorten(caption, 200)}${fileOf(group)}`, ...variants];
+  });
+  return [...section('Findings:', entries), ...section('Left out:', leftOut)];
 }
 
 /** What a test's search through orders found: each group, and then the summary. Empty for any other test. */
@@ -49,22 +67,29 @@ export function orderLines({ id, orders }: Pick<TestResult, 'id' | 'orders'>): s
   const found = orderTables(orders).flatMap((table, at) => {
     const group = groups[at]!;
     // A run of generated schedules has many groups, so each shows only its schedule.
-    const isBrief = group.signature !== undefined && group.schedule !== undefined;
+    const isBrief = (group.signature !== undefined || orders.servers === undefined) && group.schedule !== undefined;
     return [table.caption, ...(isBrief ? [] : tableLines(table)), ...scheduleLines(group, orders), ''];
   });
-  const signatures = groups.flatMap(({ verdict, signature }) => (verdict === 'differs' ? (signature ?? []) : []));
+  const signatures = groups
+    .flatMap((group) => [group, ...(group.variants ?? [])])
+    .flatMap(({ verdict, signature }) => (verdict === 'differs' || verdict === 'wrong' ? (signature ?? []) : []));
   return [
+    ...indexLines(orders),
     ...section(
       `Preparation of ${id}, which ran first in every order:`,
       preparation.map((line) => shorten(onOneLine(line), 200)),
     ),
     ...found,
     ...section(
-      'To accept these differences, list them in a .toml file and pass it as --accepted:',
+      `To accept these ${orders.servers === undefined ? 'findings' : 'differences'}, list them in a .toml file and pass it as --accepted:`,
       signatures.length === 0 ? [] : formatAcceptedDifferences(signatures),
     ),
     `${id}: ${orders.summary}`,
   ];
+}
+
+function fileOf({ file }: OrderGroup): string {
+  return file === undefined ? '' : ` (${file})`;
 }
 
 function section(title: string, lines: readonly string[]): string[] {

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openSqlServer } from '@tikv-client/sql-session';
@@ -163,7 +164,7 @@ test('a list of settings may have commas in its values', () => {
 });
 
 test.each([
-  ['version = 2\naccepted = []', 'version: must be 1'],
+  ['version = 3\naccepted = []', 'version: must be 1 or 2'],
   ['\uFEFFversion = 1\r\naccepted = ["deadlock"]', 'accepted.0: must be a signature'],
   ['version = 1', 'accepted: must be a list'],
   ['version = 1\naccepted = [', 'line 2'],
@@ -174,4 +175,29 @@ test.each([
     TIDB_URL: mock.url,
   });
   expect([code, lines]).toEqual([2, [expect.stringContaining(`known.toml: ${why}`)]]);
+});
+
+test.each([
+  ['--exclude joints', '--exclude: unknown feature joints'],
+  ['--against-set a=1', '--against-set: needs --against'],
+  ['--target-set tidb_txn_mode=optimistic', 'set tidb_txn_mode themselves'],
+])('fuzz of one server rejects %s', async (flags, why) => {
+  await using mock = await startImportServer();
+  const { code, lines } = await call(`fuzz ${flags}`, { TIDB_URL: mock.url });
+  expect([code, lines]).toEqual([2, [expect.stringContaining(why)]]);
+});
+
+test('a later run keeps the schedules of crashes, including those that 0.6 saved with a checksum', () => {
+  const crash = '# tidb v8.5.1 dropped its connections (error 2013), during or after this line\nA: COMMIT => done\n';
+  const checksum = createHash('sha256').update(crash).digest('hex').slice(0, 8);
+  const old = `${crash}\n# Saved by tikv-harness (${checksum}). The next search replaces this file, unless you edit it.\n`;
+  write('kept.difference-1.txt', old);
+  const saved = new SavedSchedules(join(folder, 'kept.txt'), 'difference');
+  saved.write(crash, 1);
+  const difference = saved.write('found', 2);
+  expect(saved.write('shrunk', 2)).toBe(difference);
+  saved.clear();
+  expect(existsSync(difference)).toBe(false);
+  saved.write('of the next run', 1);
+  expect([read('kept.difference-1.txt'), read('kept.difference-2.txt')]).toEqual([old, crash]);
 });

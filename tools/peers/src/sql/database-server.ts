@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -52,6 +52,8 @@ export interface DatabaseOptions {
    * commits if the process is killed. Default `0`.
    */
   readonly flushAtCommit?: 0 | 1 | undefined;
+  /** Makes MyRocks the default storage engine of MariaDB. */
+  readonly hasMyRocks?: boolean | undefined;
   /** Default: a free port. */
   readonly port?: number | undefined;
 }
@@ -80,6 +82,20 @@ function findProgram({ program, version, from }: Distribution): string {
     });
   if (found === undefined) throw new PeerUnavailable(`no ${program} on the path (${from})`);
   return found;
+}
+
+function withMyRocks(distribution: Distribution): Distribution {
+  const folder = [join(cacheFolder, 'myrocks'), '/']
+    .map((root) => join(root, 'usr/lib/mysql/plugin'))
+    .find((path) => existsSync(join(path, 'ha_rocksdb.so')));
+  if (folder === undefined) throw new PeerUnavailable("no ha_rocksdb.so (Debian's mariadb-plugin-rocksdb)");
+  const flags = [
+    `--plugin-dir=${folder}`,
+    '--plugin-load-add=ha_rocksdb',
+    '--default-storage-engine=rocksdb',
+    '--rocksdb-flush-log-at-trx-commit=0',
+  ];
+  return { ...distribution, flags: [...distribution.flags, ...flags] };
 }
 
 /** A locally installed database server, run as a process with a separate data directory. */
@@ -118,8 +134,13 @@ export class DatabaseServer implements AsyncDisposable {
   /**
    * Resolves when the server accepts connections. It has an empty schema `test` and a user `root` without a password.
    */
-  static async start({ product = 'mariadb', port, flushAtCommit = 0 }: DatabaseOptions = {}): Promise<DatabaseServer> {
-    const distribution = distributions[product];
+  static async start({
+    product = 'mariadb',
+    port,
+    flushAtCommit = 0,
+    hasMyRocks = false,
+  }: DatabaseOptions = {}): Promise<DatabaseServer> {
+    const distribution = hasMyRocks ? withMyRocks(distributions[product]) : distributions[product];
     const program = findProgram(distribution);
     const folder = mkdtempSync(join(tmpdir(), `peers-${product}-`));
     const server = new DatabaseServer(distribution, program, port ?? (await freePorts(1))[0]!, folder, flushAtCommit);

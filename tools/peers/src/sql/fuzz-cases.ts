@@ -2,6 +2,8 @@ import { deepEqual, equal, match, ok, rejects } from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
+import { interceptServer } from '@tikv-client/sql-session/internal';
+import { fuzzServer } from '@tikv-client/sql-test';
 import type { OrderGroup } from '@tikv-client/sql-test';
 import { runHarness } from './run-harness.js';
 import type { HarnessResult } from './run-harness.js';
@@ -44,8 +46,27 @@ export const shortFuzzCase: SqlCase<TwoPlaces> = {
     deepEqual([outcome, groups[0]?.verdict], ['failed', 'differs']);
     await replay(places, groups);
     const file = join(places.folder, 'accepted.json');
-    writeFileSync(file, JSON.stringify({ version: 1, accepted: groups.map(({ signature }) => signature) }));
+    writeFileSync(file, JSON.stringify({ version: 2, accepted: groups.map(({ signature }) => signature) }));
     equal(fuzz(places, [...flags, '--accepted', file]).outcome, 'passed');
+  },
+};
+
+export const seededFaultCase: SqlCase<TwoPlaces> = {
+  id: 'fuzz of one server finds a seeded fault, and its schedule passes without the fault',
+  async run({ mariadb: { server } }) {
+    const faulty = interceptServer(server, {
+      connected: () => (call, next) =>
+        next({ ...call, statement: call.statement.replace('REPEATABLE READ', 'READ COMMITTED') }),
+    });
+    // MariaDB's own bugs with these features include a crash.
+    const { groups, summary } = await fuzzServer(faulty, {
+      schedules: 2,
+      exclude: ['generated-columns', 'partitions'],
+    });
+    const schedule = groups.find(({ signature }) => signature === 'snapshot: with a plain table')?.schedule;
+    ok(schedule !== undefined, summary);
+    await runSchedule(server, schedule);
+    await rejects(runSchedule(faulty, schedule), ScheduleError);
   },
 };
 

@@ -8,7 +8,7 @@ import { summary } from '../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../runner/peer-result.js';
 import { changedResponseCases } from './changed-response-cases.js';
 import { DatabaseServer } from './database-server.js';
-import { longFuzzCase, selfFuzzCases, shortFuzzCase } from './fuzz-cases.js';
+import { longFuzzCase, seededFaultCase, selfFuzzCases, shortFuzzCase } from './fuzz-cases.js';
 import { harnessFolder, runHarness } from './run-harness.js';
 import type { HarnessResult } from './run-harness.js';
 import { judge } from './sql-case.js';
@@ -96,7 +96,7 @@ B: UPDATE t SET v = FLOOR(RAND() * 1e9) WHERE id = 1`;
 ];
 
 const jobs = {
-  'sql-two-servers': [...cases, ...changedResponseCases, shortFuzzCase],
+  'sql-two-servers': [...cases, ...changedResponseCases, shortFuzzCase, seededFaultCase],
   'sql-fuzz': [longFuzzCase],
   'sql-fuzz-self': selfFuzzCases,
 };

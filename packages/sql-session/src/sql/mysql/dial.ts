@@ -38,6 +38,8 @@ export async function dial(address: ServerAddress, { database, signal }: Connect
       connectTimeout: address.connectTimeoutMs,
       charset: 'utf8mb4',
       typeCast: toValue,
+      // mysql2 would capture a stack trace for every statement. A SqlError has its own.
+      trace: false,
       // Do not count rows that matched but did not change, and leave spaces before parentheses to the server's SQL
       // mode.
       flags: ['-FOUND_ROWS', '-IGNORE_SPACE'],

@@ -91,6 +91,8 @@ export function readLockWaits(
 
 function kindOf(state: string): LockWait['kind'] {
   if (state === 'User lock') return 'named';
+  // MyRocks reports its waits only as a session's state.
+  if (state === 'Waiting for row lock') return 'row';
   if (/metadata/.test(state)) return 'metadata';
   return /global|backup|commit/.test(state) ? 'global' : 'table';
 }

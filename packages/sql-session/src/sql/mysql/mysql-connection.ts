@@ -46,16 +46,15 @@ export class MysqlConnection implements SqlConnection {
     const infileStreamFactory = (): Readable => (infile === undefined ? noFile() : bytesFrom(infile));
     const response = this.#send({ sql, infileStreamFactory }, statement);
     const deadline = timeoutMs === Infinity ? Infinity : deadlineAfter(clock, timeoutMs);
-    const late = new Timeout(timeoutMs);
     let settled = false;
     const tracked = response.finally(() => {
       settled = true;
     });
     try {
-      return await waitWithin(tracked, clock, { deadline, signal }, () => late);
+      return await waitWithin(tracked, clock, { deadline, signal }, () => new Timeout(timeoutMs));
     } catch (error) {
       if (settled) throw error;
-      return await this.#interrupt(response, error === late ? late.toSqlError(statement) : error);
+      return await this.#interrupt(response, error instanceof Timeout ? error.toSqlError(statement) : error);
     }
   }
 

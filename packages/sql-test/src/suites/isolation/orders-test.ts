@@ -1,5 +1,6 @@
 import { deadlineAfter, systemClock, waitWithin } from '@tikv-client/runtime';
 import type { SqlServer } from '@tikv-client/sql-session';
+import type { ComparisonOptions } from '../../differential/comparison.js';
 import type { OrdersResult, TestResult } from '../../suite/result.js';
 import { runTest } from '../../suite/run-test.js';
 import type { RunTestDeps, RunTestOptions } from '../../suite/run-test.js';
@@ -8,8 +9,10 @@ import type { Test, TestContext, TestDefinition } from '../../suite/test.js';
 
 /** What a search through orders needs beyond a test's context. */
 export interface SearchContext {
-  /** The server under test and the one to compare it with. Unlike `t.server`, they do not log statements. */
-  readonly servers?: readonly [SqlServer, SqlServer] | undefined;
+  /** The server under test. Unlike `t.server`, it need not log statements. */
+  readonly server: SqlServer;
+  /** The server to compare it with. */
+  readonly against?: SqlServer | undefined;
   /** Receives the result so far, and a few words about the progress. */
   readonly report: (result: OrdersResult, progress: string) => void;
   readonly onCleanupFailure: (failure: string) => void;
@@ -34,8 +37,28 @@ export function defineOrdersTest(
   definition: Omit<TestDefinition, 'run'> & Pick<OrdersTest, 'announcement' | 'search'>,
 ): OrdersTest {
   const run = (t: TestContext): Promise<void> =>
-    definition.search(t, { report: () => undefined, onCleanupFailure: (failure) => t.warn(failure) });
+    definition.search(t, { server: t.server, report: () => undefined, onCleanupFailure: (failure) => t.warn(failure) });
   return { ...definition, ...defineTest({ ...definition, run }) };
+}
+
+/** The options that tie a comparison or a run of generated schedules to its test. */
+export function searchOptionsOf(
+  t: TestContext,
+  { report, onCleanupFailure }: SearchContext,
+): Omit<ComparisonOptions, 'onProgress'> & {
+  readonly onProgress: (result: OrdersResult & { readonly warnings: readonly string[] }, progress: string) => void;
+} {
+  return {
+    database: `${t.schema}_order`,
+    clock: t.clock,
+    signal: t.signal,
+    onCleanupFailure,
+    onRun: () => t.restartTimeout(),
+    onProgress({ warnings, ...result }, progress) {
+      for (const warning of warnings) t.warn(warning);
+      report(result, progress);
+    },
+  };
 }
 
 export function isOrdersTest(test: Test): test is OrdersTest {
@@ -54,7 +77,8 @@ export async function runOrdersTest(
   let orders: OrdersResult | undefined;
   let searching = Promise.resolve();
   const context: SearchContext = {
-    servers: against && [server, against],
+    server,
+    against,
     report(result, progress) {
       orders = result;
       onProgress?.(progress);

@@ -6,10 +6,10 @@ import type { ComparedServer, ComparisonOptions, ServerComparison } from '../../
 import { describeBound } from '../../differential/describe-orders.js';
 import { namesOf } from '../../differential/server-pair.js';
 import { fuzzServers } from '../../fuzz/fuzz-servers.js';
-import type { FuzzServersOptions } from '../../fuzz/fuzz-servers.js';
+import type { FuzzServersOptions } from '../../fuzz/budget.js';
 import { ExpectationError } from '../../suite/expectations.js';
 import type { TestContext } from '../../suite/test.js';
-import { defineOrdersTest } from './orders-test.js';
+import { defineOrdersTest, searchOptionsOf } from './orders-test.js';
 import type { OrdersTest, SearchContext } from './orders-test.js';
 import { isExclusive } from './schedule-reporter.js';
 import type { ScheduleSource } from './schedule-reporter.js';
@@ -45,7 +45,7 @@ export function twoServerTest(id: string, schedule: Schedule, options: TwoServer
       if (missing.length > 0) t.skip(`${namesOf(sides)[1]} does not support ${missing.join(', ')}`);
       options.onStart?.();
       const seed = t.random.below(2 ** 32);
-      check(t, await compareServers(...sides, schedule, { ...options, ...optionsOf(t, context), seed }));
+      check(t, await compareServers(...sides, schedule, { ...options, ...searchOptionsOf(t, context), seed }));
     },
   });
 }
@@ -55,40 +55,26 @@ export function fuzzTest(options: SharedOptions & FuzzServersOptions): OrdersTes
   return defineOrdersTest({
     id: 'fuzz',
     suite: 'schedules',
-    title: 'Generated schedules have the same results on both servers',
+    title: 'Comparison of two servers with generated schedules',
     tags: ['nondeterministic'],
     announcement: undefined,
     async search(t, context) {
       options.onStart?.();
-      check(t, await fuzzServers(...sidesOf(t, context, options), { ...options, ...optionsOf(t, context) }));
+      check(t, await fuzzServers(...sidesOf(t, context, options), { ...options, ...searchOptionsOf(t, context) }));
     },
   });
 }
 
 function sidesOf(
   t: TestContext,
-  { servers }: SearchContext,
+  { server, against }: SearchContext,
   { settings }: SharedOptions,
 ): [ComparedServer, ComparedServer] {
-  if (servers === undefined) return t.skip('there is no second server to compare with');
+  if (against === undefined) return t.skip('there is no second server to compare with');
   return [
-    { server: servers[0], ...settings?.[0] },
-    { server: servers[1], ...settings?.[1] },
+    { server, ...settings?.[0] },
+    { server: against, ...settings?.[1] },
   ];
-}
-
-function optionsOf(t: TestContext, { report, onCleanupFailure }: SearchContext): ComparisonOptions {
-  return {
-    database: `${t.schema}_order`,
-    clock: t.clock,
-    signal: t.signal,
-    onCleanupFailure,
-    onRun: () => t.restartTimeout(),
-    onProgress({ warnings, ...result }, progress) {
-      for (const warning of warnings) t.warn(warning);
-      report(result, progress);
-    },
-  };
 }
 
 function check(t: TestContext, { verdict, summary, servers, groups: [first] }: ServerComparison): void {

@@ -1,7 +1,8 @@
 import { accessSync, constants, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '@tikv-client/runtime/internal';
-import { fuzzTest } from '@tikv-client/sql-test/internal';
+import type { FuzzFeature } from '@tikv-client/sql-test';
+import { fuzzFeatures, fuzzTest, oneServerFuzzTest, reservedSettingIn } from '@tikv-client/sql-test/internal';
 import { readAcceptedDifferences } from '../../config/accepted-differences.js';
 import { fuzzSettings } from '../../config/fuzz-settings.js';
 import { settingsOfSides } from '../../config/session-settings.js';
@@ -12,6 +13,7 @@ import type { CommandDefinition } from '../command.js';
 import { chooseTarget, planSqlServer } from '../plan/choose-target.js';
 import { planOutputs } from '../plan/outputs.js';
 import { outageMs, planAgainst } from '../plan/plan-orders.js';
+import { rejectFlags } from '../plan/reject-flags.js';
 import { UsageError } from '../usage-error.js';
 
 const settings = {
@@ -19,7 +21,8 @@ const settings = {
   ...inGroup('Comparison', {
     'run.against': {
       ...runSettings['run.against'],
-      about: 'The SQL server to compare --target with. It may be the same server',
+      about:
+        'The SQL server to compare --target with. It may be the same server. Without this flag, the results of --target are checked against each other',
     },
     ...pickSettings(runSettings, 'run.againstPasswordFile', 'run.targetSet', 'run.againstSet'),
     'run.seed': { ...runSettings['run.seed'], about: 'Seed from which the schedules are generated' },
@@ -31,10 +34,11 @@ const settings = {
 
 export const fuzzCommand: CommandDefinition<typeof settings> = {
   name: 'fuzz',
-  summary: 'Find differences between two SQL servers with generated transactions',
+  summary: 'Find wrong results on a SQL server, or differences between two',
   description:
-    'Generate schedules of concurrent transactions, run them on two SQL servers, and compare rows, errors and lock waits. Each kind of difference is shrunk, replayed and saved as a schedule.',
+    'Generate tables and transactions, and check that the snapshots, indexes, rollbacks and constraints of a SQL server are consistent. With --against, run concurrent transactions on two servers instead, and compare rows, errors and lock waits. Each kind of finding is confirmed, shrunk and saved as a schedule.',
   examples: [
+    'fuzz --target tidb://root@127.0.0.1:4000 --duration 10m --exclude partitions',
     'fuzz --target mysql://root@127.0.0.1:3306 --against tidb://root@127.0.0.1:4000 --duration 5m',
     'fuzz --against tidb://root@127.0.0.1:4000 --against-set tidb_txn_mode=optimistic',
     'fuzz --against mysql://root@127.0.0.1:3306 --seed 7 --accepted accepted.toml --junit fuzz.xml',
@@ -47,21 +51,34 @@ export const fuzzCommand: CommandDefinition<typeof settings> = {
     if (choice.kind !== 'sql')
       throw new UsageError('--target: fuzz needs a SQL server, such as tidb://root@127.0.0.1:4000');
     const against = planAgainst(config, io);
-    if (against === undefined)
-      throw new UsageError('--against: name the second server, as in --against mysql://root@127.0.0.1:3306');
+    const isAlone = against === undefined;
+    rejectFlags(config, settings, {
+      'run.againstPasswordFile': isAlone ? 'needs --against' : undefined,
+      'run.againstSet': isAlone ? 'needs --against' : undefined,
+      'fuzz.exclude': isAlone ? undefined : 'cannot be combined with --against',
+    });
+    const sides = settingsOfSides(values);
+    const reserved = isAlone ? reservedSettingIn(sides[0]) : undefined;
+    if (reserved !== undefined)
+      throw new UsageError(
+        `--target-set: the checks of one server set ${reserved} themselves; remove it, or add --against`,
+      );
+    const exclude = values['fuzz.exclude']?.map(featureNamed);
     const accepted = file === undefined ? [] : readAcceptedDifferences(file);
-    const saved = savedIn(values['fuzz.saveTo']);
-    const test = fuzzTest({
+    const saved = savedIn(values['fuzz.saveTo'], isAlone ? 'finding' : 'difference');
+    const options = {
       seed,
       timeoutMs,
       accepted,
       durationMs: durationMs && Math.round(durationMs),
       schedules: values['fuzz.schedules'],
       workers: values['fuzz.workers'],
-      settings: settingsOfSides(values),
       onStart: () => saved.clear(),
-      save: (schedule, number) => saved.write(schedule, number),
-    });
+      save: (schedule: string, number: number) => saved.write(schedule, number),
+    };
+    const test = isAlone
+      ? oneServerFuzzTest({ ...options, exclude, settings: sides[0] })
+      : fuzzTest({ ...options, settings: sides });
     return {
       kind: 'tests',
       workers: 1,
@@ -88,12 +105,19 @@ export const fuzzCommand: CommandDefinition<typeof settings> = {
   },
 };
 
-function savedIn(folder: string): SavedSchedules {
+function featureNamed(name: string): FuzzFeature {
+  const feature = fuzzFeatures.find((one) => one === name);
+  if (feature === undefined)
+    throw new UsageError(`--exclude: unknown feature ${name}; the features are ${fuzzFeatures.join(', ')}`);
+  return feature;
+}
+
+function savedIn(folder: string, kind: 'finding' | 'difference'): SavedSchedules {
   try {
     mkdirSync(folder, { recursive: true });
     accessSync(folder, constants.W_OK);
   } catch (cause) {
     throw new UsageError(`--save-to: ${folder} cannot be written: ${messageOf(cause)}`, { cause });
   }
-  return new SavedSchedules(join(folder, 'fuzz.txt'), 'difference');
+  return new SavedSchedules(join(folder, 'fuzz.txt'), kind);
 }

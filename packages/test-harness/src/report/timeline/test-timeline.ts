@@ -3,7 +3,7 @@ import { withoutRunTag } from '@tikv-client/sql-test/internal';
 import type { TestRunResult } from '../../run/tests/run-result.js';
 import { changeLines, comparisonVerdict } from '../comparison.js';
 import { answerOf, placeOf } from '../failure-trace.js';
-import { orderTables, scheduleLines } from '../orders.js';
+import { indexLines, orderTables, scheduleLines } from '../orders.js';
 import { verdictOf } from '../test-summary.js';
 import type { Timeline, TimelineEvent, TimelineKind, TimelineSection } from './timeline.js';
 
@@ -70,6 +70,7 @@ function sectionOf(test: TestResult, change: TestChange | undefined): TimelineSe
   const paragraphs = [
     changed.join('\n'),
     orders?.summary,
+    orders && indexLines(orders).join('\n').trimEnd(),
     failure === undefined ? test.reason : failure.stack,
     ...test.notes,
     test.output,

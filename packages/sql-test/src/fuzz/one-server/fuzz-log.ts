@@ -1,0 +1,118 @@
+import type { SqlError } from '@tikv-client/sql-session';
+import { describeOutage } from '../../differential/describe-example.js';
+import { format } from '../../differential/describe-orders.js';
+import type { Outage } from '../../differential/outage.js';
+import type { OrderGroup, OrdersResult } from '../../suite/result.js';
+import type { FuzzServersOptions } from '../budget.js';
+import { describeError } from '../probe-levels.js';
+import type { Finding } from './finding.js';
+import { groupFindings } from './grouping.js';
+import type { TestCase } from './test-case.js';
+
+/** The result of checking one server with generated schedules. */
+export interface FuzzServerResult extends OrdersResult {
+  /**
+   * `passed`: no wrong result repeated that is not accepted. `inconclusive`: the server declined at least half of the
+   * schedules. `crash` and `hang` end the run early.
+   */
+  readonly verdict: 'passed' | 'wrong' | 'inconclusive' | 'crash' | 'hang';
+  /** The findings: a crash or a hang, and then the wrong results, starting with those that need the fewest features. */
+  readonly groups: readonly OrderGroup[];
+  /** Statements that the server declined, and findings that did not repeat. At most 50. */
+  readonly warnings: readonly string[];
+}
+
+const maxWarnings = 50;
+
+/** Counts the schedules of a run on one server, and saves the first finding of each signature. */
+export class FuzzLog {
+  tried = 0;
+  leftOut: readonly string[] = [];
+  readonly #options: Pick<FuzzServersOptions, 'accepted' | 'save'>;
+  #findings: OrderGroup[] = [];
+  readonly #warnings = new Map<string, string>();
+  readonly #counts = { accepted: 0, declined: 0, unconfirmed: 0, saved: 0 };
+  #outage: Outage | undefined;
+
+  constructor(options: Pick<FuzzServersOptions, 'accepted' | 'save'>) {
+    this.#options = options;
+  }
+
+  get hasOutage(): boolean {
+    return this.#outage !== undefined;
+  }
+
+  get headline(): string {
+    const { length: count } = this.#wrong;
+    const adjective = this.#counts.accepted > 0 ? 'new ' : '';
+    const found = count === 0 ? `no ${adjective}` : `${count} ${adjective}${count === 1 ? 'kind' : 'kinds'} of `;
+    return `${found}wrong result in ${format(this.tried)} ${this.tried === 1 ? 'schedule' : 'schedules'}`;
+  }
+
+  get result(): FuzzServerResult {
+    const { tried, leftOut } = this;
+    const { accepted, declined, unconfirmed } = this.#counts;
+    const summary = [
+      this.#outage?.message,
+      this.headline,
+      accepted > 0 && `${format(accepted)} had an accepted finding`,
+      unconfirmed > 0 && `${format(unconfirmed)} had a finding that did not repeat`,
+      declined > 0 && `the server declined ${format(declined)}`,
+    ];
+    const otherwise = declined < tried / 2 ? 'passed' : 'inconclusive';
+    return {
+      verdict: this.#outage?.verdict ?? (this.#wrong.length > 0 ? 'wrong' : otherwise),
+      summary: summary.filter(Boolean).join('; '),
+      groups: groupFindings(this.#findings),
+      warnings: [...this.#warnings.values()],
+      leftOut,
+      tried,
+      upperBound: String(tried),
+      isExhaustive: false,
+    };
+  }
+
+  /** Counts a finding if its signature is accepted or was found before, and returns whether it did. */
+  countIfKnown(signature: string): boolean {
+    if (this.#options.accepted?.includes(signature) === true) {
+      this.#counts.accepted++;
+      return true;
+    }
+    const at = this.#findings.findIndex((group) => group.signature === signature);
+    const group = this.#findings[at];
+    if (group !== undefined) this.#findings[at] = { ...group, orders: group.orders + 1 };
+    return group !== undefined;
+  }
+
+  add(group: Omit<OrderGroup, 'orders'>): void {
+    const file = group.schedule && this.#options.save?.(group.schedule, ++this.#counts.saved);
+    this.#findings.push({ ...group, orders: 1, file });
+  }
+
+  addOutage(outage: Outage): void {
+    if (this.hasOutage && outage.step === undefined) return;
+    // An outage without a schedule is listed only until there is one with a schedule.
+    this.#findings = this.#findings.filter(({ schedule }) => schedule !== undefined);
+    this.#outage ??= outage;
+    this.add(describeOutage(outage));
+  }
+
+  addDeclined({ title }: TestCase, error: SqlError): void {
+    this.#counts.declined++;
+    this.warn(`${title} was not checked to its end: ${describeError(error)}`, String(error.errno));
+  }
+
+  addUnconfirmed({ testCase, check, line }: Finding): void {
+    this.#counts.unconfirmed++;
+    this.warn(`${testCase.title} failed the check "${check}" at "${line.sql}", but not reliably on new tables`, check);
+  }
+
+  /** Keeps the first warning of each kind. */
+  warn(warning: string, kind: string = warning): void {
+    if (this.#warnings.size < maxWarnings && !this.#warnings.has(kind)) this.#warnings.set(kind, warning);
+  }
+
+  get #wrong(): readonly OrderGroup[] {
+    return groupFindings(this.#findings).filter(({ verdict }) => verdict === 'wrong');
+  }
+}

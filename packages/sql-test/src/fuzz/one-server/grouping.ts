@@ -1,0 +1,38 @@
+import type { OrderGroup } from '../../suite/result.js';
+import type { Violation } from './checks.js';
+import { tableFeatures } from './features.js';
+import type { TestCase } from './test-case.js';
+
+const noFeatures = 'a plain table';
+
+/** Names the check and the table features of a shrunk finding. Users' files of accepted findings contain these texts. */
+export function signatureOf({ check, error, testCase }: Violation & { readonly testCase: TestCase }): string {
+  const features = tableFeatures.filter((feature) => testCase.features.includes(feature));
+  return `${check}: ${error === undefined ? '' : `${error.errno} `}with ${features.join(', ') || noFeatures}`;
+}
+
+/**
+ * Makes a finding a variant of one that fails the same check with a subset of its features. Shrinking often cannot
+ * remove a feature that only sets the stage, such as a unique key that makes a REPLACE delete a row. All schedules of an
+ * outage form one group, which comes first.
+ */
+export function groupFindings(findings: readonly OrderGroup[]): OrderGroup[] {
+  const all = findings
+    .map((finding) => {
+      const [symptom = '', list = noFeatures] = finding.signature?.split(' with ') ?? [];
+      return { finding, symptom, features: list === noFeatures ? [] : list.split(', ') };
+    })
+    .toSorted((a, b) => a.features.length - b.features.length || a.symptom.length - b.symptom.length);
+  const simplest = all.map(({ symptom, features }) =>
+    all.find((other) => other.symptom === symptom && other.features.every((one) => features.includes(one))),
+  );
+  return all.flatMap((head) => {
+    const members = all.filter((_, at) => simplest[at] === head).map(({ finding }) => finding);
+    if (members.length <= 1) return members;
+    return {
+      ...head.finding,
+      orders: members.reduce((sum, { orders }) => sum + orders, 0),
+      variants: members.slice(1),
+    };
+  });
+}

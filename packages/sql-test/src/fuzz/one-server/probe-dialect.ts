@@ -1,0 +1,118 @@
+import { InvalidArgumentError } from '@tikv-client/errors';
+import type { IsolationLevel, SqlProduct } from '@tikv-client/sql-session';
+import type { ComparedServer } from '../../differential/comparison.js';
+import { allLevels, firstFailure, probeLevels, runProbe } from '../probe-levels.js';
+import type { SequentialRunner } from '../sequential-runner.js';
+import { fuzzFeatures } from './features.js';
+import type { FuzzFeature } from './features.js';
+import { tableCheckOf } from './script.js';
+
+/** What the schedules for one server may use. */
+export interface Dialect {
+  readonly features: readonly FuzzFeature[];
+  /** The writer's isolation levels. */
+  readonly levels: readonly IsolationLevel[];
+  /** The caller's session variables, and those that the checks rely on. */
+  readonly settings: NonNullable<ComparedServer['settings']>;
+  /** The other features and levels, each with the reason. */
+  readonly leftOut: readonly string[];
+}
+
+/** The checks assume that a statement outside a transaction commits, and that each statement checks its constraints. */
+export const requiredSettings: Readonly<Record<string, string>> = {
+  autocommit: 'ON',
+  unique_checks: 'ON',
+  tidb_txn_mode: "'pessimistic'",
+  tidb_constraint_check_in_place_pessimistic: 'ON',
+};
+
+const table = (definition: string, options = ''): string[] => [`CREATE TABLE p (${definition}) ${options}`];
+
+/** For each feature, statements that succeed on a server that has it. */
+const probesOf = (product: SqlProduct): Readonly<Record<FuzzFeature, readonly string[]>> => ({
+  strings: table('x VARCHAR(20), KEY (x)'),
+  collations: table('x VARCHAR(20) COLLATE utf8mb4_general_ci, y VARCHAR(20) COLLATE utf8mb4_unicode_ci, KEY (x, y)'),
+  unsigned: table('x BIGINT UNSIGNED, KEY (x)'),
+  decimals: table('x DECIMAL(12, 2), KEY (x)'),
+  dates: table('x DATE, KEY (x)'),
+  'unique-keys': table('x INT, UNIQUE KEY (x)'),
+  'prefix-keys': table('x VARCHAR(20), KEY (x(1))'),
+  'composite-keys': table('x INT, y INT, KEY (x, y)'),
+  'descending-keys': table('x INT, KEY (x DESC)'),
+  'clustered-keys': table('x INT, PRIMARY KEY (x) CLUSTERED'),
+  'nonclustered-keys': table('x INT, PRIMARY KEY (x) NONCLUSTERED'),
+  'generated-columns': table('x INT, y INT AS (x + 5) VIRTUAL, z INT AS (x + 5) STORED, KEY (y), KEY (z)'),
+  partitions: table('x INT', 'PARTITION BY HASH (x) PARTITIONS 2'),
+  'foreign-keys': table('x INT, FOREIGN KEY (x) REFERENCES t (id) ON DELETE CASCADE'),
+  'check-constraints': table('x INT, CHECK (x <> 1)'),
+  nulls: [...table('x INT, KEY (x)'), 'INSERT INTO p VALUES (NULL)'],
+  savepoints: [
+    'BEGIN',
+    'INSERT INTO t VALUES (1)',
+    'SAVEPOINT p',
+    'DELETE FROM t',
+    'ROLLBACK TO SAVEPOINT p',
+    'COMMIT',
+  ],
+  replace: ['REPLACE INTO t VALUES (1)'],
+  upserts: ['INSERT INTO t VALUES (1) ON DUPLICATE KEY UPDATE id = VALUES(id)'],
+  joins: [...table('x INT'), 'UPDATE t JOIN p ON x = id SET x = 1', 'DELETE t FROM t JOIN p ON x = id'],
+  'locking-reads': ['BEGIN', 'SELECT id FROM t FOR UPDATE', 'COMMIT'],
+  'table-check': [tableCheckOf(product, 't')],
+});
+
+/**
+ * Tries each feature and isolation level on the server. Rejects with SqlError if it cannot create a plain table, and
+ * with InvalidArgumentError if it lacks the reader's level or the requested one.
+ */
+export async function probeDialect(
+  { server, isolation, settings }: ComparedServer,
+  runner: SequentialRunner,
+  excluded: readonly FuzzFeature[],
+): Promise<Dialect> {
+  const { product } = server;
+  const missing = new Map<string, string>(await probeLevels(server, runner));
+  for (const [level, reason] of missing)
+    if (level === 'REPEATABLE READ' || level === isolation)
+      throw InvalidArgumentError.of('target', `a server that runs transactions at ${level}`, reason);
+  const candidates = fuzzFeatures.filter((feature) => product === 'tidb' || !feature.endsWith('clustered-keys'));
+  for (const feature of candidates) {
+    const reason = excluded.includes(feature) ? 'excluded' : await probeFeature(runner, product, feature);
+    if (reason !== undefined) missing.set(feature, reason);
+  }
+  return {
+    features: candidates.filter((feature) => !missing.has(feature)),
+    levels: isolation === undefined ? allLevels.filter((level) => !missing.has(level)) : [isolation],
+    settings: { ...settings, ...(await probeSettings(runner)) },
+    leftOut: [...missing].map(([name, reason]) => `${name}: ${reason}`),
+  };
+}
+
+/** Returns why the server lacks a feature, if it does. */
+async function probeFeature(
+  runner: SequentialRunner,
+  product: SqlProduct,
+  feature: FuzzFeature,
+): Promise<string | undefined> {
+  const statements = probesOf(product)[feature];
+  if (feature !== 'foreign-keys' && feature !== 'check-constraints')
+    return firstFailure(await runProbe(runner, statements));
+  // Some servers parse these constraints and ignore them.
+  const outcomes = await runProbe(runner, [...statements, 'INSERT INTO p VALUES (1)']);
+  return outcomes.pop()!.ok ? 'not enforced' : firstFailure(outcomes);
+}
+
+/** Returns the required settings that the server has, except for switches that are already on. */
+async function probeSettings(runner: SequentialRunner): Promise<Dialect['settings']> {
+  const required = Object.entries(requiredSettings);
+  const outcomes = await runProbe(
+    runner,
+    required.map(([name]) => `SELECT @@${name} AS setting`),
+  );
+  return Object.fromEntries(
+    required.filter((_, at) => {
+      const outcome = outcomes[at]!;
+      return outcome.ok && !/^(?:1|ON)$/.test(String(outcome.result.rows[0]?.['setting']));
+    }),
+  );
+}

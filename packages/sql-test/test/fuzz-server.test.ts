@@ -1,0 +1,235 @@
+import { SimulatedClock } from '@tikv-client/runtime';
+import { runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
+import type { SqlServer } from '@tikv-client/sql-session';
+import { failure, interceptServer } from '@tikv-client/sql-session/internal';
+import { expect, test } from 'vitest';
+import { fuzzFeatures } from '../src/fuzz/one-server/features.js';
+import { generateCase } from '../src/fuzz/one-server/generate-case.js';
+import { groupFindings } from '../src/fuzz/one-server/grouping.js';
+import { scriptOf } from '../src/fuzz/one-server/script.js';
+import { fuzzServer } from '../src/index.js';
+import type { FuzzFeature, FuzzServerOptions, FuzzServerResult, OrderGroup } from '../src/index.js';
+import { journalServer } from './journal-server.js';
+import type { Fault } from './journal-server.js';
+
+const fuzz = (server: SqlServer, options: FuzzServerOptions = {}): Promise<FuzzServerResult> =>
+  fuzzServer(server, { schedules: 8, workers: 1, ...options });
+const signaturesOf = ({ groups }: FuzzServerResult): unknown[] => groups.map(({ signature }) => signature);
+const responding = (pattern: RegExp, response: ReturnType<Fault>, table = /^/): SqlServer =>
+  journalServer((sql, run, tables) => (pattern.test(sql) && table.test(tables) ? response : run(sql)));
+const ignoring = (session: string, pattern: RegExp): SqlServer =>
+  interceptServer(journalServer(), {
+    connected:
+      (_, { name }) =>
+      (call, next) =>
+        next(name === session && pattern.test(call.statement) ? { ...call, statement: 'DO 0' } : call),
+  });
+const noRows = { columns: ['n'] };
+
+/** Cancels the run as soon as it reports this signature. */
+async function fuzzUntil(server: SqlServer, signature: string): Promise<OrderGroup> {
+  const stop = new AbortController();
+  let found: OrderGroup | undefined;
+  const onProgress = ({ groups }: FuzzServerResult): void => {
+    found = groups.find((group) => group.signature === signature);
+    if (found !== undefined) stop.abort(new Error('found'));
+  };
+  await expect(fuzz(server, { schedules: 50, signal: stop.signal, onProgress })).rejects.toThrow(/^found$/);
+  return found!;
+}
+
+test('a correct server passes, and keeps no schema', async () => {
+  const server = journalServer();
+  expect(await fuzz(server, { schedules: 15 })).toMatchObject({
+    verdict: 'passed',
+    summary: 'no wrong result in 15 schedules',
+    warnings: [],
+    leftOut: [],
+  });
+  expect(server.log.findLast((line) => line.includes('DATABASE'))).toContain('DROP');
+});
+
+const halfDone: Fault = (sql, run) => {
+  if (/^INSERT INTO \w+ \(/.test(sql)) run(sql.replace('INSERT', 'REPLACE'));
+  return run(sql);
+};
+const damaged = { columns: ['Msg_type', 'Msg_text'], rows: [{ Msg_type: 'error', Msg_text: 'Corrupt' }] };
+
+test.each<[string, string, () => SqlServer]>([
+  ['a reader without a snapshot', 'snapshot: with a plain table', () => ignoring('reader', /^BEGIN/)],
+  ['an index without rows', 'index: with a plain table', () => responding(/FORCE INDEX/, noRows)],
+  [
+    'a rollback that commits',
+    'rollback: with a plain table',
+    () => journalServer((sql, run) => run(sql === 'ROLLBACK' ? 'COMMIT' : sql)),
+  ],
+  ['a savepoint that undoes nothing', 'rollback: with a plain table', () => ignoring('writer', /^ROLLBACK TO/)],
+  ['a failed statement that writes', 'rollback: with a plain table', () => journalServer(halfDone)],
+  ['a duplicate key', 'constraint: with a plain table', () => responding(/HAVING/, { ...noRows, rows: [{ n: 2 }] })],
+  ['a lost update', 'replay: with a plain table', () => responding(/^UPDATE t SET/, { affectedRows: 1 })],
+  ['a damaged table', 'table-check: with a plain table', () => responding(/^CHECK TABLE/, damaged)],
+  ['an internal error', 'error: 1030 with a plain table', () => responding(/^UPDATE t SET/, failure(1030))],
+])('%s is found as "%s", with a short schedule that fails in its last line', async (_, signature, faulty) => {
+  const { schedule = '', example } = await fuzzUntil(faulty(), signature);
+  expect(example.length).toBeLessThanOrEqual(7);
+  const error: unknown = await runSchedule(faulty(), schedule).catch((thrown: unknown) => thrown);
+  expect(error).toBeInstanceOf(ScheduleError);
+  expect(String(error)).toContain(`line ${schedule.trimEnd().split('\n').length}`);
+  await runSchedule(journalServer(), schedule);
+});
+
+test('one bug is one group, which can be accepted or excluded without hiding a broader bug', async () => {
+  const narrow = (): SqlServer => responding(/FORCE INDEX/, noRows, /VARCHAR/);
+  const accepted = ['index: with strings'];
+  expect((await fuzz(narrow(), { schedules: 4 })).groups).toMatchObject([{ signature: accepted[0], orders: 4 }]);
+  expect(await fuzz(narrow(), { schedules: 2, seed: 2, accepted })).toMatchObject({
+    verdict: 'passed',
+    summary: 'no new wrong result in 2 schedules; 2 had an accepted finding',
+  });
+  expect(await fuzz(narrow(), { exclude: ['strings'] })).toMatchObject({
+    verdict: 'passed',
+    leftOut: ['strings: excluded'],
+  });
+  const broad = await fuzz(responding(/FORCE INDEX/, noRows), { schedules: 2, accepted });
+  expect(signaturesOf(broad)).toEqual(['index: with a plain table']);
+});
+
+test('a finding that only adds features is a variant, and the schedules of a crash are one group', () => {
+  const signatures = [
+    'index: with strings, dates',
+    'index: with dates',
+    'index: with strings, partitions',
+    'replay: with a plain table',
+    undefined,
+    undefined,
+  ];
+  const groups = groupFindings(
+    signatures.map((signature) => ({
+      verdict: signature === undefined ? 'crash' : 'wrong',
+      signature,
+      orders: 1,
+      step: '',
+      example: [],
+    })),
+  );
+  expect(groups).toMatchObject([
+    { verdict: 'crash', orders: 2 },
+    { signature: signatures[3], orders: 1 },
+    { signature: signatures[1], orders: 2, variants: [{ signature: signatures[0] }] },
+    { signature: signatures[2], orders: 1 },
+  ]);
+});
+
+test('a wrong result that does not repeat is only a warning', async () => {
+  let reads = 0;
+  const server = journalServer((sql, run) => (sql.includes('FORCE') && reads++ === 0 ? noRows : run(sql)));
+  expect(await fuzz(server, { schedules: 1 })).toMatchObject({
+    verdict: 'passed',
+    warnings: [expect.stringContaining('not reliably on new tables')],
+  });
+});
+
+test('features, levels and constraints that the server lacks are left out', async () => {
+  const server = journalServer((sql, run) => {
+    if (/ROLLBACK TO|SERIALIZABLE/.test(sql)) return failure(4061, 'no');
+    return sql.startsWith('INSERT INTO p') ? undefined : run(sql);
+  });
+  expect(await fuzz(server)).toMatchObject({
+    verdict: 'passed',
+    leftOut: [
+      'SERIALIZABLE: error 4061 no',
+      'foreign-keys: not enforced',
+      'check-constraints: not enforced',
+      'savepoints: error 4061 no',
+    ],
+  });
+  await expect(fuzzServer({ server, isolation: 'SERIALIZABLE' })).rejects.toThrow('runs transactions at SERIALIZABLE');
+});
+
+test('a server that declines the statements does not pass', async () => {
+  expect(await fuzz(responding(/USE INDEX/, failure(1064)), { schedules: 2 })).toMatchObject({
+    verdict: 'inconclusive',
+    warnings: ['Seed 1, schedule 1 was not checked to its end: error 1064'],
+  });
+});
+
+test('TiDB gets pessimistic transactions, immediate constraint checks, its kinds of keys and its table check', async () => {
+  const server = journalServer((sql, run) => (sql.startsWith('SELECT @@tidb') ? { rows: [{ setting: 0 }] } : run(sql)));
+  await fuzz(Object.assign(server, { product: 'tidb' }), { schedules: 1 });
+  for (const sql of [
+    /tidb_txn_mode = 'pessimistic'/,
+    /in_place_pessimistic = ON/,
+    /TABLE t .*CLUSTERED/,
+    /ADMIN CHECK/,
+  ])
+    expect(server.log.join('\n')).toMatch(sql);
+});
+
+test('a crash saves a schedule that creates its tables, even if the run reused them', async () => {
+  let checks = 0;
+  const server = journalServer((sql, run) =>
+    (checks += Number(sql === 'CHECK TABLE t')) > 2 ? failure(2013) : run(sql),
+  );
+  const { verdict, groups } = await fuzz(server, { save: (_, number) => `file ${number}` });
+  expect([verdict, groups[0]?.file]).toEqual(['crash', 'file 1']);
+  expect(groups[0]?.schedule).toMatch(/^# Seed 1, schedule 2\nsetup: CREATE TABLE t .*CHECK TABLE t => done\n$/s);
+});
+
+test.each([
+  [1, { verdict: 'passed', tried: 2, warnings: [expect.stringContaining('finished when it ran alone')] }],
+  [2, { verdict: 'hang', groups: [{ step: expect.stringContaining('FORCE INDEX') as string }] }],
+])('a timeout is a hang only if it repeats alone (%i in a row)', async (stalls, expected) => {
+  const clock = new SimulatedClock();
+  let reads = 0;
+  const server = journalServer(async (sql, run) => {
+    if (sql.includes('FORCE') && reads++ < stalls) await clock.sleep(2000);
+    return run(sql);
+  });
+  expect(await clock.runUntil(fuzz(server, { clock, schedules: 3, timeoutMs: 1000 }))).toMatchObject(expected);
+});
+
+test('an unknown feature, and a setting that would make a check wrong, are rejected', async () => {
+  const server = journalServer();
+  await expect(fuzz(server, { exclude: ['joints' as FuzzFeature] })).rejects.toThrow(
+    'exclude must be a list of features',
+  );
+  await expect(fuzzServer({ server, settings: { autocommit: 'OFF' } })).rejects.toThrow(
+    'settings.autocommit must be absent',
+  );
+  expect(server.log).toEqual([]);
+});
+
+const syntax: Readonly<Record<FuzzFeature, RegExp>> = {
+  strings: /VARCHAR/,
+  collations: /COLLATE/,
+  unsigned: /UNSIGNED/,
+  decimals: /DECIMAL/,
+  dates: / DATE/,
+  'unique-keys': /UNIQUE/,
+  'prefix-keys': /[a-z]\(\d\)/,
+  'composite-keys': /KEY \w+ \(\w+, /,
+  'descending-keys': / DESC\)/,
+  'clustered-keys': / CLUSTERED/,
+  'nonclustered-keys': /NONCLUSTERED/,
+  'generated-columns': /VIRTUAL|STORED/,
+  partitions: /PARTITION/,
+  'foreign-keys': /FOREIGN/,
+  'check-constraints': /CHECK \(/,
+  nulls: /[,=] NULL/,
+  savepoints: /SAVEPOINT/,
+  replace: /REPLACE/,
+  upserts: /DUPLICATE/,
+  joins: /JOIN/,
+  'locking-reads': /FOR UPDATE/,
+  'table-check': /CHECK TABLE/,
+};
+const cases = Array.from({ length: 20 }, (_, at) => generateCase(1, at * 10, { features: [], levels: [] }));
+
+test.each(fuzzFeatures)('schedules use %s unless the feature is excluded', (feature) => {
+  const isUsedWith = (features: readonly FuzzFeature[]): boolean =>
+    cases.some((testCase) => {
+      const { setup, lines } = scriptOf({ ...testCase, features }, 'tidb');
+      return [...setup, ...lines.map(({ sql }) => sql)].some((sql) => syntax[feature].test(sql));
+    });
+  expect([fuzzFeatures, fuzzFeatures.filter((one) => one !== feature)].map(isUsedWith)).toEqual([true, false]);
+});
