@@ -1,5 +1,5 @@
 import { DeadlineExceededError } from '@tikv-client/errors';
-import { addAbortListener, removeAbortListener } from '@tikv-client/runtime';
+import { CallSet, addAbortListener, removeAbortListener } from '@tikv-client/runtime';
 import type { CallLimits, Clock, Timer } from '@tikv-client/runtime';
 
 /** How long calls wait behind the same active ones, which may be stuck on one server, or be waiting for them. */
@@ -65,7 +65,7 @@ export class Admission {
 class CallQueue {
   readonly #clock: Clock;
   readonly #maxActive: number;
-  readonly #active = new Set<CallLimits>();
+  readonly #active = new CallSet<CallLimits>();
   readonly #waiting = new Set<Waiter>();
   /** A new iterator for each admission would skip the deleted entries again, which takes quadratic time. */
   #oldest: Iterator<Waiter> | undefined;

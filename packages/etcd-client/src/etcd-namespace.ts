@@ -89,8 +89,8 @@ export class EtcdNamespace {
    * if (kv !== undefined) console.log(kv.text, kv.modRevision);
    * ```
    */
-  async get(key: Bytes, options?: ReadOptions): Promise<KeyValue | undefined> {
-    return (await this.#keys.range(toBytes(key, 'key'), options)).kvs[0];
+  get(key: Bytes, options?: ReadOptions): Promise<KeyValue | undefined> {
+    return this.#keys.get(key, options);
   }
 
   /**

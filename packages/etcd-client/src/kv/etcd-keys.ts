@@ -1,14 +1,16 @@
 import { kvMethods } from '@tikv-client/etcd-proto';
+import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import { EndableIterator, followSignals } from '@tikv-client/runtime';
 import type { CallOptions } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
+import { toBytes } from '../arguments/bytes.js';
 import { checkCallOptions, checkInt64 } from '../arguments/check-options.js';
 import type { KeyOrRange } from '../arguments/key-range.js';
 import { toRange } from '../arguments/key-range.js';
 import type { EtcdCaller } from '../call/etcd-caller.js';
 import type { WithHeader } from '../call/response-header.js';
 import type { KeyPrefix } from './key-prefix.js';
-import { KeyValue } from './key-value.js';
+import { KeyValue, keyValueOf } from './key-value.js';
 import {
   deleteOptionNames,
   deleteRequest,
@@ -46,13 +48,23 @@ export class EtcdKeys {
     this.#caller = caller;
   }
 
+  async get(key: Bytes, options?: RangeOptions & CallOptions): Promise<KeyValue | undefined> {
+    const { kvs } = await this.#range(toBytes(key, 'key'), options);
+    this.prefix.strip(kvs);
+    return keyValueOf(kvs[0]);
+  }
+
   async range(range: KeyOrRange, options?: RangeOptions & CallOptions): Promise<WithHeader<RangeResult>> {
+    const response = await this.#range(range, options);
+    this.prefix.strip(response.kvs);
+    return rangeResult(response);
+  }
+
+  #range(range: KeyOrRange, options?: RangeOptions & CallOptions): Promise<etcdserverpb.RangeResponse> {
     checkCallOptions(options, rangeOptionNames);
     const request = this.prefix.addToRange(rangeRequest(range, options));
     const manner = { operation: 'range', repeatable: true, leaderless: request.serializable };
-    const response = await this.#caller.call(kvMethods.Range, request, options, manner);
-    this.prefix.strip(response.kvs);
-    return rangeResult(response);
+    return this.#caller.call(kvMethods.Range, request, options, manner);
   }
 
   scan(range: KeyOrRange, options?: ScanOptions): AsyncIterableIterator<KeyValue> {
