@@ -297,18 +297,21 @@ describe('encoding errors', () => {
   });
 });
 
-test.each([1, 3, 40])('requests that share %i contexts are encoded as if each had a copy', (count) => {
+test.each([1, 3, 40])('requests that share %i contexts get the bytes of the generated encoder', (count) => {
   const contexts = Array.from({ length: count }, (_, index) =>
     kvrpcpb.Context.fromPartial({ regionId: BigInt(index), requestSource: 'x'.repeat(200 + index) }),
   );
   // The long contexts make the buffer grow between their uses.
-  const encode = (pass: (context: kvrpcpb.Context) => kvrpcpb.Context): string => {
-    const entries = Array.from({ length: 100 }, (_, id) => ({
+  const entries = Array.from({ length: 100 }, (_, id) => ({
+    id,
+    command: commands.RawGet,
+    request: { context: contexts[id % count], key: Buffer.from(`key ${id}`), cf: '' },
+  }));
+  expect(collect((visit) => decodeBatchRequest(encodeBatchRequest(entries), visit))).toEqual(
+    entries.map(({ id, request }) => [
       id,
-      command: commands.RawGet,
-      request: { context: pass(contexts[id % count]!), key: Buffer.from(`key ${id}`), cf: '' },
-    }));
-    return Buffer.from(encodeBatchRequest(entries)).toString('hex');
-  };
-  expect(encode((context) => context)).toBe(encode((context) => ({ ...context })));
+      commands.RawGet.batch,
+      Buffer.from(kvrpcpb.RawGetRequest.encode(request).finish()).toString('hex'),
+    ]),
+  );
 });
