@@ -146,6 +146,17 @@ describe('a failure', () => {
     expect(error.message).toMatch(/^no process read or wrote/);
   });
 
+  test('shows notes of any type, and a thrown value that is not an error', async () => {
+    const simulation = simulateEtcd({
+      ...small,
+      async run({ note }) {
+        for (const value of [undefined, { order: 1 }, 'text']) note(value as string);
+        AbortSignal.abort(42).throwIfAborted();
+      },
+    });
+    expect((await failureOf(simulation)).message).toMatch(/\n42\n.*undefined\n.*\{ order: 1 \}\n.* text\n/s);
+  });
+
   test('names the unfinished processes', async () => {
     const run = { quick: put.run, stuck: () => new Promise(() => undefined) };
     const { message } = await failureOf(simulateEtcd({ cluster: small.cluster, run, limitMs: 1_000 }));

@@ -1,3 +1,4 @@
+import { format } from 'node:util';
 import { ConfigError } from '@tikv-client/errors';
 import type { SeededRandom } from '@tikv-client/runtime';
 import type { World } from '@tikv-client/simulator';
@@ -44,7 +45,7 @@ export class Stage<Client> {
       if (error instanceof ConfigError) this.configError = error;
       throw error;
     });
-    const note = (text: string): void => this.record(actor, 'event', text);
+    const note = (text: string): void => this.record(actor, 'event', format(text));
     return { client, clock: deps.clock, random: random.fork('user'), endpoints: this.cluster.endpoints, deps, note };
   }
 
