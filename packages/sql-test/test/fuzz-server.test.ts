@@ -175,6 +175,13 @@ test('a crash saves a schedule that creates its tables, even if the run reused t
   expect(groups[0]?.schedule).toMatch(/^# Seed 1, schedule 2\nsetup: CREATE TABLE t .*CHECK TABLE t => done\n$/s);
 });
 
+test('a crash between two schedules saves the one that has just finished', async () => {
+  let isDown = false;
+  const server = journalServer((sql, run) => (isDown ? failure(2013) : run(sql)));
+  const { groups } = await fuzz(server, { onProgress: () => void (isDown = true) });
+  expect(groups[0]?.schedule).toMatch(/^# Seed 1, schedule 1\n.*CHECK TABLE . => done\n$/s);
+});
+
 test.each([
   [1, { verdict: 'passed', tried: 2, warnings: [expect.stringContaining('finished when it ran alone')] }],
   [2, { verdict: 'hang', groups: [{ step: expect.stringContaining('FORCE INDEX') as string }] }],

@@ -3,8 +3,8 @@ import type { Schedule } from '@tikv-client/sql-schedule';
 import { dropSchema, OrderRunner, orderToCompare } from '@tikv-client/sql-schedule/internal';
 import type { SqlServer, StepOutcome } from '@tikv-client/sql-session';
 import type { ComparedServer, ComparisonOptions } from '../differential/comparison.js';
-import { defaultTimeoutMs, watchRun } from '../differential/outage.js';
-import type { WatchedSide } from '../differential/outage.js';
+import { defaultTimeoutMs, OutageError, watchRun } from '../differential/outage.js';
+import type { Outage, WatchedSide } from '../differential/outage.js';
 import { reuseConnections } from './reuse-connections.js';
 
 /** A schedule in which no statement waits for another. */
@@ -23,6 +23,8 @@ export class SequentialRunner implements AsyncDisposable {
   readonly #reused: SqlServer;
   readonly #database: string;
   readonly #options: ComparisonOptions;
+  /** The end of the last run that finished. */
+  #previous: Pick<Outage, 'schedule' | 'order' | 'step' | 'events'> | undefined;
 
   constructor(side: ComparedServer & WatchedSide, database: string, options: ComparisonOptions) {
     this.#side = side;
@@ -59,7 +61,13 @@ export class SequentialRunner implements AsyncDisposable {
     });
     const { events } = await watchRun(this.#side, { schedule, order }, this.#options, (hooks) =>
       runner.run(order, { ...hooks, keepsTables: reuse === 'tables' }),
-    );
+    ).catch((error: unknown) => {
+      // Background work, such as a purge, can crash the server after a run. That run is then the evidence.
+      const isBetweenRuns =
+        error instanceof OutageError && error.outage.verdict === 'crash' && error.outage.step === undefined;
+      throw isBetweenRuns ? new OutageError({ ...error.outage, ...this.#previous }) : error;
+    });
+    this.#previous = { schedule, order, step: events.at(-1)?.text, events: events.slice(0, -1) };
     return events.map(({ outcome }) => outcome!);
   }
 

@@ -171,7 +171,7 @@ export interface OrderGroup {
    */
   readonly schedule?: string | undefined;
   /**
-   * On one server, further findings that probably have the same cause. For `wrong`, they fail the same check, and need
+   * On one server, further findings that may have the same cause. For `wrong`, they fail the same check, and need
    * this group's features and more. For `crash`, they are the other schedules that were in flight.
    */
   readonly variants?: readonly OrderGroup[] | undefined;
