@@ -20,6 +20,11 @@ interface Open<Reference> {
   readonly owner: Owner;
 }
 
+interface LeakSettings {
+  readonly warnOnLeak: boolean;
+  readonly maxTxnAgeMs: number;
+}
+
 /**
  * Tracks open transactions. With `warnOnLeak`, one that V8 garbage-collects is rolled back, with a warning.
  *
@@ -30,17 +35,17 @@ interface Open<Reference> {
 export class OpenTransactions {
   readonly #clock: Clock;
   readonly #logger: Logger;
-  readonly #warnOnLeak: boolean;
+  readonly #settings: LeakSettings;
   readonly #registry = new FinalizationRegistry<TransactionCore>((core) => this.#leaked(core));
   readonly #young = new CallMap<TransactionCore, Open<Held>>();
   readonly #old = new Map<TransactionCore, Open<WeakRef<Held>>>();
   #registerTimer: Timer | undefined;
   #count = 0;
 
-  constructor(clock: Clock, logger: Logger, warnOnLeak: boolean) {
+  constructor(clock: Clock, logger: Logger, settings: LeakSettings) {
     this.#clock = clock;
     this.#logger = logger;
-    this.#warnOnLeak = warnOnLeak;
+    this.#settings = settings;
   }
 
   get count(): number {
@@ -87,11 +92,15 @@ export class OpenTransactions {
   }
 
   #leaked(core: TransactionCore): void {
-    // A transaction with a primary key has locks, which `close` still has to release.
-    if (!this.#warnOnLeak && core.primary !== undefined) return;
+    const { warnOnLeak, maxTxnAgeMs } = this.#settings;
+    if (!warnOnLeak && core.primary !== undefined) {
+      // A transaction with a primary key has locks, which `close` has to release until their heartbeats end.
+      this.#clock.setTimer(Math.max(0, maxTxnAgeMs - core.ageMs), () => this.#old.delete(core)).unref();
+      return;
+    }
     const open = this.#old.get(core);
     this.#old.delete(core);
-    if (!this.#warnOnLeak || core.state.kind !== 'active') return;
+    if (!warnOnLeak || core.state.kind !== 'active') return;
     const { startTs, mode, buffer } = core;
     this.#logger.warn('an open transaction was garbage-collected: commit it or roll it back', {
       startTs,

@@ -99,7 +99,7 @@ export class TxnClient {
     this.#components = createComponents(this.#options, deps);
     this.#host = {
       components: this.#components,
-      open: new OpenTransactions(deps.clock, deps.logger, this.#options.warnOnLeak),
+      open: new OpenTransactions(deps.clock, deps.logger, this.#options),
       nestedCommits: new NestedCommits(),
       broadcast: deps.broadcastStatus,
       assertOpen: () => this.#assertOpen(),
