@@ -10,12 +10,12 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 const { Put, Range } = kvMethods;
 const { Watch } = watchMethods;
 
-async function setUp(handlersOf: (clock: SimulatedClock) => Handlers, proxies = 1) {
+async function setUp(handlersOf: (clock: SimulatedClock, place: number) => Handlers, proxies = 1) {
   const clock = new SimulatedClock();
   const network = new MemoryNetwork({ clock });
   const run = <T>(work: Promise<T>) => clock.runUntil(work, { limitMs: 600_000 }) as Promise<T>;
   const endpoints = Array.from({ length: proxies }, (_, place) => `proxy${place}:2379`);
-  for (const address of endpoints) await run(network.listen(handlersOf(clock), { address }));
+  for (const [place, address] of endpoints.entries()) await run(network.listen(handlersOf(clock, place), { address }));
   const deps = { clock, transport: network.from('client'), random: new SeededRandom(1) };
   const client = createEtcdClient({ endpoints }, deps);
   onTestFinished(() => client.close());
@@ -25,6 +25,48 @@ async function setUp(handlersOf: (clock: SimulatedClock) => Handlers, proxies = 
 /** A response that has only a header, which is the same for every method. */
 const responseOf = (member: number) =>
   Put.response.encode(Put.response.fromPartial({ header: { memberId: BigInt(member + 1), revision: 5n } }));
+
+describe('members that respond to status requests, but not to reads', () => {
+  /** Each word is an endpoint, and each letter a member behind it: hung, slow or working. */
+  async function cluster(layout: string) {
+    const words = layout.split(' ');
+    const reads: number[] = [];
+    const proxies = await setUp((clock, place) => {
+      const members = words[place]!;
+      let turn = 0;
+      const read = async (request: Uint8Array) => {
+        const member = turn++ % members.length;
+        if (!Range.request.decode(request).countOnly) reads.push(place);
+        await clock.sleep({ h: 100_000, s: 9_000 }[members[member]!] ?? 1);
+        return responseOf(member);
+      };
+      const status = async () => responseOf(turn++ % members.length);
+      return { unary: { [Range.path]: read, [maintenanceMethods.Status.path]: status } };
+    }, words.length);
+    const readAll = (timeoutMs: number) =>
+      proxies.run(Promise.all(Array.from({ length: 30 }, () => proxies.client.range('a', { timeoutMs }))));
+    return { clock: proxies.clock, reads, readAll };
+  }
+
+  test.each([
+    ['h h h w w', 10_000],
+    ['h h h w w', 1_000],
+    ['hh hh w', 10_000],
+    ['hww hww', 10_000],
+    ['hhwww', 10_000],
+    ['hhwww hhwww', 10_000],
+  ])('reads reach a working member of "%s" within %i ms', async (layout, timeoutMs) => {
+    const { readAll } = await cluster(layout);
+    await expect(readAll(timeoutMs)).resolves.toHaveLength(30);
+  });
+
+  test.each(['s s s s s', 'sss sss'])('"%s" gets three requests, and the first response counts', async (layout) => {
+    const { clock, reads, readAll } = await cluster(layout);
+    await readAll(10_000);
+    expect(reads).toHaveLength(90);
+    expect(clock.monotonic()).toBe(9_000);
+  });
+});
 
 describe('a proxy that passes each call to the next member', () => {
   /** `delays` has each member's time for a read or write. A member with `frozen` responds to nothing. */

@@ -1,11 +1,12 @@
 import { ClosedError, UndeterminedError } from '@tikv-client/errors';
 import type { Method } from '@tikv-client/etcd-proto';
-import { addAbortListener, removeAbortListener } from '@tikv-client/runtime';
+import { addAbortListener, removeAbortListener, waitWithin } from '@tikv-client/runtime';
 import type { CallLimits, Clock } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/http2';
 import type { Metadata, Status, UnaryDone } from '@tikv-client/http2';
 import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import { EtcdError } from './etcd-error.js';
+import { probeOf } from './failover-channel.js';
 import type { FailoverRpcOptions } from './failover-channel.js';
 import type { EtcdClientSettings } from './options.js';
 import type { ProxyProbe } from './proxy-probe.js';
@@ -110,12 +111,13 @@ export class Attempts<Req, Res> {
    * Resolves with the member's outcome, or with a verdict that it is slow while its attempt keeps running. If there are
    * other endpoints, it waits only `connectMs` for a connection.
    */
-  send(endpoint: string, connectMs: number): Promise<Outcome<Res>> {
+  send(endpoint: string, connectMs: number, limit = maxRequests): Promise<Outcome<Res>> {
     return new Promise((resolve, reject) => {
       if (this.#aborted !== undefined) throw this.#aborted.reason;
-      const blocking = this.#inFlight.find((attempt) => attempt.endpoint === endpoint || this.#requests >= maxRequests);
-      if (blocking === undefined) this.#start(endpoint, connectMs, resolve, reject);
-      else resolve(slow(blocking.endpoint, 'no response yet', false));
+      if (this.#inFlight.some((attempt) => attempt.endpoint === endpoint))
+        resolve(slow(endpoint, 'no response yet', false));
+      else if (this.#requests >= limit) resolve(this.#sendIfHealthier(endpoint, connectMs));
+      else this.#start(endpoint, connectMs, resolve, reject);
     });
   }
 
@@ -144,6 +146,18 @@ export class Attempts<Req, Res> {
 
   get #requests(): number {
     return this.#inFlight.reduce((sum, { cancels }) => sum + cancels.length, 0);
+  }
+
+  /** Exceeds `maxRequests` if health checks show that the members are not equally slow. */
+  async #sendIfHealthier(endpoint: string, connectMs: number): Promise<Outcome<Res>> {
+    const { endpoints, clock } = this.#deps;
+    const stalled = this.#inFlight.map((attempt) => attempt.endpoint);
+    const waitMs = (this.deadline - clock.monotonic()) / 4;
+    const checks = Promise.all([endpoint, ...stalled].map((one) => probeOf(endpoints, one).promptChecks(waitMs)));
+    const untilAborted = { deadline: Infinity, signal: this.limits().signal };
+    const [own = 0, ...others] = await waitWithin(checks, clock, untilAborted, () => new Error('no response'));
+    if (own > Math.min(...others)) return this.send(endpoint, connectMs, Infinity);
+    return slow(stalled[0] as string, 'no response yet', false);
   }
 
   #start(
@@ -207,11 +221,12 @@ export class Attempts<Req, Res> {
     else cancels.push(channel.unary(method.path, request, options, done));
   }
 
-  #decide({ hasStalled }: Attempt, stall: Stall): StallRemedy {
+  #decide({ hasStalled, cancels }: Attempt, stall: Stall): StallRemedy {
     const { attemptTimeoutMs } = this.#deps.settings;
     const movable = isMovable(this.#call.manner);
     const canLeave = !hasStalled && this.hasOthers;
-    return decideStall({ ...stall, attemptTimeoutMs, movable, canLeave, requests: this.#requests });
+    const counts = { requests: this.#requests, requestsHere: cancels.length };
+    return decideStall({ ...stall, ...counts, attemptTimeoutMs, movable, canLeave });
   }
 
   /** The attempt ends with its first request, or earlier with a member's response to a copy. */

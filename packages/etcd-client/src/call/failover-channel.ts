@@ -84,6 +84,11 @@ export function createFailoverEndpoints(
   return endpoints;
 }
 
+/** Returns the probe of an address's current connection. `endpoints` must come from `createFailoverEndpoints`. */
+export function probeOf(endpoints: Endpoints, address: string): ProxyProbe {
+  return (endpoints.channel(address) as FailoverChannel).probe;
+}
+
 /**
  * A channel to an address that may lead to several members, such as a load balancer's.
  *
@@ -115,6 +120,10 @@ class FailoverChannel implements Channel {
         for (const call of this.#movableStreams()) move(call);
       },
     });
+  }
+
+  get probe(): ProxyProbe {
+    return this.#current.probe;
   }
 
   get state(): ChannelState {

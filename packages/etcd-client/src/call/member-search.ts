@@ -39,6 +39,13 @@ const resetAfterMs = 30_000;
 /** A connection that receives this much during a check is busy, and the check is probably queued behind that data. */
 const busyBytes = 4_096;
 
+/** Returns the request of a health check. */
+export function healthCheck(): { readonly path: string; readonly bytes: Uint8Array } {
+  const { path, request } = kvMethods.Range;
+  const key = new TextEncoder().encode('health');
+  return { path, bytes: request.encode(request.fromPartial({ key, countOnly: true })) };
+}
+
 /**
  * Looks for a working member behind one address, by opening one trial connection at a time.
  *
@@ -159,8 +166,7 @@ export class MemberSearch {
 
   #check(channel: Channel, timeoutMs: number): Promise<boolean> {
     const { clock, metadata } = this.#deps;
-    const { path, request } = kvMethods.Range;
-    const bytes = request.encode(request.fromPartial({ key: new TextEncoder().encode('health'), countOnly: true }));
+    const { path, bytes } = healthCheck();
     return new Promise((resolve) => {
       channel.unary(path, bytes, { deadline: clock.monotonic() + timeoutMs, metadata: metadata() }, (failure) =>
         // A member checks permissions only after it has caught up with its leader, so a rejection is a pass.

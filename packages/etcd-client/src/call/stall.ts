@@ -1,6 +1,6 @@
-/** The requests that one call may have in flight, so that members which are all slow get at most this times the load. */
+/** The requests that one call may have in flight while all members are equally slow. */
 export const maxRequests = 3;
-/** The limit behind a proxy that leads to a failing member, which may have received the earlier copies. */
+/** The limit for each proxy that leads to a failing member, which may have received the earlier copies. */
 const maxRequestsIfFailing = 5;
 /** Two requests in a row reach different members of a round robin, so one bad member cannot get both. */
 const copiesAtOnce = 2;
@@ -21,6 +21,8 @@ interface StallFacts extends Stall {
   readonly canLeave: boolean;
   /** The call's requests in flight, including copies. */
   readonly requests: number;
+  /** Those of the requests that went to this attempt's endpoint. */
+  readonly requestsHere: number;
 }
 
 export interface StallRemedy {
@@ -39,8 +41,8 @@ export function decideStall(facts: StallFacts): StallRemedy {
   const { waitedMs, attemptTimeoutMs, movable, canLeave } = facts;
   const tryNext = movable && canLeave;
   const mayCopy = movable && !facts.hasBegun && attemptTimeoutMs !== Infinity;
-  const within = (limit: number): number =>
-    mayCopy ? Math.max(0, Math.min(copiesAtOnce, limit - facts.requests - Number(tryNext))) : 0;
+  const within = (room: number): number => (mayCopy ? Math.max(0, Math.min(copiesAtOnce, room)) : 0);
+  const copies = within(maxRequests - facts.requests - Number(tryNext));
   const avoid = canLeave && waitedMs >= attemptTimeoutMs;
-  return { avoid, tryNext, copies: within(maxRequests), copiesIfFailing: within(maxRequestsIfFailing) };
+  return { avoid, tryNext, copies, copiesIfFailing: within(maxRequestsIfFailing - facts.requestsHere) };
 }
