@@ -49,6 +49,14 @@ test('a handler that defines enter() gets its connections once', async () => {
     ['self.connection_count = 1; super().enter(context)', ['conn_0']],
     ['self.connections = [RealPyConnection(connection_id="own")]', ['own']],
     ['self.connections.append(RealPyConnection(connection_id="own"))', ['own']],
+    ['self.connections += [RealPyConnection(connection_id="own")]', ['own']],
+    ['if not self.connections: self.connections = [RealPyConnection(connection_id="own")]', ['own']],
+    ['self.connections.append(RealPyConnection(connection_id=f"own{len(self.connections)}"))', ['own0']],
+    ['assert len([] + self.connections) == 3 and context.connections == [context.connection]', three],
+    [
+      'self.execute = lambda c: self.connections.append(RealPyConnection(connection_id="own")) or _Each.execute(self, c)',
+      ['own'],
+    ],
   ];
   const handlers = cases.map(
     ([enter], at) => `class Case${at}(_Each):\n    def enter(self, context):\n        ${enter}`,

@@ -443,38 +443,47 @@ class PyStateHandler:
 
 
 class _LazyConnections(list):
-    """A handler's connections, opened on the first read. Until then, `enter` can change their settings or add its own instead."""
+    """A handler's connections, opened on the first read unless the handler has added its own."""
 
     def __init__(self, connect: Callable[[], List[Connection]]) -> None:
         super().__init__()
         self._connect: Optional[Callable[[], List[Connection]]] = connect
         self._lock = threading.Lock()
+        self.opened: List[Connection] = []
+        #: `enter` may test for an empty list before it adds its own connections, so its `len` opens none.
+        self.is_entering = True
 
-    def settle(self, connects: bool = True) -> None:
+    def copy(self) -> List[Connection]:
         with self._lock:
             connect, self._connect = self._connect, None
-            if connects and connect is not None and super().__len__() == 0:
-                self.extend(connect())
+            if connect is not None and super().__len__() == 0:
+                self.opened = connect()
+                self.extend(self.opened)
+        return super().copy()
 
     def __iter__(self) -> Any:
-        self.settle()
-        return super().__iter__()
+        return iter(self.copy())
+
+    def __reversed__(self) -> Any:
+        return reversed(self.copy())
 
     def __getitem__(self, index: Any) -> Any:
-        self.settle()
-        return super().__getitem__(index)
+        return self.copy()[index]
+
+    def __add__(self, other: Any) -> Any:
+        return self.copy() + other
+
+    def __radd__(self, other: Any) -> Any:
+        return other + self.copy()
 
     def __len__(self) -> int:
-        self.settle()
-        return super().__len__()
+        return super().__len__() if self.is_entering else len(self.copy())
 
 
 class MultiConnectionTestHandler(PyStateHandler):
     """A handler with several connections, in `self.connections` and `context.connections`."""
 
     connection_count: int = 3
-    #: The connections that were opened during the current `enter`.
-    __opened: Optional[List[Connection]] = None
 
     def __init__(self, connection_count: int = 3) -> None:
         super().__init__()
@@ -482,7 +491,8 @@ class MultiConnectionTestHandler(PyStateHandler):
         self.connections: List[Connection] = []
 
     def enter(self, context: PyStateContext) -> str:
-        self.connections = context.connections = self.__opened or self._default_connections(context)
+        opened = getattr(getattr(self, "connections", None), "opened", None)
+        self.connections = context.connections = opened or self._default_connections(context)
         return PyState.connecting()
 
     def _default_connections(self, context: PyStateContext) -> List[Connection]:
@@ -493,23 +503,14 @@ class MultiConnectionTestHandler(PyStateHandler):
 
     def _enter_with_connections(self, context: PyStateContext) -> str:
         """Calls `enter`, and provides the connections whether or not an override calls `super().enter`."""
-
-        def connect() -> List[Connection]:
-            self.__opened = self._default_connections(context)
-            if context.connections == [context.connection]:
-                context.connections = self.__opened
-            return self.__opened
-
+        # A list from an earlier visit of this state stays.
         if getattr(self, "connections", []) != []:
             return self.enter(context)
-        self.connections = lazy = _LazyConnections(connect)
+        self.connections = lazy = _LazyConnections(lambda: self._default_connections(context))
         try:
-            entered = self.enter(context)
-            lazy.settle(connects=self.connections is lazy and not _is_error(entered))
-            return entered
+            return self.enter(context)
         finally:
-            lazy.settle(connects=False)
-            self.__opened = None
+            lazy.is_entering = False
 
     def execute_concurrent_operations(self, operations: List[Dict[str, Any]]) -> List[Dict[str, Any]]:
         """Performs operations on all connections at once; those of one connection keep their order.
@@ -597,6 +598,8 @@ class PyWorkflow(MultiConnectionTestHandler):
         for name in [self.initial, *self.transitions, *(to for all_of_one in self.transitions.values() for to in all_of_one)]:
             if name not in known:
                 raise ValueError(f"{type(self).__name__} names {name!r}, which has no handler")
+        if self.connection_count > 1 and context.connections == [context.connection]:
+            context.connections = list(self.connections)
         handlers = {name: handler() for name, handler in self.states.items()}
         state = self.initial
         for _ in range(self.max_steps):
