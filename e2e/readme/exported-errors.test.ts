@@ -6,6 +6,8 @@ const packages = join(import.meta.dirname, '../../packages');
 const read = (...path: string[]) => readFileSync(join(packages, ...path), 'utf8');
 /** `etcd3` has the exports of the package that it replaces, and `tikv-cli` prints its errors. */
 const exempt = ['etcd3', 'tikv-cli'];
+/** This part of `backoff` is internal. Its errors reach users through `txnkv` and `etcd-client`. */
+const transactionLoop = 'retry-transaction.ts';
 const requestPath = ['backoff', 'pd-client', 'region-cache', 'region-request', 'resource-control', 'rpc'];
 const passesOn: Record<string, string[]> = {
   admin: requestPath,
@@ -21,12 +23,14 @@ function namesFromErrors(text: string) {
 
 function thrownBy(name: string) {
   return readdirSync(join(packages, name, 'src'), { recursive: true, encoding: 'utf8' })
-    .filter((file) => /(?<!\.test)\.ts$/.test(file))
+    .filter((file) => /(?<!\.test)\.ts$/.test(file) && file !== transactionLoop)
     .map((file) => read(name, 'src', file))
     .flatMap((text) => namesFromErrors(text).filter((error) => text.includes(`new ${error}(`)));
 }
 
 test('each package exports the shared error classes that it throws', () => {
+  for (const name of ['txnkv', 'etcd-client'])
+    expect(namesFromErrors(read(name, 'src/index.ts'))).toContain('NestedTransactionError');
   expect(thrownBy('txnkv')).toContain('UndeterminedError');
   const missing = readdirSync(packages)
     .filter((name) => !exempt.includes(name))

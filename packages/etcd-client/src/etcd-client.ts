@@ -141,11 +141,19 @@ export class EtcdClient extends EtcdNamespace implements AsyncDisposable {
   /**
    * Waits up to `drainMs` for calls in flight and software transactions, and then closes the client. It does not wait
    * for watches, mirrors, or calls that are queued for a lock or election.
+   * @example
+   * ```ts
+   * await etcd.close({ drainMs: 5_000 });
+   * ```
    */
   close(options: CloseOptions): Promise<void>;
   /**
    * Cancels all calls, watches and lease renewals, and closes the connections. Leases expire after their TTL.
    * Idempotent.
+   * @example
+   * ```ts
+   * process.once('SIGTERM', () => etcd.close());
+   * ```
    */
   close(): void;
   close(options?: CloseOptions): Promise<void> | void {

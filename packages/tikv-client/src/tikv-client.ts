@@ -216,6 +216,10 @@ export class TikvClient {
    * and their background work gets `txn.closeGraceMs` to finish. If the client has used no transactions, runs no
    * garbage collector and is given no `drainMs`, everything is closed synchronously. Idempotent. A second call with a
    * smaller `drainMs` shortens the wait.
+   * @example
+   * ```ts
+   * await client.close({ drainMs: 5_000 });
+   * ```
    */
   close(options: CloseOptions = {}): Promise<void> {
     return this.#connection.close(options);
