@@ -115,4 +115,28 @@ export const tikvApplications = {
       },
       check: async ({ client }) => assert.ok((await read(client, 'payouts')) <= 1, 'the job was paid twice'),
     }),
+
+  'expiring-lock-without-fencing': (isFixed, search) =>
+    simulateTikv({
+      ...search,
+      setup: (): number[] => [],
+      async run({ client, clock, state }) {
+        let expiry = 0;
+        const acquire = async (txn: Transaction): Promise<boolean> => {
+          if (((await numbers(txn).get('lock')) ?? 0) > clock.now()) return false;
+          numbers(txn).put('lock', (expiry = clock.now() + 10_000));
+          return true;
+        };
+        while (!(await client.runTransaction(acquire))) await clock.sleep(1_000);
+        const invoice = (await read(client, 'invoice')) + 1;
+        const issue = async (txn: Transaction): Promise<boolean> => {
+          if (isFixed && (await numbers(txn).get('lock')) !== expiry) return false;
+          numbers(txn).put('invoice', invoice);
+          numbers(txn).delete('lock');
+          return true;
+        };
+        if (await client.runTransaction(issue)) state.push(invoice);
+      },
+      check: ({ state }) => assert.ok(new Set(state).size === state.length, 'an invoice number was issued twice'),
+    }),
 } satisfies Record<string, Application>;

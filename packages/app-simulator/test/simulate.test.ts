@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import { createEtcdClient } from '@tikv-client/etcd-client';
+import type { EtcdClient } from '@tikv-client/etcd-client';
 import { ConfigError, createTikvClient, UndeterminedError } from 'tikv-client';
+import type { TikvClient } from 'tikv-client';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { simulateEtcd, simulateTikv, SimulationError } from '../src/index.js';
-import type { EtcdSimulationOptions, TikvSimulationOptions } from '../src/index.js';
+import type { EtcdSimulationOptions, ProcessMain, SetupContext, TikvSimulationOptions } from '../src/index.js';
 
 async function failureOf(simulation: Promise<unknown>): Promise<SimulationError> {
   const error = await simulation.catch((thrown: unknown) => thrown);
@@ -72,6 +74,20 @@ describe('a fault at a write', () => {
     });
   });
 
+  test('a transaction survives a short pause', async () => {
+    await simulateTikv({
+      processes: 1,
+      replay: '0 p0:pause:before-write-1:short',
+      setup: (): number[] => [],
+      async run({ client, clock, state }) {
+        const start = clock.now();
+        await client.runTransaction(async (txn) => txn.put('k', 'v'));
+        state.push(Math.floor((clock.now() - start) / 1_000));
+      },
+      check: ({ state }) => expect(state).toEqual([24]),
+    });
+  });
+
   test('a split strikes a client that the process created, and the story omits the keyspace', async () => {
     const { message } = await failureOf(
       simulateTikv({
@@ -134,6 +150,7 @@ describe('a failure', () => {
     ['a timer that throws', { ...small, run: async ({ clock }) => clock.setTimer(1, () => assert.fail()) }, 'process'],
     ['a check that hangs', { ...put, limitMs: 1_000, check: () => new Promise(() => undefined) }, 'unfinished'],
     ['faults that cannot strike', { ...put, seeds: 1, faults: ['leader-change'] }, 'untested'],
+    ['a replay that cannot strike', { ...put, replay: '1 p0:leader-change:before-write-1' }, 'untested'],
     ['an outdated replay', { ...put, replay: '1 p0:crash:after-write-2' }, 'untested'],
   ])('is caused by %s', async (_, options, kind) => {
     expect((await failureOf(simulateEtcd(options))).kind).toBe(kind);
@@ -157,6 +174,21 @@ describe('a failure', () => {
     expect((await failureOf(simulation)).message).toMatch(/\n42\n.*undefined\n.*\{ order: 1 \}\n.* text\n/s);
   });
 
+  test.each<unknown>(['5s', undefined, NaN])('is caused by a sleep of %s', async (ms) => {
+    const { cause } = await failureOf(simulateEtcd({ ...small, run: ({ clock }) => clock.sleep(ms as number) }));
+    expect(cause).toMatchObject({ name: 'InvalidArgumentError', field: 'ms' });
+  });
+
+  test('shows a read that returned only a count', async () => {
+    const simulation = simulateEtcd({
+      ...small,
+      setup: ({ client }) => client.put('k', 'v'),
+      run: ({ client }) => client.range('k', { countOnly: true }),
+      check: () => false,
+    });
+    expect((await failureOf(simulation)).message).toContain('get k -> no key returned (1 in the range)');
+  });
+
   test('names the unfinished processes', async () => {
     const run = { quick: put.run, stuck: () => new Promise(() => undefined) };
     const { message } = await failureOf(simulateEtcd({ cluster: small.cluster, run, limitMs: 1_000 }));
@@ -177,7 +209,72 @@ describe('a failure', () => {
   });
 });
 
+describe('a forgotten await', () => {
+  test.each([
+    ['setup', 'setup'],
+    ['run', 'p0'],
+    ['check', 'check'],
+  ])('in %s is reported', async (step, actor) => {
+    const onEtcd: ProcessMain<EtcdClient> = async ({ client }) => void client.get('k').then(() => assert.fail());
+    const onTikv: ProcessMain<TikvClient> = async ({ client }) =>
+      void client.runTransaction((txn) => txn.get('k')).then(() => assert.fail());
+    const expected = `${actor} returned before its request "get k" completed`;
+    await expect(simulateEtcd({ ...put, [step]: onEtcd })).rejects.toThrow(expected);
+    await expect(
+      simulateTikv({ processes: 1, run: ({ client }) => client.raw.get('k'), [step]: onTikv }),
+    ).rejects.toThrow(expected);
+  });
+
+  test('is not confused with the commit of secondary keys', async () => {
+    const write = ({ client }: { client: TikvClient }) =>
+      client.runTransaction(async (txn) => ['a', 'z'].forEach((key) => txn.put(key, 'v')));
+    const { runs } = await simulateTikv({
+      seeds: 0,
+      setup: ({ client }) => client.admin.splitRegions(['m'], { scatter: false }),
+      run: write,
+      check: write,
+    });
+    expect(runs).toBe(1);
+  });
+
+  test('is not confused with a lock or a watch that stays open', async () => {
+    const hold = async ({ client, random }: SetupContext<EtcdClient>): Promise<void> => {
+      await client.watch({ prefix: 'lock' });
+      await client.lock(`lock${random.next()}`);
+    };
+    expect((await simulateEtcd({ seeds: 0, setup: hold, run: hold, check: hold })).runs).toBe(1);
+  });
+});
+
 describe('a worker', () => {
+  test('is counted if the signal stops it, even while it polls without a delay', async () => {
+    const { stoppedProcesses } = await simulateEtcd({
+      cluster: small.cluster,
+      seeds: 0,
+      stopAfterMs: 500,
+      run: {
+        quick: put.run,
+        sleeper: ({ clock, signal }) => clock.sleep(120_000, signal),
+        async poller({ clock, signal }) {
+          while (!signal.aborted) await clock.sleep(0);
+        },
+      },
+    });
+    expect(stoppedProcesses).toBe(2);
+  });
+
+  test('that ignores its signal fails after a bounded number of requests', async () => {
+    const simulation = simulateEtcd({
+      ...small,
+      replay: '0',
+      stopAfterRequests: 10,
+      async run({ client }) {
+        for (;;) await client.get('k');
+      },
+    });
+    await expect(simulation).rejects.toThrow(/^p0 did not finish within 1000 requests/);
+  });
+
   test('runs until a while after the last fault has healed', async () => {
     let seconds = 0;
     await simulateEtcd({

@@ -15,9 +15,9 @@ function plans(kinds: readonly FaultKind[]): Plan[] {
   return Array.from({ length: 50 }, (_, at) => planner.plan(at + 1));
 }
 
-test('every turning point gets one pause with the timing of the run without faults', () => {
+test('every turning point gets a pause, and at a write also a short one, with the timing of the run without faults', () => {
   const exact = plans(faultKinds).filter(({ seed }) => seed === 0);
-  const points = ['after-read-2', 'after-write-1', 'before-write-1'];
+  const points = ['after-read-2', 'after-write-1', 'after-write-1:short', 'before-write-1', 'before-write-1:short'];
   expect(exact.map(formatPlan).sort()).toEqual(points.map((point) => `0 p0:pause:${point}`));
 });
 

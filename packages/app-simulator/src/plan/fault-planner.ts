@@ -10,6 +10,8 @@ const maxFaults = 4;
  * progress meanwhile, which further faults tend to prevent.
  */
 const singlePauseInterval = 4;
+/** In one of this many seeds, the randomly placed pauses are short. */
+const shortPauseInterval = 3;
 /** Each fault is aimed at the least used of this many random requests. */
 const candidates = 8;
 
@@ -30,6 +32,7 @@ export class FaultPlanner {
   readonly #counts: readonly RequestLog['counts'][];
   readonly #pauses: readonly Fault[];
   readonly #untriedPauses: Set<Fault>;
+  readonly #untriedShortPauses: Fault[];
   readonly #uses = new Map<string, number>();
 
   /** `logs` has each process's requests in the run without faults. There must be at least one. */
@@ -40,11 +43,17 @@ export class FaultPlanner {
       log.turningPoints().map((point): Fault => ({ kind: 'pause', process, ...point })),
     );
     this.#untriedPauses = new Set(this.#pauses);
+    this.#untriedShortPauses = this.#pauses.filter(({ access }) => access === 'write').map(shorten);
   }
 
   plan(seed: number): Plan {
     const random = new SeededRandom(seed).fork('plan');
     if (seed % singlePauseInterval === 0 && this.#pauses.length > 0) return this.#singlePause(seed, random);
+    // Halfway between those seeds, each turning point at a write gets one short pause.
+    const untried = this.#untriedShortPauses;
+    if (seed % singlePauseInterval === singlePauseInterval / 2 && untried.length > 0) {
+      return { seed: 0, faults: untried.splice(random.below(untried.length), 1) };
+    }
     const faults: Fault[] = [];
     for (let left = this.#kinds.length === 0 ? 0 : 1 + random.below(maxFaults); left > 0; left -= 1) {
       const fault = this.#next(random, faults);
@@ -52,13 +61,13 @@ export class FaultPlanner {
       faults.push(fault);
       this.#uses.set(formatFault(fault), this.#usesOf(fault) + 1);
     }
-    return { seed, faults };
+    return randomPlan(seed, faults);
   }
 
   /** Tries each turning point once, those at writes first, and then again with other timing. */
   #singlePause(seed: number, random: Random): Plan {
     const untried = [...this.#untriedPauses];
-    if (untried.length === 0) return { seed, faults: [pick(random, this.#pauses)] };
+    if (untried.length === 0) return randomPlan(seed, [pick(random, this.#pauses)]);
     const atWrites = untried.filter(({ access }) => access === 'write');
     const fault = pick(random, atWrites.length > 0 ? atWrites : untried);
     this.#untriedPauses.delete(fault);
@@ -89,6 +98,14 @@ export class FaultPlanner {
   #usesOf(fault: Fault): number {
     return this.#uses.get(formatFault(fault)) ?? 0;
   }
+}
+
+function randomPlan(seed: number, faults: readonly Fault[]): Plan {
+  return { seed, faults: seed % shortPauseInterval === 0 ? faults.map(shorten) : faults };
+}
+
+function shorten(fault: Fault): Fault {
+  return fault.kind === 'pause' ? { ...fault, isShort: true } : fault;
 }
 
 /** Most faults matter because they leave a write undone, late or in doubt. A pause also outdates what was just read. */

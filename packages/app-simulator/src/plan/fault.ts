@@ -28,6 +28,8 @@ export interface Fault {
   readonly phase: Phase;
   readonly access: Access;
   readonly nth: number;
+  /** Whether a pause ends before the call's timeout, so that the process goes on with stale knowledge. */
+  readonly isShort?: boolean;
 }
 
 /** Everything that determines a run. The seed decides the latencies, the random sources and each fault's details. */
@@ -36,8 +38,8 @@ export interface Plan {
   readonly faults: readonly Fault[];
 }
 
-export function formatFault({ kind, process, phase, access, nth }: Fault): string {
-  return `p${process}:${kind}:${phase}-${access}-${nth}`;
+export function formatFault({ kind, process, phase, access, nth, isShort }: Fault): string {
+  return `p${process}:${kind}:${phase}-${access}-${nth}${isShort === true ? ':short' : ''}`;
 }
 
 /** Formats a plan as a value of the option `replay`. */
@@ -50,14 +52,21 @@ export function parsePlan(text: unknown, processes: number, kinds: readonly Faul
   const [seed = '', ...words] = typeof text === 'string' ? text.trim().split(/\s+/) : [];
   if (!/^\d{1,15}$/.test(seed)) throw new ConfigError('replay', 'must be the string that a failure printed');
   const faults = words.map((word): Fault => {
-    const match = /^p(\d+):([a-z-]+):(before|after)-(read|write)-([1-9]\d*)$/.exec(word) ?? [];
+    const match = /^p(\d+):([a-z-]+):(before|after)-(read|write)-([1-9]\d*)(:short)?$/.exec(word) ?? [];
     const process = Number(match[1]);
     const kind = kinds.find((known) => known === match[2]);
     const phase = kind && phasesOf[kind].find((known) => known === match[3]);
     if (kind === undefined || phase === undefined || process >= processes) {
       throw new ConfigError('replay', `${word} is not a fault of this simulation`);
     }
-    return { kind, process, phase, access: match[4] === 'read' ? 'read' : 'write', nth: Number(match[5]) };
+    const fault: Fault = {
+      kind,
+      process,
+      phase,
+      access: match[4] === 'read' ? 'read' : 'write',
+      nth: Number(match[5]),
+    };
+    return match[6] === undefined ? fault : { ...fault, isShort: true };
   });
   return { seed: Number(seed), faults };
 }

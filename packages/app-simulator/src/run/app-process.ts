@@ -5,6 +5,7 @@ import type { Access, Fault } from '../plan/fault.js';
 import { RequestLog } from '../plan/request-log.js';
 import { errorName, showSeconds } from '../story/show.js';
 import type { Outcome } from '../story/story.js';
+import { AwaitGuard, lingerMs } from './await-guard.js';
 import { isExplained, stemsFrom } from './expected-errors.js';
 import type { Exposure } from './expected-errors.js';
 import type { Program, Settings } from './settings.js';
@@ -13,8 +14,8 @@ import type { AppRequest } from './system.js';
 import { tapChannel } from './tap.js';
 import type { RequestObserver } from './tap.js';
 
-/** A process lives this long after its code returns, so that its clients can commit their secondary keys. */
-const lingerMs = 100;
+/** A short pause takes this share of a call's timeout. The rest is left for the call's retries. */
+const shortPauseShare = 0.8;
 const maxRestartDelayMs = 2_000;
 /** A pause outlasts leases of up to this TTL. Longer pauses cost too much CPU, because the cluster keeps running. */
 const maxLeaseMs = 120_000;
@@ -43,11 +44,12 @@ interface Incarnation {
 export class AppProcess<Client, State> {
   readonly name: string;
   readonly log = new RequestLog();
-  status: 'running' | 'finished' | 'crashed' | 'gaveUp' = 'running';
+  status: 'running' | 'finished' | 'stopped' | 'crashed' | 'gaveUp' = 'running';
   readonly #stage: Stage<Client>;
   readonly #settings: Settings<Client, State>;
   readonly #spec: ProcessSpec<Client, State>;
   readonly #host: string;
+  readonly #guard: AwaitGuard;
   readonly #servers = new Set<string>();
   #absenceMs: number;
   #wasStruck = false;
@@ -58,6 +60,7 @@ export class AppProcess<Client, State> {
     this.#stage = stage;
     this.#settings = settings;
     this.#spec = spec;
+    this.#guard = new AwaitGuard(stage.world.clock, 'process', spec.name);
     this.#host = `process-${spec.id}`;
     this.#absenceMs = settings.faultMs;
   }
@@ -96,7 +99,7 @@ export class AppProcess<Client, State> {
     const stop = new AbortController();
     const { signal } = stop;
     void stage.stopped.then(() => clock.nextTurn(() => stop.abort()));
-    const exit = (status: 'finished' | 'gaveUp', text: string): void => {
+    const exit = (status: 'finished' | 'stopped' | 'gaveUp', text: string): void => {
       if (!machine.running) return;
       this.status = status;
       stage.record(this.name, 'event', text);
@@ -105,10 +108,12 @@ export class AppProcess<Client, State> {
       const deps = { clock, random: machine.random, transport: network };
       const context = await stage.enter(this.name, deps, machine.random);
       await main({ ...context, state, id, restarts: machine.starts - 1, signal });
-      exit('finished', 'finishes');
+      exit(signal.aborted ? 'stopped' : 'finished', 'finishes');
+      // After a fault or the stop, correct code also leaves requests behind, for example those of an aborted call.
+      this.#guard.isArmed = this.#exposure() === 'none' && !signal.aborted;
     } catch (error) {
       const isStop = (cause: unknown): boolean => signal.aborted && cause === signal.reason;
-      if (stemsFrom(error, isStop)) exit('finished', 'stops');
+      if (stemsFrom(error, isStop)) exit('stopped', 'stops');
       else exit('gaveUp', `exits with ${errorName(error)}`);
       if (!stemsFrom(error, (cause) => isStop(cause) || isExplained(cause, this.#exposure()))) throw error;
     }
@@ -128,7 +133,7 @@ export class AppProcess<Client, State> {
     }
     const result = { text: 'no response', ok: false };
     const fault = isTarget() ? this.#count(access, result) : undefined;
-    const delayMs = fault?.kind === 'pause' && fault.phase === 'before' ? this.#absenceMs : 0;
+    const delayMs = fault?.kind === 'pause' && fault.phase === 'before' ? this.#pauseMs(fault) : 0;
     const record = (): void => this.#stage.record(this.name, access, request.text, result);
     if (delayMs === 0) record();
     else incarnation.machine.clock.setTimer(delayMs, record);
@@ -138,7 +143,7 @@ export class AppProcess<Client, State> {
       onRejection: (text) => void (result.text = text),
       onResponse: (outcome) => {
         Object.assign(result, outcome);
-        if (fault?.phase !== 'after' || !isTarget()) return 'deliver';
+        if (fault?.phase !== 'after' || !isTarget()) return this.#guard.onResponse(request);
         this.#strike(incarnation, fault, request);
         return fault.kind === 'pause' ? 'deliver' : 'drop';
       },
@@ -169,8 +174,9 @@ export class AppProcess<Client, State> {
     }
     this.#wasStruck = true;
     if (kind === 'pause') {
-      record(`pauses for ${showSeconds(this.#absenceMs)} ${moment}`, this.#absenceMs);
-      pausable.pause(this.#absenceMs, stage.world.seed % 4 === 3 ? 0 : timerLagMs);
+      const ms = this.#pauseMs(fault);
+      record(`pauses for ${showSeconds(ms)} ${moment}`, ms);
+      pausable.pause(ms, stage.world.seed % 4 === 3 ? 0 : timerLagMs);
     } else if (kind === 'crash' || kind === 'restart') {
       record(`crashes ${moment}`, this.#absenceMs);
       if (kind === 'crash') this.status = 'crashed';
@@ -181,6 +187,10 @@ export class AppProcess<Client, State> {
       record(`${message} is lost, and the process is cut off for ${showSeconds(ms)}`, ms);
       this.#cutOff(ms);
     }
+  }
+
+  #pauseMs({ isShort }: Fault): number {
+    return Math.min(this.#absenceMs, isShort === true ? shortPauseShare * this.#settings.system.timeoutMs : Infinity);
   }
 
   /** Breaks the process's connections, with all messages in flight, and blocks new connections for `ms`. */

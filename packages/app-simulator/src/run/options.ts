@@ -6,7 +6,7 @@ import type { FaultKind } from '../plan/fault.js';
 export interface SetupContext<Client> {
   /** A connected client. It does not need to be closed. */
   readonly client: Client;
-  /** The simulated clock. Use it instead of `Date.now` and `setTimeout`. */
+  /** The simulated clock. Use it instead of `Date.now` and `setTimeout`. A delay is at least 1 ms. */
   readonly clock: Clock;
   /** A seeded source of randomness. Use it instead of `Math.random` and `node:crypto`. */
   readonly random: Random;
@@ -34,7 +34,7 @@ export interface ProcessContext<Client, State = undefined> extends CheckContext<
   readonly signal: AbortSignal;
 }
 
-/** The code of a process. The process exits after the promise settles. */
+/** The code of a process. The process exits after the promise settles. Its value is ignored. */
 export type ProcessMain<Client, State = undefined> = (context: ProcessContext<Client, State>) => PromiseLike<unknown>;
 
 /** The options that `simulateTikv` and `simulateEtcd` share. All times are in simulated milliseconds. */
@@ -53,13 +53,17 @@ export interface SimulationOptions<Client, State = undefined> {
   readonly faults?: readonly FaultKind[] | undefined;
   /**
    * The length of a pause or an outage. Make it longer than the application's timeouts and leases. A pause is extended
-   * to outlast the process's etcd leases of up to two minutes.
+   * to outlast the process's etcd leases of up to two minutes. A short pause is capped at 80% of `timeoutMs`.
    * @default the client's `timeoutMs` plus 2000
    */
   readonly faultMs?: number | undefined;
   /** The time without a fault after which each process's `signal` aborts. @default 5000 */
   readonly stopAfterMs?: number | undefined;
-  /** The number of requests in a run after which that signal aborts at the latest. @default 1000 */
+  /**
+   * The number of requests in a run after which that signal aborts at the latest. The run fails after twice
+   * as many further requests, or 1000 if that is more.
+   * @default 1000
+   */
   readonly stopAfterRequests?: number | undefined;
   /** The time that `setup` and `check` may each take, and that processes get beyond `stopAfterMs`. @default 300000 */
   readonly limitMs?: number | undefined;

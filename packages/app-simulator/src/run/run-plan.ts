@@ -1,26 +1,21 @@
 import { runSeed } from '@tikv-client/simulator';
 import type { World } from '@tikv-client/simulator';
+import type { Transport } from '@tikv-client/transport';
 import type { Fault, Plan } from '../plan/fault.js';
 import type { RequestLog } from '../plan/request-log.js';
-import { showSeconds } from '../story/show.js';
+import { showTimeLimit } from '../story/show.js';
 import type { Story } from '../story/story.js';
 import { AppProcess } from './app-process.js';
+import { AwaitGuard, lingerMs } from './await-guard.js';
 import type { SetupContext } from './options.js';
+import { RunFailure } from './run-failure.js';
 import type { Settings } from './settings.js';
 import { Stage } from './stage.js';
+import { tapChannel } from './tap.js';
+import type { OnRequest } from './tap.js';
 
 /** In runs with an odd seed, the processes start within this time of each other. In the others, they start together. */
 const startSpreadMs = 30;
-
-/** The reason why a run failed. Its `cause` is what the user's code threw. */
-export class RunFailure extends Error {
-  readonly kind: 'setup' | 'process' | 'check' | 'unfinished';
-
-  constructor(kind: RunFailure['kind'], message: string, options?: ErrorOptions) {
-    super(message, options);
-    this.kind = kind;
-  }
-}
 
 export interface Run {
   /** The plan, without the faults whose requests were never sent. */
@@ -34,6 +29,8 @@ export interface Run {
   readonly logs: readonly RequestLog[];
   /** The number of processes that exited with an error that a fault explains. */
   readonly gaveUp: number;
+  /** The number of processes that finished after their signal had aborted. */
+  readonly stopped: number;
 }
 
 /**
@@ -68,6 +65,7 @@ export async function runPlan<Client, State>(settings: Settings<Client, State>, 
     requests: stage.requests,
     logs: processes.map(({ log }) => log),
     gaveUp: processes.filter(({ status }) => status === 'gaveUp').length,
+    stopped: processes.filter(({ status }) => status === 'stopped').length,
   };
 }
 
@@ -80,7 +78,7 @@ async function runSteps<Client, State>(
 ): Promise<void> {
   const { world } = stage;
   const { setup, check, limitMs } = settings;
-  const state = (setup && (await runAlone(stage, 'setup', limitMs, async (context) => setup(context)))) as State;
+  const state = (setup && (await runAlone(stage, 'setup', settings, async (context) => setup(context)))) as State;
 
   const starts = world.random.fork('starts');
   const exits = settings.processes.map((program, id) => {
@@ -91,15 +89,15 @@ async function runSteps<Client, State>(
       throw new RunFailure('process', `${process.name} threw an error that no fault explains`, { cause });
     });
   });
-  const timeout = stage.timeOut(limitMs).then(() => {
+  const timeout = stage.limitReached(limitMs).then((limit) => {
     const names = processes.filter(({ status }) => status === 'running').map(({ name }) => name);
-    if (names.length > 0) throw unfinished(names.join(', '), limitMs);
+    if (names.length > 0) throw unfinished(names.join(', '), limit);
   });
   await Promise.race([Promise.all(exits).then(() => Promise.all(stage.disturbances)), timeout]);
 
   world.links.heal();
   if (check === undefined) return;
-  const verdict = await runAlone(stage, 'check', limitMs, async (context) => check({ ...context, state }));
+  const verdict = await runAlone(stage, 'check', settings, async (context) => check({ ...context, state }));
   if (verdict === false) throw new RunFailure('check', 'check returned false');
 }
 
@@ -107,19 +105,29 @@ async function runSteps<Client, State>(
 async function runAlone<Client, T>(
   stage: Stage<Client>,
   step: 'setup' | 'check',
-  limitMs: number,
+  { limitMs, system }: Pick<Settings<Client, unknown>, 'limitMs' | 'system'>,
   perform: (context: SetupContext<Client>) => Promise<T>,
 ): Promise<T> {
   const { clock, random, network } = stage.world.start(step);
-  const context = await stage.enter(step, { clock, random, transport: network }, random);
-  return Promise.race([
+  const guard = new AwaitGuard(stage.world.clock, step, step);
+  const observe: OnRequest = (request) => ({ delayMs: 0, onResponse: () => guard.onResponse(request) });
+  const transport: Transport = {
+    open: (address, options) => tapChannel(network.open(address, options), clock, system.protocol, observe),
+  };
+  const context = await stage.enter(step, { clock, random, transport }, random);
+  const result = await Promise.race([
     perform(context).catch((cause: unknown) => Promise.reject(new RunFailure(step, `${step} failed`, { cause }))),
-    clock.sleep(limitMs).then(() => Promise.reject(unfinished(step, limitMs))),
+    clock.sleep(limitMs).then(() => Promise.reject(unfinished(step, showTimeLimit(limitMs)))),
   ]);
+  guard.isArmed = true;
+  await clock.sleep(lingerMs);
+  // The state may hold this client, for later steps to use.
+  guard.isArmed = false;
+  return result;
 }
 
-function unfinished(names: string, limitMs: number): RunFailure {
-  return new RunFailure('unfinished', `${names} did not finish within ${showSeconds(limitMs)} of simulated time`);
+function unfinished(names: string, limit: string): RunFailure {
+  return new RunFailure('unfinished', `${names} did not finish within ${limit}`);
 }
 
 function asFailure(error: unknown): RunFailure {

@@ -3,11 +3,17 @@ import { ConfigError } from '@tikv-client/errors';
 import type { SeededRandom } from '@tikv-client/runtime';
 import type { World } from '@tikv-client/simulator';
 import type { Fault } from '../plan/fault.js';
+import { showTimeLimit } from '../story/show.js';
 import { Story } from '../story/story.js';
 import type { Outcome, StoryLine } from '../story/story.js';
 import type { SetupContext } from './options.js';
 import type { Settings } from './settings.js';
 import type { Cluster } from './system.js';
+import { userClock } from './user-clock.js';
+
+/** After the stop, the processes may send this multiple of `stopAfterRequests`, and at least `minLateRequests`. */
+const lateRequestsFactor = 2;
+const minLateRequests = 1_000;
 
 type StopRule = Pick<Settings<unknown, unknown>, 'stopAfterMs' | 'stopAfterRequests'>;
 
@@ -29,6 +35,8 @@ export class Stage<Client> {
   readonly #rule: StopRule;
   readonly #originMs: number;
   #healedAtMs = 0;
+  #requestsAtStop = Infinity;
+  #onLimit: ((limit: string) => void) | undefined;
   #stop: (() => void) | undefined;
 
   constructor(world: World, cluster: Cluster<Client>, rule: StopRule) {
@@ -37,6 +45,7 @@ export class Stage<Client> {
     this.#rule = rule;
     this.#originMs = world.clock.monotonic();
     this.stopped = new Promise((resolve) => (this.#stop = resolve));
+    void this.stopped.then(() => (this.#requestsAtStop = this.requests));
   }
 
   /** Connects a client, and returns the context for the user's code. */
@@ -46,7 +55,14 @@ export class Stage<Client> {
       throw error;
     });
     const note = (text: string): void => this.record(actor, 'event', format(text));
-    return { client, clock: deps.clock, random: random.fork('user'), endpoints: this.cluster.endpoints, deps, note };
+    return {
+      client,
+      clock: userClock(deps.clock),
+      random: random.fork('user'),
+      endpoints: this.cluster.endpoints,
+      deps,
+      note,
+    };
   }
 
   record(actor: string, kind: StoryLine['kind'], text: string, outcome?: Outcome): void {
@@ -65,10 +81,20 @@ export class Stage<Client> {
   countRequest(): void {
     this.requests += 1;
     if (this.requests === this.#rule.stopAfterRequests) this.#stop?.();
+    const allowed = Math.max(minLateRequests, lateRequestsFactor * this.#rule.stopAfterRequests);
+    if (this.requests > this.#requestsAtStop + allowed) this.#onLimit?.(`${allowed} requests of the signal to stop`);
+  }
+
+  /** Resolves with a description of the first limit that the processes exceed: the time or the number of requests. */
+  limitReached(limitMs: number): Promise<string> {
+    return new Promise((resolve) => {
+      this.#onLimit = resolve;
+      void this.#timeOut(limitMs).then(() => resolve(showTimeLimit(limitMs)));
+    });
   }
 
   /** Stops the workers after a quiet period. Resolves when they have had another `limitMs` without faults. */
-  async timeOut(limitMs: number): Promise<void> {
+  async #timeOut(limitMs: number): Promise<void> {
     await this.#quietFor(this.#rule.stopAfterMs);
     this.#stop?.();
     await this.#quietFor(limitMs);

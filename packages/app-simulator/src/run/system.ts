@@ -32,6 +32,8 @@ export interface AppRequest {
   readonly id?: unknown;
   readonly access: Access;
   readonly text: string;
+  /** Whether a client also sends such requests after the call has returned. */
+  readonly mayBeBackground?: boolean;
   /** The TTL of the lease that it requests. */
   readonly leaseMs?: number;
   /** Returns its keys, encoded like region boundaries. */

@@ -14,7 +14,7 @@ export interface RequestObserver {
   /** Called before the response is delivered. After `drop`, the observer must break the connection. */
   onResponse(outcome: Outcome): 'deliver' | 'drop';
   /** Called if the server fails a unary call. */
-  onRejection(message: string): void;
+  onRejection?(message: string): void;
 }
 
 const connectionReset: Status = { code: StatusCode.UNAVAILABLE, message: 'connection reset' };
@@ -28,7 +28,7 @@ export function tapChannel(channel: Channel, clock: Clock, protocol: Protocol, o
       if (request === undefined) return channel.unary(path, message, options, done);
       const observer = onRequest(request);
       const onDone: UnaryDone = (failure, response) => {
-        if (failure !== undefined && !withoutResponse.has(failure.code)) observer.onRejection(failure.message);
+        if (failure !== undefined && !withoutResponse.has(failure.code)) observer.onRejection?.(failure.message);
         if (!response || observer.onResponse(request.outcome(response)) === 'deliver') return done(failure, response);
         // Wait until the connection has broken, so that a retry does not go down with it.
         clock.nextTurn(() => done(connectionReset, undefined));

@@ -1,5 +1,6 @@
 import { formatPlan } from '../plan/fault.js';
-import type { Run, RunFailure } from '../run/run-plan.js';
+import type { Run } from '../run/run-plan.js';
+import type { RunFailure } from '../run/run-failure.js';
 import { showError } from '../story/show.js';
 import { SimulationError } from './simulation-error.js';
 
@@ -8,7 +9,7 @@ const storyLines = 22;
 const unfinishedAdvice = `Likely causes:
 - A loop ignores the process's signal, or waits for something that a crashed process never does.
 - The code awaits a real timer or real I/O, which simulated time does not wait for. Use the process's clock.
-- The work needs a higher limitMs.`;
+- The work needs a higher limitMs or stopAfterRequests.`;
 
 const nondeterminismAdvice = `Likely causes:
 - Real time: Date.now, new Date or setTimeout. Use the process's clock.

@@ -5,7 +5,8 @@ import { faultKinds, formatFault } from '../plan/fault.js';
 import type { Fault, FaultKind, Plan } from '../plan/fault.js';
 import { FaultPlanner } from '../plan/fault-planner.js';
 import { runPlan } from '../run/run-plan.js';
-import type { Run, RunFailure } from '../run/run-plan.js';
+import type { Run } from '../run/run-plan.js';
+import type { RunFailure } from '../run/run-failure.js';
 import type { Settings } from '../run/settings.js';
 import { errorName } from '../story/show.js';
 import { failureError, nondeterminismError } from './report.js';
@@ -21,6 +22,8 @@ export interface SimulationResult {
   readonly faults: Readonly<Record<FaultKind, number>>;
   /** The number of processes that exited with a client's error that a fault explains. */
   readonly explainedErrors: number;
+  /** The number of processes that finished after their `signal` had aborted. They may have skipped assertions. */
+  readonly stoppedProcesses: number;
 }
 
 type Execute = (plan: Plan) => Promise<Run>;
@@ -32,6 +35,7 @@ const noRuns: SimulationResult = {
   requests: 0,
   faults: Object.fromEntries(faultKinds.map((kind) => [kind, 0])) as Record<FaultKind, number>,
   explainedErrors: 0,
+  stoppedProcesses: 0,
 };
 
 /** Runs the application without faults and then with each seed, until a run fails. */
@@ -65,9 +69,9 @@ async function replay(execute: Execute, plan: Plan): Promise<SimulationResult> {
   const run = await execute(plan);
   if (run.failure !== undefined) throw failureError(run, run.failure, Infinity);
   assertRequests(run);
-  const missed = plan.faults.find((fault) => !run.plan.faults.includes(fault));
+  const missed = plan.faults.find((fault) => !run.struck.includes(fault));
   if (missed === undefined) return add(noRuns, run);
-  const advice = 'because the requests have changed; remove the option replay';
+  const advice = 'because the requests or the cluster have changed; remove the option replay';
   throw new SimulationError('untested', `the fault ${formatFault(missed)} did not strike, ${advice}`);
 }
 
@@ -103,5 +107,6 @@ function add(totals: SimulationResult, run: Run): SimulationResult {
     requests: totals.requests + run.requests,
     faults,
     explainedErrors: totals.explainedErrors + run.gaveUp,
+    stoppedProcesses: totals.stoppedProcesses + run.stopped,
   };
 }

@@ -1,8 +1,8 @@
 /**
  * The reason why a simulation failed.
  *
- * - `setup`, `process`, `check`: that code threw the error's `cause`.
- * - `unfinished`: some code was still running at `limitMs`.
+ * - `setup`, `process`, `check`: that code threw the error's `cause`, or did not await a call.
+ * - `unfinished`: some code was still running at `limitMs`, or kept sending requests after its signal aborted.
  * - `nondeterministic`: two runs with the same seed and faults differed.
  * - `untested`: the processes sent no request, or no fault struck.
  */

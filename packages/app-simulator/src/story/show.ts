@@ -38,3 +38,7 @@ export function showError(error: unknown): string {
 export function showSeconds(ms: number): string {
   return `${Number((ms / 1000).toFixed(2))} s`;
 }
+
+export function showTimeLimit(ms: number): string {
+  return `${showSeconds(ms)} of simulated time`;
+}

@@ -8,16 +8,12 @@ type Description = Omit<AppRequest, 'outcome'>;
 
 const read = (text: string): Description => ({ access: 'read', text });
 const write = (text: string): Description => ({ access: 'write', text });
+const background = (description: Description): Description => ({ ...description, mayBeBackground: true });
 const done = (text = 'ok'): Outcome => ({ text, ok: true });
 
 /** The methods that an application's calls use, by path. */
 const describers = new Map([
-  row(
-    kvMethods.Range,
-    // The client reads the key `health` to check a member.
-    (request) => (showRange(request) === 'health' ? undefined : read(`get ${showRange(request)}`)),
-    (response) => done(showFound(response)),
-  ),
+  row(kvMethods.Range, describeRange, (response) => done(showFound(response))),
   row(kvMethods.Put, (request) => write(`put ${showPair(request)}`)),
   row(
     kvMethods.DeleteRange,
@@ -27,7 +23,7 @@ const describers = new Map([
   row(kvMethods.Txn, describeTxn, txnOutcome),
   row(kvMethods.Compact, ({ revision }) => write(`compact to revision ${revision}`)),
   row(leaseMethods.LeaseGrant, ({ TTL }) => ({ ...write(`grant a lease of ${TTL} s`), leaseMs: Number(TTL) * 1000 })),
-  row(leaseMethods.LeaseRevoke, ({ ID }) => write(`revoke lease ${ID.toString(16)}`)),
+  row(leaseMethods.LeaseRevoke, ({ ID }) => background(write(`revoke lease ${ID.toString(16)}`))),
   row(watchMethods.Watch, describeWatch),
 ]);
 
@@ -50,11 +46,19 @@ function row<Req, Res>(
   return [method.path, describer];
 }
 
+function describeRange(request: etcdserverpb.RangeRequest): Description | undefined {
+  const range = showRange(request);
+  // The client reads the key `health` to check a member.
+  if (range === 'health') return undefined;
+  // A watch on a lagging member checks its revision by reading one key without its value.
+  return { ...read(`get ${range}`), mayBeBackground: request.keysOnly && request.rangeEnd.length === 0 };
+}
+
 function describeWatch({ requestUnion }: etcdserverpb.WatchRequest): Description | undefined {
   if (requestUnion?.$case !== 'createRequest') return undefined;
   const range = showRange(requestUnion.createRequest);
   // The client identifies a member by its rejection of an empty range with this start.
-  return range === 'from \\x02' ? undefined : read(`watch ${range}`);
+  return range === 'from \\x02' ? undefined : background(read(`watch ${range}`));
 }
 
 function describeTxn({ compare, success, failure }: etcdserverpb.TxnRequest): Description {
@@ -88,5 +92,5 @@ function showRange({ key, rangeEnd }: { readonly key: Uint8Array; readonly range
 }
 
 function showFound({ kvs, count }: etcdserverpb.RangeResponse): string {
-  return kvs.length === 0 && count > 0n ? `none of ${count}` : showList(kvs, showPair);
+  return kvs.length === 0 && count > 0n ? `no key returned (${count} in the range)` : showList(kvs, showPair);
 }

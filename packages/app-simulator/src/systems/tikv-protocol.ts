@@ -37,6 +37,9 @@ const verbs: Readonly<Record<string, string>> = {
   RawCompareAndSwap: 'raw.compareAndSwap',
 } satisfies Partial<Record<keyof typeof commands, string>>;
 
+/** The client commits secondary keys and flushes pipelined writes in the background. */
+const backgroundCommands = new Set<string>(['KvCommit', 'KvFlush']);
+
 interface Entry {
   readonly key: Uint8Array;
   readonly value?: Uint8Array | undefined;
@@ -97,6 +100,7 @@ function describe(command: AnyCommand | undefined, body: Uint8Array, id?: unknow
     {
       id,
       access: command.access,
+      mayBeBackground: backgroundCommands.has(command.name),
       text: `${request.tryOnePc === true ? 'commit' : verb} ${from}${showList(entries, show)}`,
       regionKeys: () =>
         entries.map(({ key }) => (isV2 || command.family === 'txn' ? encodeBytes(key) : Uint8Array.from(key))),
