@@ -237,6 +237,23 @@ describe('a forgotten await', () => {
     expect(runs).toBe(1);
   });
 
+  test('is not confused with an iterator that reads ahead', async () => {
+    const { runs } = await simulateTikv({
+      processes: 1,
+      seeds: 0,
+      setup: ({ client }) =>
+        client.runTransaction(async (txn) => {
+          for (let at = 100; at < 700; at += 1) txn.put(`k${at}`, 'v');
+        }),
+      run: ({ client }) =>
+        client.runTransaction(async (txn) => {
+          const pairs: unknown[] = [];
+          for await (const pair of txn.scanIterator({ prefix: 'k' })) if (pairs.push(pair) > 300) break;
+        }),
+    });
+    expect(runs).toBe(1);
+  });
+
   test('is not confused with a lock or a watch that stays open', async () => {
     const hold = async ({ client, random }: SetupContext<EtcdClient>): Promise<void> => {
       await client.watch({ prefix: 'lock' });

@@ -11,6 +11,7 @@ export class AwaitGuard {
   readonly #clock: Clock;
   readonly #kind: RunFailure['kind'];
   readonly #actor: string;
+  #hasScanned = false;
 
   constructor(clock: Clock, kind: RunFailure['kind'], actor: string) {
     this.#clock = clock;
@@ -19,7 +20,10 @@ export class AwaitGuard {
   }
 
   /** Fails the run if the response is late. Dropping it keeps the forgotten code from causing an unhandled rejection. */
-  onResponse({ text, mayBeBackground }: AppRequest): 'deliver' | 'drop' {
+  onResponse({ text, mayBeBackground, isScan }: AppRequest): 'deliver' | 'drop' {
+    if (isScan === true && !this.isArmed) this.#hasScanned = true;
+    // An iterator reads ahead, so a loop that leaves it early leaves a request in flight.
+    if (isScan === true && this.#hasScanned) return 'deliver';
     if (!this.isArmed || mayBeBackground === true) return 'deliver';
     const message = `${this.#actor} returned before its request "${text}" completed; await every call`;
     this.#clock.nextTurn(() => {

@@ -34,6 +34,8 @@ export interface AppRequest {
   readonly text: string;
   /** Whether a client also sends such requests after the call has returned. */
   readonly mayBeBackground?: boolean;
+  /** Whether it may be a page of an iterator. */
+  readonly isScan?: boolean;
   /** The TTL of the lease that it requests. */
   readonly leaseMs?: number;
   /** Returns its keys, encoded like region boundaries. */

@@ -51,7 +51,11 @@ function describeRange(request: etcdserverpb.RangeRequest): Description | undefi
   // The client reads the key `health` to check a member.
   if (range === 'health') return undefined;
   // A watch on a lagging member checks its revision by reading one key without its value.
-  return { ...read(`get ${range}`), mayBeBackground: request.keysOnly && request.rangeEnd.length === 0 };
+  return {
+    ...read(`get ${range}`),
+    mayBeBackground: request.keysOnly && request.rangeEnd.length === 0,
+    isScan: request.limit > 0n,
+  };
 }
 
 function describeWatch({ requestUnion }: etcdserverpb.WatchRequest): Description | undefined {

@@ -100,6 +100,7 @@ function describe(command: AnyCommand | undefined, body: Uint8Array, id?: unknow
     {
       id,
       access: command.access,
+      isScan: verb.endsWith('scan'),
       mayBeBackground: backgroundCommands.has(command.name),
       text: `${request.tryOnePc === true ? 'commit' : verb} ${from}${showList(entries, show)}`,
       regionKeys: () =>
