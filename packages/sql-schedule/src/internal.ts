@@ -26,3 +26,4 @@ export type { Token } from './sandbox/tokenize.js';
 export { describeOutcome, describeWait } from './syntax/expectation.js';
 export { isIsolationLevel } from './syntax/facts.js';
 export { describeValue } from './syntax/literal.js';
+export { settingStatements } from './run/session-settings.js';

@@ -9,6 +9,8 @@ import { groupFindings } from '../src/fuzz/one-server/grouping.js';
 import { scriptOf } from '../src/fuzz/one-server/script.js';
 import { fuzzServer } from '../src/index.js';
 import type { FuzzFeature, FuzzServerOptions, FuzzServerResult, OrderGroup } from '../src/index.js';
+import { oneServerFuzzTest } from '../src/suites/isolation/one-server-test.js';
+import { runOrdersTest } from '../src/suites/isolation/orders-test.js';
 import { journalServer } from './journal-server.js';
 import type { Fault } from './journal-server.js';
 
@@ -151,6 +153,67 @@ test('a server that declines the statements does not pass', async () => {
     verdict: 'inconclusive',
     warnings: ['Seed 1, schedule 1 was not checked to its end: error 1064'],
   });
+});
+
+test('a server whose queries return no rows does not pass', async () => {
+  expect(await fuzz(responding(/^SELECT [^@]/, noRows), { schedules: 2 })).toMatchObject({
+    verdict: 'inconclusive',
+    warnings: [expect.stringMatching(/returned 0 of \d inserted rows/)],
+  });
+});
+
+test.each([
+  ['sql_select_limit', 2, '18446744073709551615'],
+  ['sql_safe_updates', 1, 'OFF'],
+  ['sql_big_selects', 0, 'ON'],
+  ['completion_type', 'CHAIN', 'NO_CHAIN'],
+])('a global %s of %s is overridden, also in the probes of features', async (name, setting, value) => {
+  const server = responding(new RegExp(`@@${name}`), { rows: [{ setting }] });
+  await fuzz(server, { schedules: 1 });
+  const log = server.log.join('\n');
+  for (const part of [log.slice(0, log.indexOf('SAVEPOINT')), log.slice(log.indexOf('t_copy'))])
+    expect(part).toContain(`SET SESSION ${name} = ${value}`);
+});
+
+test('an engine without transactions is rejected, with the remedy', async () => {
+  await expect(fuzz(responding(/AS kept/, { rows: [{ kept: 1 }] }))).rejects.toThrow('set default_storage_engine');
+});
+
+test('progress mentions shrinking only while a finding is pending', async () => {
+  const seen: string[] = [];
+  const onProgress = (_: unknown, progress: string): void => void seen.push(progress);
+  await fuzz(responding(/FORCE INDEX/, noRows), { schedules: 1, onProgress });
+  expect([...new Set(seen)]).toEqual([
+    '1 schedule; confirming and shrinking 1 possible finding',
+    '1 kind of wrong result in 1 schedule',
+  ]);
+  const clock = new SimulatedClock();
+  const slow = journalServer(async (sql, run) => {
+    if (sql === 'CHECK TABLE t') await clock.sleep(10);
+    return run(sql);
+  });
+  await clock.runUntil(fuzz(slow, { clock, durationMs: 5, onProgress }));
+  expect(seen.at(-1)).toBe('no wrong result in 1 schedule; finishing');
+});
+
+test.each<[string, string[], () => SqlServer]>([
+  ['fails', [], () => responding(/^CREATE TABLE/, failure(1142))],
+  ['is inconclusive', [], () => responding(/USE INDEX/, failure(1064))],
+  ['passes', ['clear'], () => journalServer()],
+  ['has a finding', ['clear', 'save'], () => responding(/FORCE INDEX/, noRows)],
+])('a run that %s changes the saved files with %j', async (_, expected, server) => {
+  const calls: string[] = [];
+  const saving = { clearSaved: () => void calls.push('clear'), save: () => String(calls.push('save')) };
+  await runOrdersTest(oneServerFuzzTest({ settings: {}, schedules: 1, workers: 1, ...saving }), server(), {});
+  expect(calls).toEqual(expected);
+});
+
+test('a read-only server causes no clean-up failure for schemas that were never created', async () => {
+  const server = journalServer((sql) => failure(sql.startsWith('USE') ? 1049 : 1290));
+  const failures: string[] = [];
+  await expect(fuzz(server, { onCleanupFailure: (one) => void failures.push(one) })).rejects.toThrow('1290');
+  const { outcome, cleanupFailures } = await runOrdersTest(oneServerFuzzTest({ settings: {} }), server, {});
+  expect([failures, outcome, cleanupFailures]).toEqual([[], 'failed', undefined]);
 });
 
 test('TiDB gets pessimistic transactions, immediate constraint checks, its kinds of keys and its table check', async () => {

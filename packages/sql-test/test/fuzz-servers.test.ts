@@ -160,3 +160,27 @@ test('the wildcard accepts every wait, and no deadlock', () => {
   const signatures = ['wait: only the first server blocks an insert', 'error: only the first server deadlocks'];
   expect(signatures.map((signature) => isAccepted(signature, ['wait: *']))).toEqual([true, false]);
 });
+
+test('a level that is left out does not change the schedules of the other levels', async () => {
+  const server = new ScriptedServer((sql) => (sql.endsWith('SERIALIZABLE') ? failure(4057) : undefined));
+  const levels: unknown[] = [];
+  const onProgress = (): void =>
+    void levels.push(server.log.findLast((line) => line.includes('LEVEL'))?.split('LEVEL ')[1]);
+  await fuzzServers(server, new ScriptedServer(), { schedules: 6, workers: 1, onProgress });
+  expect(levels.slice(3, 6)).toEqual(['READ UNCOMMITTED', 'REPEATABLE READ', 'READ COMMITTED']);
+});
+
+test('read-only sessions keep their setup and every level', async () => {
+  const side = () => {
+    const readOnly = new Set<number>();
+    const server = new ScriptedServer((sql, id) => {
+      if (sql.includes('tx_read_only')) readOnly.add(id);
+      return readOnly.has(id) && /^(?:CREATE|INSERT)/.test(sql) ? failure(1792) : undefined;
+    });
+    return { server, settings: { tx_read_only: '1' } };
+  };
+  expect(await fuzzServers(side(), side(), { schedules: 4, workers: 1 })).toMatchObject({
+    verdict: 'same',
+    leftOut: [],
+  });
+});

@@ -12,18 +12,22 @@ export type Fault = (sql: string, run: (sql: string) => Response, tables: string
 
 /**
  * Creates a fake with correct transactions that evaluates no SQL: each query returns the number of writes that its
- * session can see. A plain INSERT of a session violates a constraint. It has one schema, so it serves one worker.
+ * session can see, once for each initial row. A plain INSERT of a session violates a constraint.
+ * It has one schema, so it serves one worker.
  */
 export function journalServer(fault: Fault = (sql, run) => run(sql)): ScriptedServer {
   const empty: Journals = { original: [], copy: [] };
   const transactions = new Map<number, { readonly start: Journals; current: Journals; savepoint?: Journals }>();
   let committed = empty;
   let tables = '';
+  let initialRows = 1;
   let setupId: number | undefined;
 
   function setUp(sql: string): undefined {
     if (sql.startsWith('DROP DATABASE')) tables = '';
     if (sql.startsWith('CREATE TABLE')) tables += sql;
+    if (sql.startsWith('CREATE TABLE t ')) initialRows = 1;
+    if (sql.startsWith('INSERT INTO t ')) initialRows = sql.split('), (').length;
     committed = empty;
     transactions.clear();
   }
@@ -36,8 +40,9 @@ export function journalServer(fault: Fault = (sql, run) => run(sql)): ScriptedSe
     const side = sql.includes('_copy') ? 'copy' : 'original';
     if (sql.startsWith('SELECT @@')) return failure(1193);
     if (/CHECK TABLE/.test(sql)) return { columns: Object.keys(intact), rows: [intact] };
-    if (/HAVING|NOT \(|NOT IN/.test(sql)) return { columns: ['n'] };
-    if (sql.startsWith('SELECT')) return { columns: ['n'], rows: [{ n: visible[side].length }] };
+    if (/HAVING|NOT \(|NOT IN|AS kept/.test(sql)) return { columns: ['n'] };
+    if (sql.startsWith('SELECT'))
+      return { columns: ['n'], rows: Array.from({ length: initialRows }, () => ({ n: visible[side].length })) };
     if (/^INSERT INTO (?:p VALUES \(1|\w+ \((?!.*DUPLICATE))/.test(sql)) return failure(1062);
     if (/^(?:INSERT|REPLACE|UPDATE|DELETE)/.test(sql)) {
       const next = { ...visible, [side]: [...visible[side], sql] };

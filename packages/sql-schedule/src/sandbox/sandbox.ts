@@ -26,6 +26,7 @@ export interface SandboxParts {
 
 /** Names that the harness generates. They differ from run to run, and no other schema starts with one. */
 const generatedName = /^(?:th_[a-z0-9]+_\w+|schedule_\d+_\d+|orders_\d+)$/;
+const unknownSchema = 1049;
 const unknownVariable = 1193;
 const sessionVariable = 1238;
 const unknownXid = 1397;
@@ -188,10 +189,24 @@ export async function dropSchema(server: SqlServer, database: string): Promise<s
   const statement = `DROP DATABASE IF EXISTS ${database}`;
   try {
     await using connection = await server.connect({ name: 'cleaner' });
-    await connection.query(statement, { timeoutMs: undoTimeoutMs });
+    try {
+      await connection.query(statement, { timeoutMs: undoTimeoutMs });
+    } catch (error) {
+      // A read-only server rejects the statement even if the schema was never created.
+      if (!(error instanceof SqlError && (await isAbsent(connection, database)))) throw error;
+    }
     return [];
   } catch (error) {
     return [describeCleanupFailure(statement, error)];
+  }
+}
+
+async function isAbsent(connection: SqlConnection, database: string): Promise<boolean> {
+  try {
+    await connection.query(`USE ${database}`, { timeoutMs: undoTimeoutMs });
+    return false;
+  } catch (error) {
+    return error instanceof SqlError && error.errno === unknownSchema;
   }
 }
 

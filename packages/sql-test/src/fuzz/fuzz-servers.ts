@@ -1,5 +1,5 @@
 import { parseSchedule } from '@tikv-client/sql-schedule';
-import { orderToCompare } from '@tikv-client/sql-schedule/internal';
+import { orderToCompare, settingStatements } from '@tikv-client/sql-schedule/internal';
 import type { IsolationLevel, SqlServer } from '@tikv-client/sql-session';
 import { compareRounds } from '../differential/compare-order.js';
 import type { ComparedServer, ServerComparison } from '../differential/comparison.js';
@@ -11,7 +11,8 @@ import { databaseOf, ServerPair, sideOf } from '../differential/server-pair.js';
 import { Budget } from './budget.js';
 import type { FuzzServersOptions } from './budget.js';
 import { generateSchedule } from './generate-schedule.js';
-import { allLevels, probeLevels } from './probe-levels.js';
+import { allLevels, offersLevel, probeLevels } from './probe-levels.js';
+import { describeProgress } from './progress.js';
 import { reuseConnections } from './reuse-connections.js';
 import { SequentialRunner } from './sequential-runner.js';
 import { broadEntryWarnings, isAccepted, signatureOf } from './signature.js';
@@ -38,10 +39,10 @@ class Fuzzer {
   readonly #options: FuzzServersOptions;
   readonly #findings: Findings;
   readonly #budget: Budget;
-  readonly #counts = { tried: 0, accepted: 0, varying: 0 };
+  readonly #counts = { tried: 0, accepted: 0, varying: 0, pending: 0 };
   readonly #errors: unknown[] = [];
   readonly #leftOut: string[] = [];
-  /** The levels that both servers have. If the list is empty, the schedules set none. */
+  /** The levels through which the schedules cycle. If the list is empty, the schedules set none. */
   #levels: readonly IsolationLevel[] = [];
 
   constructor(sides: Sides, options: FuzzServersOptions) {
@@ -67,13 +68,22 @@ class Fuzzer {
   async #chooseLevels(database: string): Promise<void> {
     if (this.#sides.some(({ isolation }) => isolation !== undefined)) return;
     const missing = [...(await this.#missingLevels(0, database)), ...(await this.#missingLevels(1, database))];
-    this.#levels = allLevels.filter((level) => !missing.includes(level));
+    const offered = allLevels.filter((level) => this.#sides.every(({ server }) => offersLevel(server, level)));
+    const usable = offered.filter((level) => !missing.includes(level));
+    // Replace a missing level in place, so that a seed keeps its schedules at the other levels.
+    this.#levels = offered.flatMap((level, at) =>
+      usable.includes(level) ? level : (usable[at % usable.length] ?? []),
+    );
   }
 
   async #missingLevels(side: 0 | 1, database: string): Promise<IsolationLevel[]> {
     const name = this.#findings.names[side];
-    await using runner = new SequentialRunner({ ...this.#sides[side], side, name }, `${database}_probe`, this.#options);
-    const missing = await probeLevels(this.#sides[side].server, runner);
+    const { server } = this.#sides[side];
+    // As in the comparison, the settings apply to the sessions, and not to the setup.
+    await using runner = new SequentialRunner({ server, side, name }, `${database}_probe`, this.#options);
+    const missing = await probeLevels(server, runner, settingStatements(this.#sides[side]));
+    // A failure at every level has another cause, such as a read-only session.
+    if (missing.size === allLevels.length) return [];
     for (const [level, reason] of missing) this.#leftOut.push(`${level} on ${name}: ${reason}`);
     return [...missing.keys()];
   }
@@ -136,15 +146,25 @@ class Fuzzer {
     const keyOf = (example: Example): string => signatureOf(example, level);
     const subject = { pair, schedule, keyOf, pinned: order.lines.filter(({ sql }) => sql.startsWith('SET')) };
     const seen = { ...found, order, rounds: [round] };
-    const example = isAccepted(keyOf(seen), accepted) ? seen : await this.#findings.confirm(subject, order, round);
-    if (example === undefined || example.verdict === 'varies') this.#counts.varying++;
-    else if (isAccepted(keyOf(example), accepted)) this.#counts.accepted++;
-    else await this.#findings.add(subject, example, keyOf(example));
+    if (isAccepted(keyOf(seen), accepted)) {
+      this.#counts[seen.verdict === 'varies' ? 'varying' : 'accepted']++;
+      return false;
+    }
+    this.#counts.pending++;
+    try {
+      this.#report();
+      const example = await this.#findings.confirm(subject, order, round);
+      if (example === undefined || example.verdict === 'varies') this.#counts.varying++;
+      else if (isAccepted(keyOf(example), accepted)) this.#counts.accepted++;
+      else await this.#findings.add(subject, example, keyOf(example));
+    } finally {
+      this.#counts.pending--;
+    }
     return false;
   }
 
   #report(): ServerComparison {
-    const { tried, accepted, varying } = this.#counts;
+    const { tried, accepted, varying, pending } = this.#counts;
     const { result: found, outage } = this.#findings;
     const count = found.groups.filter(({ verdict }) => verdict === 'differs').length;
     const differences = `${count} ${accepted > 0 ? 'new ' : ''}${count === 1 ? 'kind' : 'kinds'} of difference`;
@@ -164,7 +184,8 @@ class Fuzzer {
       .filter(Boolean)
       .join('; ');
     const result = { ...found, summary, leftOut: this.#leftOut, tried, upperBound: String(tried), isExhaustive: false };
-    this.#options.onProgress?.(result, this.#budget.hasTime() ? progress : `${progress}; shrinking and replaying`);
+    const state = { headline: progress, tried, hasFindings: count > 0, pending, hasTime: this.#budget.hasTime() };
+    this.#options.onProgress?.(result, describeProgress(state));
     return result;
   }
 }

@@ -25,15 +25,26 @@ export function describeError({ errno, serverMessage }: SqlError): string {
   return `error ${errno} ${serverMessage.replaceAll(/\s+/g, ' ')}`.trimEnd();
 }
 
-/** Returns the levels that a server lacks, each with the reason. An engine may reject a level only when it is used. */
-export async function probeLevels(server: SqlServer, runner: SequentialRunner): Promise<Map<IsolationLevel, string>> {
+/** Whether the product has a level. TiDB can be configured to accept the other two, but it never provides them. */
+export function offersLevel(server: SqlServer, level: IsolationLevel): boolean {
+  if (level === 'SERIALIZABLE') return server.has('serializable');
+  return level !== 'READ UNCOMMITTED' || server.has('read-uncommitted');
+}
+
+/**
+ * Returns the levels that a server lacks, each with the reason. An engine may reject a level only when it is used. The
+ * session first runs the statements in `prepare`.
+ */
+export async function probeLevels(
+  server: SqlServer,
+  runner: SequentialRunner,
+  prepare: readonly string[] = [],
+): Promise<Map<IsolationLevel, string>> {
   const missing = new Map<IsolationLevel, string>();
-  // TiDB can be configured to accept these levels, but it never provides them.
-  if (!server.has('serializable')) missing.set('SERIALIZABLE', 'not supported');
-  if (!server.has('read-uncommitted')) missing.set('READ UNCOMMITTED', 'not supported');
-  for (const level of allLevels.filter((one) => !missing.has(one))) {
-    const use = ['BEGIN', 'SELECT id FROM t', 'INSERT INTO t VALUES (1)', 'COMMIT'];
-    const failure = firstFailure(await runProbe(runner, [`SET SESSION TRANSACTION ISOLATION LEVEL ${level}`, ...use]));
+  const use = ['BEGIN', 'SELECT id FROM t', 'INSERT INTO t VALUES (1)', 'COMMIT'];
+  for (const level of allLevels) {
+    const statements = [...prepare, `SET SESSION TRANSACTION ISOLATION LEVEL ${level}`, ...use];
+    const failure = offersLevel(server, level) ? firstFailure(await runProbe(runner, statements)) : 'not supported';
     if (failure !== undefined) missing.set(level, failure);
   }
   return missing;

@@ -1,6 +1,6 @@
 import { parseSchedule } from '@tikv-client/sql-schedule';
 import type { Schedule } from '@tikv-client/sql-schedule';
-import { dropSchema, OrderRunner, orderToCompare } from '@tikv-client/sql-schedule/internal';
+import { dropSchema, OrderRunner, orderToCompare, settingStatements } from '@tikv-client/sql-schedule/internal';
 import type { SqlServer, StepOutcome } from '@tikv-client/sql-session';
 import type { ComparedServer, ComparisonOptions } from '../differential/comparison.js';
 import { defaultTimeoutMs, OutageError, watchRun } from '../differential/outage.js';
@@ -80,11 +80,8 @@ export class SequentialRunner implements AsyncDisposable {
 }
 
 /** The schedule's text before the sequence's lines. It includes the settings, so that a saved file needs no flags. */
-export function headOf(
-  { title, setup, lines }: Sequence,
-  { settings = {} }: Pick<ComparedServer, 'settings'>,
-): string[] {
-  const set = Object.entries(settings).map(([name, value]) => `SET SESSION ${name} = ${value}`);
+export function headOf({ title, setup, lines }: Sequence, side: Pick<ComparedServer, 'settings'>): string[] {
+  const set = settingStatements(side);
   const sessions = [...new Set(lines.map(({ session }) => session))];
   return [
     `# ${title}`,

@@ -48,6 +48,8 @@ export interface RunTestDeps {
 const teardownMs = 30_000;
 /** ER_DBACCESS_DENIED_ERROR */
 const schemaAccessDenied = 1044;
+/** The errors with which a read-only server or session rejects a write. */
+const readOnlyErrors = [1290, 1792, 1836];
 const dataFolderAdvice = 'name a directory or bucket that it can read with --data-folder (option dataFolder)';
 
 /**
@@ -188,8 +190,8 @@ class TestRun {
     try {
       await admin.query(`CREATE DATABASE ${this.#schema} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
     } catch (error) {
+      this.#isSchemaDenied = error instanceof SqlError && [schemaAccessDenied, ...readOnlyErrors].includes(error.errno);
       if (error instanceof SqlError && error.errno === schemaAccessDenied) {
-        this.#isSchemaDenied = true;
         this.#warnings.add('each test creates a temporary schema, so the user needs GRANT ALL ON `th\\_%`.*');
       }
       throw error;

@@ -98,11 +98,11 @@ export function loadSchedule(path: string): ScheduleModule {
         const saved = new SavedSchedules(path, 'difference');
         const save = (difference: string, number: number): string => saved.write(difference, number);
         const timeoutMs = Number(values['run.timeout']);
-        const onStart = (): void => saved.clear();
+        const clearSaved = (): void => saved.clear();
         return [
           loading(
             path,
-            () => twoServerTest(id, schedule, { allow, maxOrders, settings, timeoutMs, onStart, save }),
+            () => twoServerTest(id, schedule, { allow, maxOrders, settings, timeoutMs, clearSaved, save }),
             lineOf,
           ),
         ];

@@ -51,10 +51,13 @@ export function formatTestSummary(run: TestRunResult): string {
   if (small > 0) lines.push(`${small} ran below their nominal size: --scale 1 runs them in full`);
   if (run.failure !== undefined) lines.push(`stopped: ${run.failure}`);
   if (lines.length > 0) lines.push('');
+  // After fuzzing, "1 found" would read as one finding.
+  const isFuzzing = tests.length === 1 && tests[0]?.id === 'fuzz' && tests[0].suite === 'schedules';
+  const total = isFuzzing ? '1 test' : `${counted(tests.length)} found`;
   const seconds = (run.durationMs / 1000).toFixed(1);
   lines.push(
     `${run.server}, ${seconds} s, seed ${run.seed}`,
-    `${verdictOf(run)}: ${counted(tests.length)} found · ${counts.passed} passed · ${counts.failed} failed · ${counts.skipped} skipped · ${plural(run.assertions, 'assertion')} held`,
+    `${verdictOf(run)}: ${total} · ${counts.passed} passed · ${counts.failed} failed · ${counts.skipped} skipped · ${plural(run.assertions, 'assertion')} held`,
     `rerun: ${run.replay}`,
   );
   return lines.join('\n');

@@ -201,3 +201,10 @@ test('a later run keeps the schedules of crashes, including those that 0.6 saved
   saved.write('of the next run', 1);
   expect([read('kept.difference-1.txt'), read('kept.difference-2.txt')]).toEqual([old, crash]);
 });
+
+test('fuzz keeps the earlier findings if it fails without a result, and counts itself as a test', async () => {
+  await using mock = await startImportServer();
+  const earlier = new SavedSchedules(join(folder, 'fuzz.txt'), 'finding').write('from an earlier run');
+  const { lines } = await call('fuzz --schedules 1 --save-to @.', { TIDB_URL: mock.url });
+  expect([existsSync(earlier), lines.join('\n')]).toEqual([true, expect.stringContaining('FAILED: 1 test · 0 passed')]);
+});

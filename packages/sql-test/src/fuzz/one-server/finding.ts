@@ -25,11 +25,13 @@ export async function runCase(
   testCase: TestCase,
   script: Script,
   reuse: Reuse,
+  onRun?: (lines: readonly Executed[]) => void,
 ): Promise<Finding | SqlError | undefined> {
   const { setup } = script;
   try {
     const outcomes = await runner.run({ title: testCase.title, setup, lines: script.lines }, reuse);
     const lines = script.lines.map((line, at) => ({ ...line, outcome: outcomes[at]! }));
+    onRun?.(lines);
     const found = checkRun(lines);
     if (found === undefined || found instanceof SqlError) return found;
     return { ...found, testCase, setup, lines: lines.slice(0, lines.indexOf(found.line) + 1) };

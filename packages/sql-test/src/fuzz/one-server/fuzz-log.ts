@@ -5,6 +5,7 @@ import type { Outage } from '../../differential/outage.js';
 import type { OrderGroup, OrdersResult } from '../../suite/result.js';
 import type { FuzzServersOptions } from '../budget.js';
 import { describeError } from '../probe-levels.js';
+import type { Executed } from './checks.js';
 import type { Finding } from './finding.js';
 import { groupFindings } from './grouping.js';
 import type { TestCase } from './test-case.js';
@@ -13,7 +14,7 @@ import type { TestCase } from './test-case.js';
 export interface FuzzServerResult extends OrdersResult {
   /**
    * `passed`: no wrong result repeated that is not accepted. `inconclusive`: the server declined at least half of the
-   * schedules. `crash` and `hang` end the run early.
+   * schedules, or did not return a schedule's initial rows. `crash` and `hang` end the run early.
    */
   readonly verdict: 'passed' | 'wrong' | 'inconclusive' | 'crash' | 'hang';
   /** The findings: a crash or a hang, and then the wrong results, starting with those that need the fewest features. */
@@ -31,7 +32,7 @@ export class FuzzLog {
   readonly #options: Pick<FuzzServersOptions, 'accepted' | 'save'>;
   #findings: OrderGroup[] = [];
   readonly #warnings = new Map<string, string>();
-  readonly #counts = { accepted: 0, declined: 0, unconfirmed: 0, saved: 0 };
+  readonly #counts = { accepted: 0, declined: 0, unconfirmed: 0, unread: 0, saved: 0 };
   #outage: Outage | undefined;
 
   constructor(options: Pick<FuzzServersOptions, 'accepted' | 'save'>) {
@@ -51,15 +52,16 @@ export class FuzzLog {
 
   get result(): FuzzServerResult {
     const { tried, leftOut } = this;
-    const { accepted, declined, unconfirmed } = this.#counts;
+    const { accepted, declined, unconfirmed, unread } = this.#counts;
     const summary = [
       this.#outage?.message,
       this.headline,
       accepted > 0 && `${format(accepted)} had an accepted finding`,
       unconfirmed > 0 && `${format(unconfirmed)} had a finding that did not repeat`,
+      unread > 0 && `${format(unread)} did not read back the inserted rows`,
       declined > 0 && `the server declined ${format(declined)}`,
     ];
-    const otherwise = declined < tried / 2 ? 'passed' : 'inconclusive';
+    const otherwise = unread === 0 && declined < tried / 2 ? 'passed' : 'inconclusive';
     return {
       verdict: this.#outage?.verdict ?? (this.#wrong.length > 0 ? 'wrong' : otherwise),
       summary: summary.filter(Boolean).join('; '),
@@ -95,6 +97,20 @@ export class FuzzLog {
     this.#findings = this.#findings.filter(({ schedule }) => schedule !== undefined);
     this.#outage ??= outage;
     this.add(describeOutage(outage));
+  }
+
+  /** Counts the rows of the first scan. The checks only compare results, so they all hold if every result is empty. */
+  checkReadBack({ title, rows }: TestCase, lines: readonly Executed[]): void {
+    const scan = lines.find(({ role, step }) => role === 'read' && step?.kind === 'snapshot');
+    if (scan?.outcome.ok !== true) return;
+    const inserted = rows.filter(({ table }) => table === 't').length;
+    const returned = scan.outcome.result.rows.length;
+    if (returned === inserted) return;
+    this.#counts.unread++;
+    this.warn(
+      `${title}: "${scan.sql}" returned ${returned} of ${inserted} inserted rows; check the storage engine, and any proxy`,
+      'unread',
+    );
   }
 
   addDeclined({ title }: TestCase, error: SqlError): void {

@@ -7,7 +7,10 @@ import type { Outage, WatchedSide } from '../../differential/outage.js';
 import { databaseOf, nameOf, sideOf } from '../../differential/server-pair.js';
 import { Budget } from '../budget.js';
 import type { FuzzServersOptions } from '../budget.js';
+import { describeProgress } from '../progress.js';
 import { SequentialRunner } from '../sequential-runner.js';
+import type { Reuse } from '../sequential-runner.js';
+import type { Executed } from './checks.js';
 import { fuzzFeatures } from './features.js';
 import type { FuzzFeature } from './features.js';
 import { describeFinding, runCase } from './finding.js';
@@ -16,7 +19,7 @@ import { FuzzLog } from './fuzz-log.js';
 import type { FuzzServerResult } from './fuzz-log.js';
 import { generateCase } from './generate-case.js';
 import { signatureOf } from './grouping.js';
-import { probeDialect, requiredSettings } from './probe-dialect.js';
+import { probeDialect, probeSettings, requiredSettings } from './probe-dialect.js';
 import type { Dialect } from './probe-dialect.js';
 import { scriptOf } from './script.js';
 import { Shrinker } from './shrinker.js';
@@ -70,6 +73,7 @@ class Fuzzer {
   readonly #errors: unknown[] = [];
   /** The queue of findings with new signatures. No schedule starts meanwhile, so that load cannot shape a saved finding. */
   #shrinking: Promise<unknown> = Promise.resolve();
+  #pending = 0;
   #side: ComparedServer & WatchedSide;
 
   constructor(side: ComparedServer, options: FuzzServerOptions) {
@@ -83,8 +87,8 @@ class Fuzzer {
 
   async run(): Promise<FuzzServerResult> {
     try {
+      await this.#addRequiredSettings();
       const dialect = await this.#probe();
-      this.#side = { ...this.#side, settings: dialect.settings };
       this.#log.leftOut = dialect.leftOut;
       const queues = Array.from({ length: this.#budget.workers }, () => this.#budget.schedules());
       do await Promise.all(queues.map((queue, worker) => this.#work(dialect, queue, worker)));
@@ -94,6 +98,11 @@ class Fuzzer {
       this.#log.addOutage(error.outage);
     }
     return this.#report();
+  }
+
+  async #addRequiredSettings(): Promise<void> {
+    await using runner = this.#runnerFor('probe');
+    this.#side = { ...this.#side, settings: { ...this.#side.settings, ...(await probeSettings(runner)) } };
   }
 
   async #probe(): Promise<Dialect> {
@@ -121,18 +130,34 @@ class Fuzzer {
   async #check(runner: SequentialRunner, dialect: Dialect, number: number, hasTables: boolean): Promise<boolean> {
     const testCase = generateCase(this.#options.seed ?? 1, number, dialect);
     const script = scriptOf(testCase, this.#side.server.product);
-    const first = await runCase(runner, testCase, script, hasTables ? 'tables' : 'connections');
+    let lastRun: readonly Executed[] = [];
+    const run = (reuse: Reuse): ReturnType<typeof runCase> =>
+      runCase(runner, testCase, script, reuse, (lines) => void (lastRun = lines));
+    const first = await run(hasTables ? 'tables' : 'connections');
     // Used tables carry state that a saved schedule would lack, such as deleted rows that are not yet purged.
-    const found = first !== undefined && hasTables ? await runCase(runner, testCase, script, 'connections') : first;
+    const found = first !== undefined && hasTables ? await run('connections') : first;
+    this.#log.checkReadBack(testCase, lastRun);
     this.#log.tried++;
     if (found instanceof SqlError) this.#log.addDeclined(testCase, found);
-    else if (found !== undefined)
-      await this.#group(runner, found).catch((error: unknown) => {
-        this.#log.warn(`${testCase.title} failed the check "${found.check}", but its shrinking was interrupted`);
-        throw error;
-      });
+    else if (found !== undefined) await this.#confirm(runner, found);
     else if (first !== undefined && !(first instanceof SqlError)) this.#log.addUnconfirmed(first);
     return found === undefined;
+  }
+
+  async #confirm(runner: SequentialRunner, finding: Finding): Promise<void> {
+    this.#pending++;
+    try {
+      this.#report();
+      await this.#group(runner, finding);
+    } catch (error) {
+      this.#log.warn(
+        `${finding.testCase.title} failed the check "${finding.check}", but its shrinking was interrupted`,
+      );
+      this.#report();
+      throw error;
+    } finally {
+      this.#pending--;
+    }
   }
 
   async #group(runner: SequentialRunner, finding: Finding): Promise<void> {
@@ -178,8 +203,9 @@ class Fuzzer {
   }
 
   #report(): FuzzServerResult {
-    const { result, headline } = this.#log;
-    this.#options.onProgress?.(result, this.#budget.hasTime() ? headline : `${headline}; shrinking`);
+    const { result, headline, tried } = this.#log;
+    const state = { headline, tried, hasFindings: result.verdict === 'wrong', pending: this.#pending };
+    this.#options.onProgress?.(result, describeProgress({ ...state, hasTime: this.#budget.hasTime() }));
     return result;
   }
 }

@@ -12,16 +12,21 @@ export interface Dialect {
   readonly features: readonly FuzzFeature[];
   /** The writer's isolation levels. */
   readonly levels: readonly IsolationLevel[];
-  /** The caller's session variables, and those that the checks rely on. */
-  readonly settings: NonNullable<ComparedServer['settings']>;
   /** The other features and levels, each with the reason. */
   readonly leftOut: readonly string[];
 }
 
-/** The checks assume that a statement outside a transaction commits, and that each statement checks its constraints. */
+/**
+ * The checks assume that a statement outside a transaction commits, that COMMIT starts no new transaction, and that
+ * each statement checks its constraints and may read or write all rows.
+ */
 export const requiredSettings: Readonly<Record<string, string>> = {
   autocommit: 'ON',
+  completion_type: 'NO_CHAIN',
   unique_checks: 'ON',
+  sql_select_limit: '18446744073709551615',
+  sql_safe_updates: 'OFF',
+  sql_big_selects: 'ON',
   tidb_txn_mode: "'pessimistic'",
   tidb_constraint_check_in_place_pessimistic: 'ON',
 };
@@ -63,10 +68,10 @@ const probesOf = (product: SqlProduct): Readonly<Record<FuzzFeature, readonly st
 
 /**
  * Tries each feature and isolation level on the server. Rejects with SqlError if it cannot create a plain table, and
- * with InvalidArgumentError if it lacks the reader's level or the requested one.
+ * with InvalidArgumentError if it lacks transactions, the reader's level or the requested one.
  */
 export async function probeDialect(
-  { server, isolation, settings }: ComparedServer,
+  { server, isolation }: ComparedServer,
   runner: SequentialRunner,
   excluded: readonly FuzzFeature[],
 ): Promise<Dialect> {
@@ -75,6 +80,7 @@ export async function probeDialect(
   for (const [level, reason] of missing)
     if (level === 'REPEATABLE READ' || level === isolation)
       throw InvalidArgumentError.of('target', `a server that runs transactions at ${level}`, reason);
+  await assertRollsBack(runner);
   const candidates = fuzzFeatures.filter((feature) => product === 'tidb' || !feature.endsWith('clustered-keys'));
   for (const feature of candidates) {
     const reason = excluded.includes(feature) ? 'excluded' : await probeFeature(runner, product, feature);
@@ -83,9 +89,23 @@ export async function probeDialect(
   return {
     features: candidates.filter((feature) => !missing.has(feature)),
     levels: isolation === undefined ? allLevels.filter((level) => !missing.has(level)) : [isolation],
-    settings: { ...settings, ...(await probeSettings(runner)) },
     leftOut: [...missing].map(([name, reason]) => `${name}: ${reason}`),
   };
+}
+
+async function assertRollsBack(runner: SequentialRunner): Promise<void> {
+  const outcomes = await runProbe(runner, [
+    'BEGIN',
+    'INSERT INTO t VALUES (1)',
+    'ROLLBACK',
+    'SELECT id AS kept FROM t',
+  ]);
+  const read = outcomes.at(-1)!;
+  if (read.ok && read.result.rows.length > 0)
+    throw new InvalidArgumentError(
+      'target',
+      'a server with transactional tables, but ROLLBACK kept an inserted row; set default_storage_engine to an engine such as InnoDB',
+    );
 }
 
 /** Returns why the server lacks a feature, if it does. */
@@ -102,17 +122,20 @@ async function probeFeature(
   return outcomes.pop()!.ok ? 'not enforced' : firstFailure(outcomes);
 }
 
-/** Returns the required settings that the server has, except for switches that are already on. */
-async function probeSettings(runner: SequentialRunner): Promise<Dialect['settings']> {
+/** Returns the required settings that the server has, except for those that already have their value. */
+export async function probeSettings(runner: SequentialRunner): Promise<Record<string, string>> {
   const required = Object.entries(requiredSettings);
   const outcomes = await runProbe(
     runner,
-    required.map(([name]) => `SELECT @@${name} AS setting`),
+    // LIMIT overrides sql_select_limit.
+    required.map(([name]) => `SELECT @@${name} AS setting LIMIT 1`),
   );
   return Object.fromEntries(
-    required.filter((_, at) => {
+    required.filter(([, value], at) => {
       const outcome = outcomes[at]!;
-      return outcome.ok && !/^(?:1|ON)$/.test(String(outcome.result.rows[0]?.['setting']));
+      if (!outcome.ok) return false;
+      const current = String(outcome.result.rows[0]?.['setting']);
+      return value !== (current === '1' ? 'ON' : current === '0' ? 'OFF' : current);
     }),
   );
 }

@@ -4,15 +4,15 @@ import type { FuzzServerOptions } from '../../fuzz/one-server/fuzz-server.js';
 import { ExpectationError } from '../../suite/expectations.js';
 import { defineOrdersTest, searchOptionsOf } from './orders-test.js';
 import type { OrdersTest } from './orders-test.js';
+import { replacingSaved } from './replace-saved.js';
+import type { SavingOptions } from './replace-saved.js';
 
-interface OneServerTestOptions extends FuzzServerOptions {
+interface OneServerTestOptions extends FuzzServerOptions, SavingOptions {
   readonly settings: SessionSettings;
-  /** Called before the first schedule runs. */
-  readonly onStart: () => void;
 }
 
 /** Creates a test that runs generated schedules on one server, and fails on a wrong result that is not accepted. */
-export function oneServerFuzzTest({ settings, onStart, ...options }: OneServerTestOptions): OrdersTest {
+export function oneServerFuzzTest({ settings, ...options }: OneServerTestOptions): OrdersTest {
   return defineOrdersTest({
     id: 'fuzz',
     suite: 'schedules',
@@ -20,9 +20,10 @@ export function oneServerFuzzTest({ settings, onStart, ...options }: OneServerTe
     tags: ['nondeterministic'],
     announcement: undefined,
     async search(t, context) {
-      onStart();
       const target = { server: context.server, ...settings };
-      const { verdict, summary, groups } = await fuzzServer(target, { ...options, ...searchOptionsOf(t, context) });
+      const { verdict, summary, groups } = await replacingSaved(options, (saving) =>
+        fuzzServer(target, { ...options, ...saving, ...searchOptionsOf(t, context) }),
+      );
       if (verdict === 'passed') return t.expect.holds(true, 'every check holds');
       if (verdict !== 'wrong') throw new Error(`${verdict}: ${summary}`);
       const { step, results } = groups[0]!.example.at(-1)!;

@@ -11,14 +11,14 @@ import { ExpectationError } from '../../suite/expectations.js';
 import type { TestContext } from '../../suite/test.js';
 import { defineOrdersTest, searchOptionsOf } from './orders-test.js';
 import type { OrdersTest, SearchContext } from './orders-test.js';
+import { replacingSaved } from './replace-saved.js';
+import type { SavingOptions } from './replace-saved.js';
 import { isExclusive } from './schedule-reporter.js';
 import type { ScheduleSource } from './schedule-reporter.js';
 
-interface SharedOptions extends Pick<ComparisonOptions, 'timeoutMs' | 'save'> {
+interface SharedOptions extends Pick<ComparisonOptions, 'timeoutMs'>, SavingOptions {
   /** The settings of each side's sessions. */
   readonly settings?: readonly [SessionSettings, SessionSettings];
-  /** Called before the first order runs. */
-  readonly onStart?: () => void;
 }
 
 export interface TwoServerTestOptions extends SharedOptions, Pick<ScheduleSource, 'allow'> {
@@ -43,9 +43,9 @@ export function twoServerTest(id: string, schedule: Schedule, options: TwoServer
       const sides = sidesOf(t, context, options);
       const missing = needs.filter((capability) => !sides[1].server.has(capability));
       if (missing.length > 0) t.skip(`${namesOf(sides)[1]} does not support ${missing.join(', ')}`);
-      options.onStart?.();
       const seed = t.random.below(2 ** 32);
-      check(t, await compareServers(...sides, schedule, { ...options, ...searchOptionsOf(t, context), seed }));
+      const all = { ...options, ...searchOptionsOf(t, context), seed };
+      check(t, await replacingSaved(options, (saving) => compareServers(...sides, schedule, { ...all, ...saving })));
     },
   });
 }
@@ -59,8 +59,9 @@ export function fuzzTest(options: SharedOptions & FuzzServersOptions): OrdersTes
     tags: ['nondeterministic'],
     announcement: undefined,
     async search(t, context) {
-      options.onStart?.();
-      check(t, await fuzzServers(...sidesOf(t, context, options), { ...options, ...searchOptionsOf(t, context) }));
+      const sides = sidesOf(t, context, options);
+      const all = { ...options, ...searchOptionsOf(t, context) };
+      check(t, await replacingSaved(options, (saving) => fuzzServers(...sides, { ...all, ...saving })));
     },
   });
 }

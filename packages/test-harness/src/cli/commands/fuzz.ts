@@ -73,7 +73,7 @@ export const fuzzCommand: CommandDefinition<typeof settings> = {
       durationMs: durationMs && Math.round(durationMs),
       schedules: values['fuzz.schedules'],
       workers: values['fuzz.workers'],
-      onStart: () => saved.clear(),
+      clearSaved: () => saved.clear(),
       save: (schedule: string, number: number) => saved.write(schedule, number),
     };
     const test = isAlone
