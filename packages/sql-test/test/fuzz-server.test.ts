@@ -17,7 +17,7 @@ import type { Fault } from './journal-server.js';
 const fuzz = (server: SqlServer, options: FuzzServerOptions = {}): Promise<FuzzServerResult> =>
   fuzzServer(server, { schedules: 8, workers: 1, ...options });
 const signaturesOf = ({ groups }: FuzzServerResult): unknown[] => groups.map(({ signature }) => signature);
-const responding = (pattern: RegExp, response: ReturnType<Fault>, table = /^/): SqlServer =>
+const responding = (pattern: RegExp, response: ReturnType<Fault>, table = /^/) =>
   journalServer((sql, run, tables) => (pattern.test(sql) && table.test(tables) ? response : run(sql)));
 const ignoring = (session: string, pattern: RegExp): SqlServer =>
   interceptServer(journalServer(), {
