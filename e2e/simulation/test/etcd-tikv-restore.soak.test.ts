@@ -24,7 +24,7 @@ describe('seeded simulation of restores of etcd on TiKV', { timeout: blockTimeou
   });
 
   test.each([
-    ['unfenced-restore', 0, /restore (that )?succeeds|only a whole store/],
+    ['unfenced-restore', 12, /restore (that )?succeeds|only a whole store/],
     ['unfinished-rows-kept', 1, /only a whole store/],
     ['partial-store-served', 0, /only a whole store|authentication (on|is not enabled)/],
   ])('%s is found', async (bug, seed, violation) => {

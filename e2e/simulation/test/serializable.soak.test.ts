@@ -12,7 +12,10 @@ describe('seeded simulation of serializable transactions', { timeout: blockTimeo
     expect(await findBug('serializable', bug)).toMatch(/^violated: /);
   });
 
-  test.each([/replay in commit order/, /write skew/])('snapshot isolation fails with %s', async (finding) => {
-    expect(await findBug('serializable', 'snapshot-isolation', 0, finding)).toMatch(/^violated: /);
+  test.each([
+    [/replay in commit order/, 0],
+    [/write skew/, 15],
+  ])('snapshot isolation fails with %s', async (finding, seed) => {
+    expect(await findBug('serializable', 'snapshot-isolation', seed, finding)).toMatch(/^violated: /);
   });
 });

@@ -5,12 +5,12 @@ import { blockTimeoutMs } from './run-block.js';
 
 /** The seed to try first for each bug. */
 const usuallyFoundBy: Readonly<Record<string, number>> = {
-  'min-commit-ts-ignored': 54,
+  'min-commit-ts-ignored': 33,
   'replica-reads-unasked': 1,
-  'stale-reads-unchecked': 16,
-  'committed-writes-rejected': 29,
+  'stale-reads-unchecked': 40,
+  'committed-writes-rejected': 6,
   'fair-lock-forgotten-on-retry': 4,
-  'unanswered-commit-taken-for-done': 3,
+  'unanswered-commit-taken-for-done': 19,
   'rollback-without-keys': 4,
 };
 
