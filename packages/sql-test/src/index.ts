@@ -33,3 +33,4 @@ export type { PerProduct, Test, TestContext, TestDefinition } from './suite/test
 export { connected, connectionHandlers, connectionStates, releaseConnection } from './workflow/connection-states.js';
 export type { ConnectionContext, ConnectionState } from './workflow/connection-states.js';
 export { standardWorkflow } from './workflow/standard-workflow.js';
+export { InvalidArgumentError } from '@tikv-client/errors';
