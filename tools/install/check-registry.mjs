@@ -9,7 +9,9 @@ import { isolatedEnvironment, withLocalRegistry } from './local-registry.mjs';
 import { checkCommand, createProject, run, runDemo, runIn, shortDemo } from './user-project.mjs';
 import { publishedPackages } from './workspace.mjs';
 
-const [backoff, etcdClient, etcd3] = ['backoff', 'etcd-client', 'etcd3'].map((name) => `@tikv-client/${name}`);
+const [backoff, codec, etcdClient, etcd3] = ['backoff', 'codec', 'etcd-client', 'etcd3'].map(
+  (name) => `@tikv-client/${name}`,
+);
 
 /** Releases a clone of `repository`, uses the published packages, and then releases a patch. */
 export async function checkRegistry(folder, repository) {
@@ -38,14 +40,14 @@ export async function checkRegistry(folder, repository) {
     await useEtcd3(install, commands);
 
     const before = ourVersions(client);
-    writeChangeset(clone, { name: backoff, bump: 'patch', summary: 'A test.' });
+    writeChangeset(clone, { name: codec, bump: 'patch', summary: 'A test.' });
     await assert.rejects(publish(), /Changesets are pending/);
     await setVersions(clone);
-    assert.deepEqual(await publish(), [backoff, etcd3], 'a patch publishes the package, and those that bundle it');
+    assert.deepEqual(await publish(), [codec, etcd3], 'a patch publishes the package, and those that bundle it');
     await isolated(client, npm('update', '--ignore-scripts', '--prefer-online'));
-    const { version } = readManifest(join(clone, 'packages/backoff'));
-    assert.notEqual(before[backoff], version);
-    assert.deepEqual(ourVersions(client), { ...before, [backoff]: version }, 'an update installs only the patch');
+    const { version } = readManifest(join(clone, 'packages/codec'));
+    assert.notEqual(before[codec], version);
+    assert.deepEqual(ourVersions(client), { ...before, [codec]: version }, 'an update installs only the patch');
     await checkErrorClasses(client);
   });
 }

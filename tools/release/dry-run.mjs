@@ -43,8 +43,8 @@ async function checkScenarios() {
   // Tests and documents need no version.
   createProject(join(copy, 'packages'), { 'latch/src/a.ts': '', 'raft/src/a.test.ts': '', 'percolator/docs/a.md': '' });
   assert.deepEqual(
-    await release({ backoff: 'patch' }),
-    { 'tikv-toolkit': 'patch', backoff: 'patch', etcd3: 'patch', latch: 'patch' },
+    await release({ codec: 'patch' }),
+    { 'tikv-toolkit': 'patch', codec: 'patch', etcd3: 'patch', latch: 'patch' },
     'a patch changes the packages that bundle it, and edited packages are released without a changeset',
   );
   assert.deepEqual(
