@@ -113,6 +113,7 @@ export {
   releaseConnection,
   runTest,
   standardWorkflow,
+  InvalidArgumentError,
 } from '@tikv-client/sql-test';
 export type {
   ComparedRun,
