@@ -23,23 +23,24 @@ const settledMs = 5_200;
  * scenario passes if our responses equal etcd's on every engine.
  *
  * A single member is killed and restarted. In a three-member cluster, the leader is killed between the two halves of
- * the scripts, and a second member at the end. With `withFrontEnds`, `etcd-tikv` also runs, with one front end for each
- * member.
+ * the scripts, and a second member at the end. With `allBackends`, RocksDB runs beside the memory engine, and so does
+ * `etcd-tikv`, with one front end for each member.
  */
-export function runEtcd(size: 1 | 3, withFrontEnds: boolean): Promise<PeerResult> {
+export function runEtcd(size: 1 | 3, allBackends: boolean): Promise<PeerResult> {
+  const engines = engineNames.filter((engine) => allBackends || engine === 'memory');
   const binaries = buildEtcd();
   return withCaseFiles(async (cases) => {
     const run = (program: EtcdProgram): Promise<Transcript> => answersOf(program, size, binaries, cases);
     const [theirs, onTikv, ...ours] = await Promise.all([
       run({ name: 'etcd', command: [binaries.etcd] }),
-      withFrontEnds && comparesFrontEnds ? run(frontEndProgram()) : undefined,
-      ...engineNames.map((engine) => run(ourProgram(engine))),
+      allBackends && comparesFrontEnds ? run(frontEndProgram()) : undefined,
+      ...engines.map((engine) => run(ourProgram(engine))),
     ]);
     const scripts = join(cases, 'scenarios');
     const uncited = uncitedRules([scripts, join(cases, 'interrupted')], join(scripts, 'rules.json'));
     const verdicts = uncited.map((rule): Verdict => ({ ...rule, outcome: 'failed' }));
     for (const [id, expected] of theirs) {
-      for (const [at, engine] of engineNames.entries()) {
+      for (const [at, engine] of engines.entries()) {
         verdicts.push(verdictOf(`${id} (${engine})`, firstDifference(expected, ours[at]!.get(id))));
       }
     }

@@ -32,7 +32,7 @@ export interface Peer {
   prepare(): (pd: readonly string[], api: ApiVersion) => DriverCommand;
 }
 
-type PeerList = Pick<Peer, 'name' | 'about' | 'list' | 'apis' | 'commands'>;
+type PeerList = Pick<Peer, 'name' | 'about' | 'list' | 'apis' | 'commands' | 'long'>;
 
 function go(peer: PeerList, variant?: 'newest'): Peer {
   return {
@@ -103,13 +103,15 @@ const rawV2 = { list: 'raw', apis: ['v2'] } as const;
 const txnV1 = { list: 'txn', apis: ['v1'] } as const;
 const txnV2 = { list: 'txn', apis: ['v2'] } as const;
 const commands = true;
+/** Marks a variant that runs before a release. Other jobs run its cases and its client on every change. */
+const long = true;
 
 export const peers: readonly Peer[] = [
   go({ name: 'go', about: 'client-go, BatchCommands', ...rawV1 }),
-  go({ name: 'go-newest', about: 'client-go of August 2026', ...rawV1 }, 'newest'),
+  go({ name: 'go-newest', about: 'client-go of August 2026', ...rawV1, long }, 'newest'),
   go({ name: 'go-v2', about: 'the same under API v2', ...rawV2 }),
   java({ name: 'java', about: 'tikv-client-java, unary', ...rawV1 }),
-  java({ name: 'java-v2', about: 'the same under API v2', ...rawV2 }),
+  java({ name: 'java-v2', about: 'the same under API v2', ...rawV2, long }),
   python({ name: 'python', about: 'tikv-client for Python, unary', ...rawV1 }),
   rust({ name: 'rust', about: 'tikv-client for Rust, unary', ...rawV1 }),
   rust({ name: 'rust-v2', about: 'the same under API v2', ...rawV2 }),
@@ -117,7 +119,7 @@ export const peers: readonly Peer[] = [
   ours({ name: 'ours-v2', about: 'the same under API v2', ...rawV2 }),
   ours({ name: 'ours-unary', about: 'tikv-client (ours), unary', ...rawV1 }, ['--unary']),
   go({ name: 'go-txn', about: 'client-go: transactions and commands', ...txnV1, commands }),
-  go({ name: 'go-txn-newest', about: 'client-go of August 2026', ...txnV1, commands }, 'newest'),
+  go({ name: 'go-txn-newest', about: 'client-go of August 2026', ...txnV1, commands, long }, 'newest'),
   go({ name: 'go-txn-v2', about: 'the same under API v2', ...txnV2, commands }),
   java({ name: 'java-txn', about: 'tikv-client-java: two-phase commits, snapshots', ...txnV1 }),
   python({ name: 'python-txn', about: 'tikv-client for Python: both kinds of transaction', ...txnV1 }),
@@ -126,6 +128,6 @@ export const peers: readonly Peer[] = [
   ours({ name: 'ours-txn', about: 'tikv-client (ours): transactions and commands', ...txnV1, commands }),
   ours({ name: 'ours-txn-v2', about: 'the same under API v2', ...txnV2, commands }),
   ours({ name: 'ours-txn-2pc', about: 'ours, every commit in two phases', ...txnV1 }, ['--commit=2pc']),
-  ours({ name: 'ours-txn-async', about: 'ours, async commits and two phases', ...txnV1 }, ['--commit=async']),
-  ours({ name: 'ours-txn-1pc', about: 'ours, one phase or two', ...txnV1 }, ['--commit=1pc']),
+  ours({ name: 'ours-txn-async', about: 'ours, async commits and two phases', ...txnV1, long }, ['--commit=async']),
+  ours({ name: 'ours-txn-1pc', about: 'ours, one phase or two', ...txnV1, long }, ['--commit=1pc']),
 ];
