@@ -156,7 +156,8 @@ export class EtcdClient extends EtcdNamespace implements AsyncDisposable {
    * ```
    */
   close(): void;
-  close(options?: CloseOptions): Promise<void> | void {
+  // Jest and Mocha wait for a callback from a hook that declares a parameter, such as `etcd.close.bind(etcd)`.
+  close(...[options]: [CloseOptions?]): Promise<void> | void {
     const closing = this.#shutdown.close(options);
     return options === undefined ? undefined : closing;
   }

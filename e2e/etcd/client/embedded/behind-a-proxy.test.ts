@@ -27,7 +27,7 @@ const responseOf = (member: number) =>
   Put.response.encode(Put.response.fromPartial({ header: { memberId: BigInt(member + 1), revision: 5n } }));
 
 describe('members that respond to status requests, but not to reads', () => {
-  /** Each word is an endpoint, and each letter a member behind it: hung, slow or working. */
+  /** Each word is an endpoint, and each letter a member behind it: hung, slow, lagging or working. */
   async function cluster(layout: string) {
     const words = layout.split(' ');
     const reads: number[] = [];
@@ -37,7 +37,7 @@ describe('members that respond to status requests, but not to reads', () => {
       const read = async (request: Uint8Array) => {
         const member = turn++ % members.length;
         if (!Range.request.decode(request).countOnly) reads.push(place);
-        await clock.sleep({ h: 100_000, s: 9_000 }[members[member]!] ?? 1);
+        await clock.sleep({ h: 100_000, s: 9_000, l: 700 }[members[member]!] ?? 1);
         return responseOf(member);
       };
       const status = async () => responseOf(turn++ % members.length);
@@ -58,6 +58,18 @@ describe('members that respond to status requests, but not to reads', () => {
   ])('reads reach a working member of "%s" within %i ms', async (layout, timeoutMs) => {
     const { readAll } = await cluster(layout);
     await expect(readAll(timeoutMs)).resolves.toHaveLength(30);
+  });
+
+  test.each([
+    ['h w', 2_000, 1],
+    ['h l', 2_000, 1],
+    ['l l', 1_000, 0],
+  ])('after reads of "%s" within %i ms, the next start at member %i', async (layout, timeoutMs, first) => {
+    const { reads, readAll } = await cluster(layout);
+    await readAll(timeoutMs);
+    reads.length = 0;
+    await readAll(10_000);
+    expect(new Set(reads)).toEqual(new Set([first]));
   });
 
   test.each(['s s s s s', 'sss sss'])('"%s" gets three requests, and the first response counts', async (layout) => {

@@ -54,3 +54,8 @@ test('when a drain times out, only the writes that were sent have an unknown out
   expect(errors).toMatchObject(calls.map(() => ({ code: 'CLOSED' })));
   expect(errors.map((error) => 'outcomeUnknown' in error)).toEqual([true, true, false, false]);
 });
+
+test("close declares no parameter, so that it can be a test runner's hook", async () => {
+  const { client } = await setUp();
+  expect(client.close.bind(client)).toHaveLength(0);
+});

@@ -9,7 +9,6 @@ import { EtcdError } from './etcd-error.js';
 import { probeOf } from './failover-channel.js';
 import type { FailoverRpcOptions } from './failover-channel.js';
 import type { EtcdClientSettings } from './options.js';
-import type { ProxyProbe } from './proxy-probe.js';
 import { decideStall, maxRequests } from './stall.js';
 import type { Stall, StallRemedy } from './stall.js';
 import { firstResponse } from './streams.js';
@@ -37,11 +36,8 @@ export interface Success<Res> {
   readonly startedAt: number;
 }
 
-/**
- * The result of one attempt. `cutShort` means that the member was given less time than `attemptTimeoutMs`, so its
- * silence does not show that it has failed.
- */
-export type Outcome<Res> = Success<Res> | { readonly verdict: Verdict; readonly cutShort?: boolean };
+/** The result of one attempt. */
+export type Outcome<Res> = Success<Res> | { readonly verdict: Verdict };
 
 export interface AttemptDeps {
   readonly endpoints: Endpoints;
@@ -85,6 +81,8 @@ export class Attempts<Req, Res> {
   readonly #deps: AttemptDeps;
   readonly #call: Call<Req, Res>;
   #inFlight: readonly Attempt[] = [];
+  /** Attempts that were silent for less than `attemptTimeoutMs`. Their members are avoided only if a later one succeeds. */
+  readonly #cutShort: Attempt[] = [];
   #onAllEnded: (() => void) | undefined;
   #aborted: { readonly reason: unknown } | undefined;
   #controller: AbortController | undefined;
@@ -114,8 +112,7 @@ export class Attempts<Req, Res> {
   send(endpoint: string, connectMs: number, limit = maxRequests): Promise<Outcome<Res>> {
     return new Promise((resolve, reject) => {
       if (this.#aborted !== undefined) throw this.#aborted.reason;
-      if (this.#inFlight.some((attempt) => attempt.endpoint === endpoint))
-        resolve(slow(endpoint, 'no response yet', false));
+      if (this.#inFlight.some((attempt) => attempt.endpoint === endpoint)) resolve(slow(endpoint, 'no response yet'));
       else if (this.#requests >= limit) resolve(this.#sendIfHealthier(endpoint, connectMs));
       else this.#start(endpoint, connectMs, resolve, reject);
     });
@@ -157,7 +154,7 @@ export class Attempts<Req, Res> {
     const untilAborted = { deadline: Infinity, signal: this.limits().signal };
     const [own = 0, ...others] = await waitWithin(checks, clock, untilAborted, () => new Error('no response'));
     if (own > Math.min(...others)) return this.send(endpoint, connectMs, Infinity);
-    return slow(stalled[0] as string, 'no response yet', false);
+    return slow(stalled[0] as string, 'no response yet');
   }
 
   #start(
@@ -196,14 +193,15 @@ export class Attempts<Req, Res> {
         reject(abortError(this.#aborted.reason, this.#call.manner, failure?.unsent !== true));
       else report(bytes === undefined ? this.#failed(attempt, failure) : this.#succeeded(attempt, bytes));
     };
-    this.#request(attempt, done, (stall, probe) => {
+    this.#request(attempt, done, (stall) => {
       const { avoid, tryNext, copiesIfFailing } = this.#decide(attempt, stall);
       attempt.hasStalled = true;
       if (avoid) endpoints.noteUnable(endpoint);
-      if (copiesIfFailing > 0) this.#sendCopies(attempt, stall, probe, done).catch(reject);
+      if (copiesIfFailing > 0) this.#sendCopies(attempt, stall, done).catch(reject);
       if (!tryNext) return;
+      if (!avoid) this.#cutShort.push(attempt);
       report = (outcome) => this.#reportLate(outcome);
-      resolve(slow(endpoint, `no response within ${stall.waitedMs} ms`, !avoid));
+      resolve(slow(endpoint, `no response within ${stall.waitedMs} ms`));
     });
   }
 
@@ -230,7 +228,8 @@ export class Attempts<Req, Res> {
   }
 
   /** The attempt ends with its first request, or earlier with a member's response to a copy. */
-  async #sendCopies(attempt: Attempt, stall: Stall, probe: ProxyProbe, done: UnaryDone): Promise<void> {
+  async #sendCopies(attempt: Attempt, stall: Stall, done: UnaryDone): Promise<void> {
+    const probe = probeOf(this.#deps.endpoints, attempt.endpoint);
     if (!(await probe.reachesSeveralMembers())) return;
     const { copies, copiesIfFailing } = this.#decide(attempt, stall);
     const isFailing = copiesIfFailing > copies && (await probe.hasFailingMember(stall.waitedMs / 4));
@@ -251,7 +250,8 @@ export class Attempts<Req, Res> {
     this.abort(new Error('the call has finished'));
   }
 
-  #failed({ endpoint, startedAt, isTooSlow }: Attempt, failure: Status | undefined): Outcome<Res> {
+  #failed(attempt: Attempt, failure: Status | undefined): Outcome<Res> {
+    const { endpoint, startedAt, isTooSlow } = attempt;
     const { caller, clock, settings } = this.#deps;
     const waitedMs = Math.round(clock.monotonic() - startedAt);
     const status: Status =
@@ -260,16 +260,17 @@ export class Attempts<Req, Res> {
         : (failure ?? { code: StatusCode.INTERNAL, message: 'the call returned neither a response nor a status' });
     const verdict = caller.judge(status, endpoint);
     const timedOut = status.code === StatusCode.DEADLINE_EXCEEDED || status.code === StatusCode.CANCELLED;
-    // A timeout after less than `attemptTimeoutMs` does not show that the member has failed.
-    const cutShort = (isTooSlow || timedOut) && waitedMs < settings.attemptTimeoutMs;
     const { kind } = verdict.reason;
-    if (!cutShort && (kind === 'unavailable' || kind === 'noLeader')) caller.noteFailure(endpoint, verdict);
-    return { verdict, cutShort };
+    if ((isTooSlow || timedOut) && waitedMs < settings.attemptTimeoutMs) this.#cutShort.push(attempt);
+    else if (kind === 'unavailable' || kind === 'noLeader') caller.noteFailure(endpoint, verdict);
+    return { verdict };
   }
 
   #succeeded({ endpoint, startedAt }: Attempt, bytes: Uint8Array): Outcome<Res> {
     const { method, manner } = this.#call;
     this.#deps.endpoints.noteSuccess(endpoint);
+    for (const other of this.#cutShort)
+      if (other.endpoint !== endpoint && other.startedAt <= startedAt) this.#deps.endpoints.noteUnable(other.endpoint);
     try {
       return { response: method.response.decode(bytes), startedAt };
     } catch (cause) {
@@ -285,9 +286,9 @@ function isMovable({ repeatable, endpoint }: CallManner): boolean {
   return repeatable && endpoint === undefined;
 }
 
-function slow(endpoint: string, message: string, cutShort: boolean): Outcome<never> {
+function slow(endpoint: string, message: string): Outcome<never> {
   const reason = new EtcdError({ kind: 'unavailable', message, endpoint }, { trace: false });
-  return { verdict: { kind: 'unknown', reason }, cutShort };
+  return { verdict: { kind: 'unknown', reason } };
 }
 
 function abortError(reason: unknown, { operation, repeatable }: CallManner, wasSent: boolean): unknown {

@@ -194,7 +194,6 @@ export class EtcdCaller {
     let connectMs = connectTimeoutMs;
     let renewals = 0;
     let round: string[] = [];
-    const cutShort: string[] = [];
     for (;;) {
       if (this.tokens.missing) await this.#renewToken(undefined, attempts.limits(), operation);
       if (round.length === 0) round = manner.endpoint === undefined ? endpoints.inOrder() : [manner.endpoint];
@@ -203,14 +202,8 @@ export class EtcdCaller {
       // Even a call with a short deadline must reach the next member if this one hangs.
       const maxMs = (deadline - clock.monotonic()) / (round.length === 0 ? 1 : 2);
       const outcome = await attempts.send(endpoint, Math.min(connectMs, maxMs));
-      if ('response' in outcome) {
-        // Another member responded in the time that was left, so make later calls prefer it to the members that were
-        // too slow.
-        for (const one of cutShort) if (one !== endpoint) endpoints.noteUnable(one);
-        return outcome;
-      }
+      if ('response' in outcome) return outcome;
       const { kind, reason } = outcome.verdict;
-      if (outcome.cutShort === true && !cutShort.includes(endpoint)) cutShort.push(endpoint);
       if ((kind === 'unknown' || kind === 'fault') && !manner.repeatable) {
         throw new UndeterminedError(operation, { cause: reason });
       }
@@ -311,9 +304,8 @@ export class EtcdCaller {
 
   /** Fetches a token, or undefined if authentication is off. It has its own deadline, because many calls may wait for it. */
   async #authenticate(name: string, password: string): Promise<string | undefined> {
-    const { clock, settings, endpoints, random } = this.#deps;
-    const { user: _user, password: _password, ...anonymous } = settings;
-    const caller = new EtcdCaller({ endpoints, clock, random, settings: anonymous });
+    const { user: _user, password: _password, ...anonymous } = this.#deps.settings;
+    const caller = new EtcdCaller({ ...this.#deps, settings: anonymous });
     const manner = { operation: 'authentication', repeatable: true };
     try {
       return (await caller.call(authMethods.Authenticate, { name, password }, { signal: this.closing }, manner)).token;

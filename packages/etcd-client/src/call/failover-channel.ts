@@ -31,7 +31,7 @@ export interface FailoverRpcOptions extends RpcOptions {
   /** Whether the caller repeats the call if it stalls, or if it ends with `movedStatus`. @default false */
   readonly movable?: boolean | undefined;
   /** Called when the call stalls, and again after every further `stallMs`. */
-  readonly onStall?: ((stall: Stall, probe: ProxyProbe) => void) | undefined;
+  readonly onStall?: ((stall: Stall) => void) | undefined;
 }
 
 interface Connection {
@@ -250,7 +250,7 @@ class FailoverChannel implements Channel {
         const waitedMs = Math.ceil(now - call.waitingSince);
         if (waitedMs >= stallMs) this.#search.start();
         call.dueAt = (waitedMs >= stallMs ? now : call.waitingSince) + stallMs;
-        call.options.onStall?.({ waitedMs, hasBegun }, call.connection.probe);
+        call.options.onStall?.({ waitedMs, hasBegun });
       }
       this.#wakeAt(call.dueAt);
     }
