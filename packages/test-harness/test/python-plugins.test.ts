@@ -50,6 +50,15 @@ test('a handler that defines enter() gets its connections once', async () => {
     ['self.connections = [RealPyConnection(connection_id="own")]', ['own']],
     ['self.connections.append(RealPyConnection(connection_id="own"))', ['own']],
     ['self.connections += [RealPyConnection(connection_id="own")]', ['own']],
+    ['self.connections = self.connections + [RealPyConnection(connection_id="own")]', ['own']],
+    [
+      'self.pool.append(RealPyConnection(connection_id="own"))\n    def __init__(self): self.pool = self.connections = []',
+      ['own'],
+    ],
+    [
+      'self.pool.append(RealPyConnection(connection_id="own"))\n    def __init__(self): self.pool = []\n    connections = property(lambda self: self.pool)',
+      ['own'],
+    ],
     ['if not self.connections: self.connections = [RealPyConnection(connection_id="own")]', ['own']],
     ['self.connections.append(RealPyConnection(connection_id=f"own{len(self.connections)}"))', ['own0']],
     ['assert len([] + self.connections) == 3 and context.connections == [context.connection]', three],

@@ -55,7 +55,7 @@ export function fuzzTest(options: SharedOptions & FuzzServersOptions): OrdersTes
   return defineOrdersTest({
     id: 'fuzz',
     suite: 'schedules',
-    title: 'Comparison of two servers with generated schedules',
+    title: 'Generated schedules have the same results on both servers',
     tags: ['nondeterministic'],
     announcement: undefined,
     async search(t, context) {

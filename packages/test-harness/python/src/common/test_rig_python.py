@@ -471,7 +471,7 @@ class _LazyConnections(list):
         return self.copy()[index]
 
     def __add__(self, other: Any) -> Any:
-        return self.copy() + other
+        return super().__add__(other) if self.is_entering and other else self.copy() + other
 
     def __radd__(self, other: Any) -> Any:
         return other + self.copy()
@@ -504,13 +504,17 @@ class MultiConnectionTestHandler(PyStateHandler):
     def _enter_with_connections(self, context: PyStateContext) -> str:
         """Calls `enter`, and provides the connections whether or not an override calls `super().enter`."""
         # A list from an earlier visit of this state stays.
-        if getattr(self, "connections", []) != []:
+        own = getattr(self, "connections", [])
+        if own != [] or isinstance(getattr(type(self), "connections", None), property):
             return self.enter(context)
         self.connections = lazy = _LazyConnections(lambda: self._default_connections(context))
         try:
             return self.enter(context)
         finally:
             lazy.is_entering = False
+            # `enter` may have filled the original list through another name.
+            if own != [] and self.connections is lazy:
+                self.connections = own
 
     def execute_concurrent_operations(self, operations: List[Dict[str, Any]]) -> List[Dict[str, Any]]:
         """Performs operations on all connections at once; those of one connection keep their order.
