@@ -66,6 +66,7 @@ const cases: [command: keyof typeof commands, line: string, exitCode: number, me
   ['etcd-tikv', '--gc-retention=', 2, '--gc-retention must be a duration with a unit'],
   ['etcd-tikv snapshot', '$FILE --check=', 2, '--check must be true or false, got ""'],
   ['etcd-tikv snapshot', '$EMPTY', 1, 'FILE is empty'],
+  ['etcd-tikv snapshot', '-', 2, 'FILE cannot be standard input'],
   // Missing files, after valid durations and booleans
   ['tikv', 'restore $MISSING', 1, '$MISSING'],
   ['tikv-harness', 'run --timeout=1m30s --connect-timeout=1.5h $MISSING.sql', 2, '$MISSING'],
@@ -91,6 +92,7 @@ const cases: [command: keyof typeof commands, line: string, exitCode: number, me
   ['etcd-raft snapshot', 'save $NEW --endpoints=$SILENT --user=a:b ^C', 1, 'interrupted; run the command again'],
   ['etcd-raft snapshot', 'save $NEW --endpoints=$SILENT ^D', 1, 'check --endpoints, and the member at $SILENT'],
   ['etcd-raft migrate', '^C', 1, 'interrupted; run the command again'],
+  ['etcd-raft migrate', '--from-user=root ^C', 1, '--from-user is ignored, because it is not NAME:PASSWORD'],
   ['etcd-tikv', '^C', 0, 'stopped the etcd server'],
 ];
 

@@ -8,7 +8,7 @@ const importHint =
   'import the data into an empty directory with `etcd-raft snapshot restore ETCD_DIR/member/snap/db --skip-hash-check --data-dir DIR`';
 
 const rescueHint =
-  'To recover from damage, replace this member if the others have a quorum. If no healthy member is left, save the data with `etcd-raft snapshot save FILE --data-dir DIR`, and restore FILE';
+  'If the data is damaged and the other members have a quorum, replace this member. If no healthy member is left, save the data with `etcd-raft snapshot save FILE --data-dir DIR`, and restore FILE';
 
 /** Returns an error's message, with the remedy if the data directory is etcd's. */
 export function directoryProblem(error: unknown): string {

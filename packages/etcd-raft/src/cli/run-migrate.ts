@@ -56,6 +56,8 @@ async function run({ values, given }: MigrateFlags, io: CommandProcess, signal: 
       const own = await Promise.all(values[end].split(',').map((url) => openChannel(url, end, values)));
       channels.push(...own);
       const user = parseLogin(values[`${end}-user`]);
+      if (user === undefined && values[`${end}-user`] !== '')
+        io.writeError(`Warning: --${end}-user is ignored, because it is not NAME:PASSWORD\n`);
       return new EtcdEnd({ name: values[end], channels: own, clock: systemClock, signal, report, user });
     };
     const from = await endOf('from');

@@ -83,6 +83,7 @@ export function restoreConfig(args: readonly string[], environment: CommandProce
   const known = Object.fromEntries(variables.map((name) => [name, environment[name]]));
   const { values, positionals } = parseSubcommand(restoreFlags, args, known);
   const file = onlyFile(positionals);
+  if (file === '-') throw new UsageError('FILE cannot be standard input; save the snapshot to a file first');
   const isCheck = isTrue(values.check);
   const pd = values.pd.trim();
   if (pd === '' && !isCheck) throw new UsageError('--pd is required');
