@@ -9,5 +9,4 @@ buildGo('grpc/go');
 buildJava('tikv/java');
 buildJava('etcd/jetcd');
 buildPython('tikv/python');
-installNode(20);
 installNode('newest');

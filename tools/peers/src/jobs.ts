@@ -123,13 +123,13 @@ export const jobs: readonly Job[] = [
     name: 'etcd',
     about: 'etcdctl and clientv3, compared with etcd',
     lane: 'etcd',
-    run: (length) => runEtcd(1, length === 'long'),
+    run: (length) => runEtcd(1, length),
   },
   {
     name: 'etcd-3',
     about: 'etcdctl and clientv3 on three members, with the leader killed',
     lane: 'etcd',
-    run: () => runEtcd(3, true),
+    run: (length) => runEtcd(3, length),
   },
   { name: 'etcd3', about: 'the npm client etcd3, compared with etcd', lane: 'etcd', run: runEtcd3 },
   {
@@ -141,6 +141,7 @@ export const jobs: readonly Job[] = [
   {
     name: 'etcd3-dependents',
     about: 'libraries that depend on etcd3, on @tikv-client/etcd3',
+    long: true,
     lane: 'etcd',
     run: runEtcd3Dependents,
   },
@@ -219,7 +220,7 @@ export const jobs: readonly Job[] = [
   {
     name: 'released-programs',
     about: 'examples and README programs of earlier releases',
-    lane: 'other',
+    lane: 'tikv',
     run: runReleasedPrograms,
   },
   { name: 'etcd-large', about: 'more values than memory holds, and a million keys', run: runLarge },
@@ -233,8 +234,13 @@ export const jobs: readonly Job[] = [
   { name: 'bulk', about: 'a million keys, and 100 MB in one call', run: runBulk },
   { name: 'large-values', about: 'values too large for a single response', long: true, run: runLargeValues },
   { name: 'soak', about: 'half a million transactions on one cluster', long: true, run: runSoak },
-  { name: 'sql', about: 'the harness on MariaDB', lane: 'other', run: () => runSql('mariadb') },
-  { name: 'mysql', about: 'the harness on MySQL', lane: 'other', run: () => runSql('mysql') },
+  { name: 'sql', about: 'the harness on MariaDB', lane: 'other', run: () => runSql('mariadb', { workloads: true }) },
+  {
+    name: 'mysql',
+    about: 'the harness on MySQL',
+    lane: 'other',
+    run: (length) => runSql('mysql', { workloads: length === 'long' }),
+  },
   { name: 'sql-suites', about: 'the suites of the harness on MariaDB', lane: 'other', run: () => runSuites('mariadb') },
   { name: 'mysql-suites', about: 'the suites of the harness on MySQL', lane: 'other', run: () => runSuites('mysql') },
   {

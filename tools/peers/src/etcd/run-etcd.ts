@@ -23,17 +23,18 @@ const settledMs = 5_200;
  * scenario passes if our responses equal etcd's on every engine.
  *
  * A single member is killed and restarted. In a three-member cluster, the leader is killed between the two halves of
- * the scripts, and a second member at the end. With `allBackends`, RocksDB runs beside the memory engine, and so does
- * `etcd-tikv`, with one front end for each member.
+ * the scripts, and a second member at the end. `etcd-tikv` runs with one front end for each member. A short run
+ * divides the backends between the sizes: the memory engine on one member, and RocksDB and `etcd-tikv` on three.
  */
-export function runEtcd(size: 1 | 3, allBackends: boolean): Promise<PeerResult> {
-  const engines = engineNames.filter((engine) => allBackends || engine === 'memory');
+export function runEtcd(size: 1 | 3, length: 'short' | 'long'): Promise<PeerResult> {
+  const engines = length === 'long' ? engineNames : ([size === 1 ? 'memory' : 'rocksdb'] as const);
+  const withFrontEnds = comparesFrontEnds && (length === 'long' || size === 3);
   const binaries = buildEtcd();
   return withCaseFiles(async (cases) => {
     const run = (program: EtcdProgram): Promise<Transcript> => answersOf(program, size, binaries, cases);
     const [theirs, onTikv, ...ours] = await Promise.all([
       run({ name: 'etcd', command: [binaries.etcd] }),
-      allBackends && comparesFrontEnds ? run(frontEndProgram()) : undefined,
+      withFrontEnds ? run(frontEndProgram()) : undefined,
       ...engines.map((engine) => run(ourProgram(engine))),
     ]);
     const scripts = join(cases, 'scenarios');

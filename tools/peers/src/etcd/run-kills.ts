@@ -5,7 +5,7 @@ import { Porcupine } from '../porcupine/porcupine.js';
 import type { JudgedHistory } from '../porcupine/porcupine.js';
 import { engineNames, ourProgram } from './our-program.js';
 
-const killCounts = { short: 10, long: 25 } as const;
+const killCounts = { short: 6, long: 25 } as const;
 const program = fileURLToPath(new URL('../../../../e2e/etcd/kill/main.ts', import.meta.url));
 
 interface KillRun {

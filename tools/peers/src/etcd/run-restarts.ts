@@ -4,7 +4,7 @@ import type { EtcdProgram } from './etcd-servers.js';
 import { engineNames, ourProgram } from './our-program.js';
 import { restartUnderLoad } from './restart-under-load.js';
 
-const rounds = { short: 3, long: 10 };
+const rounds = { short: 1, long: 10 };
 
 /**
  * Transfers the leadership and restarts three members one at a time with SIGTERM. Meanwhile clientv3 writes from many

@@ -18,7 +18,7 @@ import { ProxyServer } from './proxy.js';
 import type { ProxyKind } from './proxy.js';
 
 const root = join(peersFolder, '../..');
-const versions = { short: [20, 'newest'], long: [20, 22, 24, 'newest'] } as const;
+const versions = { short: ['newest'], long: [20, 22, 24, 'newest'] } as const;
 const timeoutMs = 180_000;
 
 /**

@@ -10,11 +10,12 @@ import type { JudgedHistory } from './porcupine.js';
 import { historyKinds, randomHistory } from './random-history.js';
 
 const generated = 1_000;
-const simulated = 30;
+const simulatedCounts = { short: 6, long: 30 };
 const simulation = fileURLToPath(new URL('../../../../e2e/simulation/main.ts', import.meta.url));
 
 /** Checks that porcupine and `checkers` agree on random histories, and on histories from simulated etcd clusters. */
-export async function runPorcupine(): Promise<PeerResult> {
+export async function runPorcupine(length: 'short' | 'long'): Promise<PeerResult> {
+  const simulated = simulatedCounts[length];
   const porcupine = new Porcupine();
   const counts = { ok: 0, violation: 0, unknown: 0 };
   const failed: { id: string; detail: string }[] = [];
@@ -32,7 +33,7 @@ export async function runPorcupine(): Promise<PeerResult> {
       await judge(`${kind} ${seed}`, randomHistory(random, kind, isSpoilt), !isSpoilt);
     }
     const notes = [`${counts.ok} of the generated histories are linearizable, ${counts.violation} are not`];
-    const histories = await simulatedHistories();
+    const histories = await simulatedHistories(simulated);
     for (const [seed, history] of histories.entries()) await judge(`simulated etcd, seed ${seed}`, history, true);
     const cases = generated + simulated;
     if (histories.length !== simulated) failed.push({ id: 'simulation', detail: `${histories.length} histories` });
@@ -53,11 +54,11 @@ export async function runPorcupine(): Promise<PeerResult> {
   }
 }
 
-async function simulatedHistories(): Promise<readonly JudgedHistory[]> {
+async function simulatedHistories(count: number): Promise<readonly JudgedHistory[]> {
   const folder = mkdtempSync(join(tmpdir(), 'peers-histories-'));
   const file = join(folder, 'histories.jsonl');
   const conditions = process.env['PEERS_FROM_SOURCE'] === '1' ? ['--conditions=source'] : [];
-  const wanted = ['--scenario', 'etcd', '--count', String(simulated), '--histories', file];
+  const wanted = ['--scenario', 'etcd', '--count', String(count), '--histories', file];
   try {
     const child = spawn(process.execPath, [...conditions, '--import', 'tsx', simulation, ...wanted], {
       stdio: ['ignore', 'ignore', 'inherit'],

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -92,7 +92,8 @@ async function check(present: readonly Release[], folder: string): Promise<Verdi
   writeFileSync(join(folder, 'vitest.config.js'), vitestConfig);
   linkDependencies('.', folder);
   const sources: string[] = [];
-  for (const release of present) sources.push(...(await prepare(release, join(folder, release.name))));
+  const seen = new Set<string>();
+  for (const release of present) sources.push(...(await prepare(release, join(folder, release.name), seen)));
   // Run before compiling. Compiling leaves a tsconfig.json behind, whose `paths` Vitest would apply.
   const verdicts = await runVitest(['--root', folder], {});
   for (const { name, otherRunners: runners } of present) {
@@ -102,11 +103,22 @@ async function check(present: readonly Release[], folder: string): Promise<Verdi
   return [...verdicts, ...(await compile(folder, sources))];
 }
 
-/** Writes a release's programs to `folder`, and returns the TypeScript files among them relative to its parent. */
-async function prepare({ name, commit, ...release }: Release, folder: string): Promise<string[]> {
+/**
+ * Writes a release's programs to `folder`, and returns the TypeScript files among them relative to its parent. `seen`
+ * has the programs that earlier releases run, and an unchanged one is only compiled again.
+ */
+async function prepare({ name, commit, ...release }: Release, folder: string, seen: Set<string>): Promise<string[]> {
   const examples = checkOut(commit, examplePattern, folder).filter((path) => /^examples\/.*\.ts$/.test(path));
   const programs = await release.programs(folder);
-  writeFileSync(join(folder, 'programs.test.js'), testOf(name, programs));
+  const changed = programs.filter(({ file, output, notRun }) => {
+    const source = readFileSync(join(folder, file), 'utf8');
+    const key = JSON.stringify([source, output, notRun]);
+    // A program that uses other files of its release can change with them.
+    const isRepeated = seen.has(key) && !/['"`]\.\.?\/|import\.meta/.test(source);
+    seen.add(key);
+    return !isRepeated;
+  });
+  writeFileSync(join(folder, 'programs.test.js'), testOf(name, changed));
   linkDependencies('e2e', folder);
   linkDependencies('examples', join(folder, 'examples'));
   return [...examples, ...programs.map(({ file }) => file)].map((path) => `${name}/${path}`);

@@ -13,7 +13,10 @@ import { sessionCases } from './session-cases.js';
 import { judge } from './sql-case.js';
 
 /** Runs the checks of the SQL test harness on a real server. */
-export async function runSql(product: DatabaseProduct): Promise<PeerResult> {
+export async function runSql(
+  product: DatabaseProduct,
+  { workloads }: { readonly workloads: boolean },
+): Promise<PeerResult> {
   const cases = [
     ...driverCases,
     ...sessionCases,
@@ -21,7 +24,7 @@ export async function runSql(product: DatabaseProduct): Promise<PeerResult> {
     ...sandboxCases,
     ...pluginCases,
     ...faultCases(product),
-    ...workloadCases(product),
+    ...(workloads ? workloadCases(product) : []),
   ];
   await using process = await DatabaseServer.start({ product });
   await using server = await openSqlServer(process.url);
