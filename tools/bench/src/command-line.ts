@@ -39,8 +39,8 @@ export async function usage(): Promise<string> {
   const lines: string[] = [];
   for (const [name, { about, load }] of Object.entries(benches)) {
     const { operations } = await load();
-    lines.push(`  ${name.padEnd(14)}${about}`);
-    if (operations !== undefined) lines.push(`${' '.repeat(16)}operations: ${operations.join(', ')}`);
+    lines.push(`  ${name.padEnd(16)}${about}`);
+    if (operations !== undefined) lines.push(`${' '.repeat(18)}operations: ${operations.join(', ')}`);
   }
   return `npm run bench [name...] [-- --seconds 3 --rounds 3 --in-flight 1,64,256 --operations get,scan]
 
