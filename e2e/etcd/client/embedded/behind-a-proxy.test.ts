@@ -51,6 +51,7 @@ describe('members that respond to status requests, but not to reads', () => {
   test.each([
     ['h h h w w', 10_000],
     ['h h h w w', 1_000],
+    ['h h h l', 10_000],
     ['hh hh w', 10_000],
     ['hww hww', 10_000],
     ['hhwww', 10_000],

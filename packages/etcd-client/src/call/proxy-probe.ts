@@ -6,7 +6,9 @@ import type { Channel, Metadata, UnaryDone } from '@tikv-client/http2';
 import { healthCheck } from './member-search.js';
 
 const probeRequests = 3;
-const probeTimeoutMs = 500;
+const statusTimeoutMs = 500;
+/** A health check is a read, which takes longer than a status request on a busy or distant member. */
+const checkTimeoutMs = 2_000;
 /** How long the result of a probe is reused. */
 const probeValidMs = 1_000;
 
@@ -54,7 +56,7 @@ export class ProxyProbe {
     if (this.#clock.monotonic() - this.#checkedAt >= probeValidMs) {
       const { path, bytes } = healthCheck();
       this.#checkedAt = this.#clock.monotonic();
-      this.#checks = this.#send(path, bytes, (failure) => failure?.code !== StatusCode.CANCELLED);
+      this.#checks = this.#send(path, bytes, checkTimeoutMs, (failure) => failure?.code !== StatusCode.CANCELLED);
     }
     return (await this.#within(this.#checks, waitMs)).filter(Boolean).length;
   }
@@ -74,15 +76,21 @@ export class ProxyProbe {
     this.#outcomes = this.#send(
       path,
       request.encode({}),
+      statusTimeoutMs,
       (failure, bytes) => failure?.code ?? memberOf(bytes as Uint8Array),
     );
   }
 
-  #send<T>(path: string, request: Uint8Array, outcomeOf: (...result: Parameters<UnaryDone>) => T): Promise<T>[] {
+  #send<T>(
+    path: string,
+    request: Uint8Array,
+    timeoutMs: number,
+    outcomeOf: (...result: Parameters<UnaryDone>) => T,
+  ): Promise<T>[] {
     const options = { deadline: Infinity, metadata: this.#metadata() };
     const send = (resolve: (outcome: T) => void): void => {
       // The request is cancelled, because the transport would suspect the connection if it timed out.
-      const timer = this.#clock.setTimer(probeTimeoutMs, () => cancel());
+      const timer = this.#clock.setTimer(timeoutMs, () => cancel());
       const cancel = this.#channel.unary(path, request, options, (failure, response) => {
         timer.cancel();
         resolve(outcomeOf(failure, response));
