@@ -39,6 +39,7 @@ describe.each([
   { release: '0.4', folder: 'written-by-0e85b169', savedAs: 'token' },
   { release: '0.5', folder: 'written-by-851244ba', savedAs: 'token' },
   { release: '0.6', folder: 'written-by-5bc2bc4c', savedAs: 'token' },
+  { release: '0.7', folder: 'written-by-747bf548', savedAs: 'token' },
 ])('data written by $release', ({ folder, savedAs }) => {
   const read = (file: string) => readFileSync(pathOf(folder, file), 'utf8');
 
@@ -80,6 +81,7 @@ test.for([
   ['0.4', 'written-by-0e85b169'],
   ['0.5', 'written-by-851244ba'],
   ['0.6', 'written-by-5bc2bc4c'],
+  ['0.7', 'written-by-747bf548'],
 ] as const)('a snapshot that a front end of %s saved restores with its keys, leases and users', async ([, folder]) => {
   const { url: pd } = await setUp();
   const restore = new Command(runSnapshot, 'snapshot', 'restore', pathOf(folder, 'etcd-store.db'), `--pd=${pd}`);

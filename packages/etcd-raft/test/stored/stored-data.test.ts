@@ -59,6 +59,7 @@ describe.each([
   ['0.4', 'written-by-0e85b169'],
   ['0.5', 'written-by-851244ba'],
   ['0.6', 'written-by-5bc2bc4c'],
+  ['0.7', 'written-by-747bf548'],
 ])('data written by %s', (_release, folderName) => {
   const fixtures = fileURLToPath(new URL(folderName, import.meta.url));
 

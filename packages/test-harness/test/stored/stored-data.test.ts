@@ -41,6 +41,7 @@ describe.each([
   ['0.2', 'written-by-6db4c0f5', /bank: transfers +20 +26 +45\.7 +382\.7 +116 /],
   ['0.5', 'written-by-851244ba', /bank: transfers +20 +5 +26\.0 +4386\.8 +3126 /],
   ['0.6', 'written-by-5bc2bc4c', /bank: transfers +20 +3 +50\.2 +5759\.0 +3161 /],
+  ['0.7', 'written-by-747bf548', /bank: transfers +20 +10 +41\.1 +1544\.2 +1267 /],
 ])('files written by %s', (_release, folderName, figures) => {
   const fixtures = fileURLToPath(new URL(folderName, import.meta.url));
   beforeEach(() => cpSync(fixtures, folder, { recursive: true }));
