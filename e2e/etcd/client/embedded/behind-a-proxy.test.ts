@@ -61,6 +61,12 @@ describe('members that respond to status requests, but not to reads', () => {
     await expect(readAll(timeoutMs)).resolves.toHaveLength(30);
   });
 
+  test('health checks delay the read of a working member by at most 500 ms', async () => {
+    const { clock, readAll } = await cluster('h h h w');
+    await readAll(10_000);
+    expect(clock.monotonic()).toBeLessThanOrEqual(3 * 2_000 + 500 + 1);
+  });
+
   test.each([
     ['h w', 2_000, 1],
     ['h l', 2_000, 1],

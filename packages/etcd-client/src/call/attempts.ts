@@ -15,6 +15,9 @@ import { firstResponse } from './streams.js';
 import { judgeStatus } from './verdict.js';
 import type { Verdict } from './verdict.js';
 
+/** A member that passes its health checks by then is used without waiting for those of hung members. */
+const firstComparisonMs = 500;
+
 /** How a call may be sent and retried. */
 export interface CallManner {
   /** The name of the call in errors, such as `put`. */
@@ -149,11 +152,13 @@ export class Attempts<Req, Res> {
   async #sendIfHealthier(endpoint: string, connectMs: number): Promise<Outcome<Res>> {
     const { endpoints, clock } = this.#deps;
     const stalled = this.#inFlight.map((attempt) => attempt.endpoint);
-    const waitMs = (this.deadline - clock.monotonic()) / 4;
-    const checks = Promise.all([endpoint, ...stalled].map((one) => probeOf(endpoints, one).promptChecks(waitMs)));
     const untilAborted = { deadline: Infinity, signal: this.limits().signal };
-    const [own = 0, ...others] = await waitWithin(checks, clock, untilAborted, () => new Error('no response'));
-    if (own > Math.min(...others)) return this.send(endpoint, connectMs, Infinity);
+    const totalMs = (this.deadline - clock.monotonic()) / 4;
+    for (const waitMs of totalMs > firstComparisonMs ? [firstComparisonMs, totalMs - firstComparisonMs] : [totalMs]) {
+      const checks = Promise.all([endpoint, ...stalled].map((one) => probeOf(endpoints, one).promptChecks(waitMs)));
+      const [own = 0, ...others] = await waitWithin(checks, clock, untilAborted, () => new Error('no response'));
+      if (own > Math.min(...others)) return this.send(endpoint, connectMs, Infinity);
+    }
     return slow(stalled[0] as string, 'no response yet');
   }
 
