@@ -80,6 +80,36 @@ describe('an optimistic commit that waits for a pessimistic transaction', () => 
     }),
   );
 
+  test.for([0, 30])('lets a call for several keys pass, although it is retried at once (%d ms away)', async (delayMs) =>
+    withTxn(async ({ client, other, setup }) => {
+      setup.hold = () => setup.sleep(delayMs);
+      const pessimistic = await other.begin({ mode: 'pessimistic' });
+      await pessimistic.lockKeys(['a']);
+      let conflicts = 0;
+      const write = (): Promise<unknown> => put(client, { a: '1', b: '1' }).catch(() => ++conflicts < 10 && write());
+      const writing = write();
+      await setup.until(() => setup.locks().length === 2);
+      await pessimistic.lockKeys(['b', 'c']);
+      expect(conflicts).toBeLessThanOrEqual(1);
+      await pessimistic.rollback();
+      await writing;
+    }),
+  );
+
+  test('gives up after one more backoff if it gets its first lock late', async () =>
+    withTxn(async ({ client, other, setup }) => {
+      const pessimistic = await other.begin({ mode: 'pessimistic' });
+      await pessimistic.lockKeys(['a']);
+      const foreign = await ForeignTxn.begin(setup, client, 'b');
+      await foreign.prewrite({ b: '1' });
+      const error = failure(put(client, { a: '1', b: '1' }));
+      await setup.sleep(100);
+      await foreign.rollback(['b']);
+      await setup.until(() => setup.locks().length === 2);
+      expect((await timed(setup, pessimistic.lockKeys(['b'])))[1]).toBeLessThan(340);
+      expect((await error).code).toBe('KEY_WRITE_CONFLICT');
+    }));
+
   test.for(['lists other waiters', 'does not respond'])('keeps waiting if its store %s', async (store) =>
     withTxn(async ({ client, cluster, other, setup }) => {
       if (store === 'does not respond') cluster.addFault({ method: 'GetLockWaitInfo', on: 'reply', action: 'drop' });

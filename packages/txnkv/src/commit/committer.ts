@@ -31,6 +31,7 @@ import { Prewrite } from './prewrite.js';
 import { splitFirst } from './split-first.js';
 import type { SplitRegions } from './split-first.js';
 import { rollbackKeys } from '../lock/rollback-keys.js';
+import { letWaiterPass } from './lock-waiters.js';
 import { contendedRange } from '../serializable/contended-range.js';
 import type { Reads } from '../state/read-set.js';
 import { validateReads } from '../serializable/validate-reads.js';
@@ -105,8 +106,9 @@ export class Committer {
     core.moveTo({ kind: 'committing' });
     let latch: LatchGuard | undefined;
     let done: Committed = nothingCommitted;
+    const { ageMs } = core;
     try {
-      if (core.ageMs > youngMs && core.buffer.count > 0) await safePoint.checkFresh(core.startTs, limits);
+      if (ageMs > youngMs && core.buffer.count > 0) await safePoint.checkFresh(core.startTs, limits);
       if (this.#locks !== undefined) await this.#lockWrites(this.#locks, limits);
       const plan =
         core.buffer.count > entriesPerChunk
@@ -124,6 +126,7 @@ export class Committer {
     } catch (error) {
       core.moveTo({ kind: error instanceof UndeterminedError ? 'undetermined' : 'rolledBack' });
       if (core.state.kind === 'rolledBack') this.#cleanUp();
+      if (core.hasGivenWay) await letWaiterPass(this.#components, core.ageMs - ageMs, limits);
       throw error;
     } finally {
       this.#heartbeat.stop();

@@ -1,6 +1,8 @@
 import { commands } from '@tikv-client/kvproto';
 import type { CallLimits } from '@tikv-client/runtime';
+import { until } from '../lock/until.js';
 import type { RequestComponents } from '../request/components.js';
+import type { ReadComponents } from '../snapshot/components.js';
 
 /** Most locks are gone after two pauses. After the eighth, the prewrite's own locks are about to expire anyway. */
 const firstCheckedPause = 2;
@@ -8,6 +10,7 @@ const lastCheckedPause = 8;
 /** No further check starts after this many requests, however many stores hold the transaction's locks. */
 const maxRequests = 10;
 const requestTimeoutMs = 500;
+const maxPassingMs = 500;
 
 /** A store lists the waiters of all keyspaces, so their keys are not decoded. */
 const listWaiters = { ...commands.GetLockWaitInfo, responseKeys: [] };
@@ -47,4 +50,18 @@ export class LockWaiters {
     );
     return (await Promise.all(found)).includes(true);
   }
+}
+
+/**
+ * Delays the failure of a commit that has given way. A waiter without a fair lock needs up to four round trips to take
+ * the freed key, so an immediate retry would always overtake it. The commit itself has taken more than that.
+ */
+export async function letWaiterPass(
+  { clock, background }: ReadComponents,
+  commitMs: number,
+  limits: CallLimits,
+): Promise<void> {
+  const pause = clock.sleep(Math.min(commitMs, maxPassingMs), background.signal);
+  // The commit fails with its conflict even if the pause is interrupted.
+  await until(pause, 'commit', clock, limits).catch(() => {});
 }

@@ -114,11 +114,10 @@ export class Prewrite {
   async #sendBatch(indexes: readonly number[], target: BatchTarget): Promise<unknown> {
     if (this.#mode.kind === '1pc' && indexes.length < this.#plan.mutations.length) this.#leaveOnePhase(this.#mode);
     const batch: Batch = { indexes, isRejected: false };
-    let pauses = 0;
     let isRetryRequest = isAnyOf(indexes, this.#regrouped);
     const txnSize = isRetryRequest ? unknownTxnSize : this.#sizeIn(target.region, indexes);
     try {
-      for (;;) {
+      for (let pauses = 0; ; pauses += 1) {
         const locks = await this.#send(batch, txnSize, target, isRetryRequest);
         if (locks === regroup) {
           this.#regrouped = withAll(this.#regrouped, indexes);
@@ -134,7 +133,7 @@ export class Prewrite {
         }
         this.#plan.commitHeartbeat.onForeignLocks();
         const isOpen = isAnyOf(indexes, this.#outcomeUnknown);
-        const mayBeDeadlocked = async (): Promise<boolean> => this.#waiters?.check(pauses++, target) ?? false;
+        const mayBeDeadlocked = async (): Promise<boolean> => this.#waiters?.check(pauses, target) ?? false;
         await passForeignLocks(this.#components, this.#core, locks, target, isOpen, mayBeDeadlocked);
         isRetryRequest = true;
       }
