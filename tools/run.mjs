@@ -299,7 +299,7 @@ async function step(name, [command, ...commandArgs], { failFast = true, env = en
 /** Exits once the output is flushed. A pipe holds only 64 KiB, and its reader may be slow. */
 function finish(status, failedPart) {
   const times = parts.map(([name, seconds]) => `${name} ${seconds.toFixed(1)} s`).join(', ') + firstSign();
-  process.stdout.write(failedPart ? `${job}: "${failedPart}" failed (${times})\n` : `${job}: ${times}\n`);
+  process.stdout.write(failedPart ? `${job}: "${failedPart}" failed${times && ` (${times})`}\n` : `${job}: ${times}\n`);
   if (existsSync(closingLineFile)) process.stdout.write(readFileSync(closingLineFile));
   rmSync(scratch, { recursive: true, force: true });
   return new Promise(() => process.stdout.write('', () => process.exit(status)));

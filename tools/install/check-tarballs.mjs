@@ -6,6 +6,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { node, npm, npx, readManifest, root } from '../commands.mjs';
+import { unknownPackages } from './pack.mjs';
 import { replacePacked } from './packed-folder.mjs';
 import {
   checkCommand,
@@ -133,6 +134,8 @@ function loadBothWays(entries) {
 
 /** Packing again replaces our files in the folder, and no others. */
 export function checkRepacking(scratch) {
+  assert.match(unknownPackages(['--no-rocks']), /unknown flag/);
+  assert.equal(unknownPackages(['--no-rocksdb', 'rawkv']), undefined);
   const foreign = {
     'lost+found/a': '',
     'notes.txt': '',

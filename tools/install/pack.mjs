@@ -13,11 +13,13 @@ const defaultSelection = [
   '@tikv-client/tikv-cli',
 ];
 
-/** Returns an error message if `args` has a name that is not a package. pnpm ignores one as long as another matches. */
+/** Returns an error message if `args` has an unknown package or flag. pnpm ignores one as long as another matches. */
 export function unknownPackages(args) {
   const names = publishedPackages().map(({ manifest }) => manifest.name);
   const short = names.map(toolkitSubpath);
-  // Flags, and pnpm's patterns and paths, are not names.
+  const flag = args.find((argument) => argument.startsWith('-') && argument !== '--no-rocksdb');
+  if (flag !== undefined) return `unknown flag ${flag}; flags: --no-rocksdb`;
+  // pnpm's patterns and paths are not names.
   const unknown = args.filter((name) => /^@?\w[\w/-]*$/.test(name) && !names.includes(name) && !short.includes(name));
   return unknown.length === 0 ? undefined : `unknown package ${unknown.join(', ')}; packages: ${short.join(', ')}`;
 }
