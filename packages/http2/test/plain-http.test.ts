@@ -90,6 +90,17 @@ test('an HTTP connection is closed after ten idle minutes', async () => {
   await Promise.all([once(session, 'goaway'), pauseFor(600_000)]);
 });
 
+test('an HTTP connection is not idle while one of its responses is open', async () => {
+  const { events, session, pauseFor } = await start();
+  const watch = session.request({ ':path': '/watch' });
+  await once(watch, 'response');
+  await text(session.request());
+  await pauseFor(3_600_000);
+  events.end();
+  await text(watch);
+  expect(await text(session.request())).toBe('ok');
+});
+
 test('a shutdown responds to a request that the client sent before it saw the GOAWAY', async () => {
   const { clock, server, socket, input, session } = await start();
   await text(session.request());

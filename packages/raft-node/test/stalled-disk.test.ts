@@ -29,6 +29,16 @@ async function start(options: Partial<RaftNodeOptions> = {}, peerPort?: LedgerCl
   return { cluster, leader, one, other, slow, stall, put };
 }
 
+test('a healthy member reports nothing about stalls', async () => {
+  const { cluster, leader } = await start();
+  let changes = 0;
+  leader.node!.onStallChange(() => (changes += 1));
+  await cluster.clock.advance(500);
+  expect(changes).toBe(0);
+  expect(cluster.log.filter((line) => line.includes('stalled'))).toEqual([]);
+  await cluster.close();
+});
+
 test('a leader keeps sending heartbeats while all disks are stalled', async () => {
   const disks: { stall?: Promise<void> } = {};
   const cluster = new LedgerCluster(3, {}, () => ({ before: () => disks.stall }));

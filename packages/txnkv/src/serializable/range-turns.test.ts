@@ -28,6 +28,21 @@ test('turns pass over calls that timed out or were aborted, and leave no timer',
   expect(clock.pendingTimers).toBe(0);
 });
 
+test.each([
+  ['inside', 1, 'a'],
+  ['outside', 2, 'z'],
+])('a turn that wrote %s its range admits %i of the waiting calls', async (_where, expected, key) => {
+  const clock = new SimulatedClock();
+  const turns = new RangeTurns(clock);
+  const take = () => turns.take({ start: Buffer.from('a'), end: Buffer.from('b') }, unlimited, conflict);
+  const end = await take();
+  let admitted = 0;
+  for (const turn of [take(), take(), take()]) void turn.then(() => (admitted += 1));
+  end([{ key: Buffer.from(key) }]);
+  await clock.advance(1);
+  expect(admitted).toBe(expected);
+});
+
 test('closing ends the waits at once', async () => {
   const clock = new SimulatedClock();
   const turns = new RangeTurns(clock);
