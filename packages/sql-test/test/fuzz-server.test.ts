@@ -4,6 +4,7 @@ import type { SqlServer } from '@tikv-client/sql-session';
 import { failure, interceptServer } from '@tikv-client/sql-session/internal';
 import { expect, test } from 'vitest';
 import { fuzzFeatures } from '../src/fuzz/one-server/features.js';
+import { FuzzLog } from '../src/fuzz/one-server/fuzz-log.js';
 import { generateCase } from '../src/fuzz/one-server/generate-case.js';
 import { groupFindings } from '../src/fuzz/one-server/grouping.js';
 import { scriptOf } from '../src/fuzz/one-server/script.js';
@@ -151,6 +152,7 @@ test('features, levels and constraints that the server lacks are left out', asyn
 test('a server that declines the statements does not pass', async () => {
   expect(await fuzz(responding(/USE INDEX/, failure(1064)), { schedules: 2 })).toMatchObject({
     verdict: 'inconclusive',
+    summary: 'no wrong result in 2 schedules; the server declined 2',
     warnings: ['Seed 1, schedule 1 was not checked to its end: error 1064'],
   });
 });
@@ -302,4 +304,37 @@ test.each(fuzzFeatures)('schedules use %s unless the feature is excluded', (feat
       return [...setup, ...lines.map(({ sql }) => sql)].some((sql) => syntax[feature].test(sql));
     });
   expect([fuzzFeatures, fuzzFeatures.filter((one) => one !== feature)].map(isUsedWith)).toEqual([true, false]);
+});
+
+test('a finding is known only if an earlier one has the same signature', () => {
+  const log = new FuzzLog({});
+  log.add({ verdict: 'wrong', signature: 'index: with dates', step: '', example: [] });
+  expect(log.countIfKnown('index: with strings')).toBe(false);
+  expect(log.countIfKnown('index: with dates')).toBe(true);
+});
+
+test('the reader uses REPEATABLE READ at any level of the writer', () => {
+  const { lines } = scriptOf({ ...cases[0]!, level: 'READ COMMITTED' }, 'tidb');
+  const firstOf = (name: string): unknown => lines.find(({ session }) => session === name)?.sql;
+  expect(firstOf('reader')).toBe('SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ');
+  expect(firstOf('writer')).toBe('SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED');
+});
+
+test('an update with a join tags the rows of both tables', () => {
+  const update = { kind: 'update', table: 't', joins: true, where: [], change: undefined, tag: 7 } as const;
+  const { lines } = scriptOf({ ...cases[0]!, features: ['joins'], columns: ['pid'], steps: [update] }, 'tidb');
+  expect(lines.at(-1)?.sql).toBe('UPDATE t JOIN c ON pid = id SET v = 7, w = 7');
+});
+
+test('a table has no index on a missing column, and its copy has no non-unique index', () => {
+  const indexes = (['k', 'u'] as const).map((column) => ({
+    table: 't' as const,
+    name: `i${column}`,
+    isUnique: false,
+    parts: [{ column, prefix: undefined, isDescending: false }],
+  }));
+  expect(scriptOf({ ...cases[0]!, columns: ['k'], indexes, rows: [] }, 'tidb').setup).toEqual([
+    'CREATE TABLE t (id INT NOT NULL, k INT, v INT, KEY ik (k))',
+    'CREATE TABLE t_copy (id INT NOT NULL, k INT, v INT)',
+  ]);
 });

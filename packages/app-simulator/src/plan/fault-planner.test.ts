@@ -34,3 +34,11 @@ test('a plan survives formatting and parsing', () => {
   for (const plan of [...plans(faultKinds), ...plans([])])
     expect(parsePlan(formatPlan(plan), 3, faultKinds)).toEqual(plan);
 });
+
+test('a plan can strike several writes of one process, but none twice', () => {
+  const targets = plans(['lost-response']).map(({ faults }) =>
+    faults.filter(({ process, access }) => process === 0 && access === 'write').map(({ nth }) => nth),
+  );
+  expect(Math.max(...targets.map(({ length }) => length))).toBeGreaterThan(1);
+  for (const writes of targets) expect(writes).toEqual([...new Set(writes)]);
+});
