@@ -14,14 +14,14 @@ test('a response that stops midway is reported at most a quarter of the attempt 
       return bytesReceived;
     },
     unary(_path, _request, options) {
-      options.onMetadata?.({});
+      options.onMetadata?.([]);
       return () => {};
     },
     close() {},
   };
   const settings = resolveEtcdClientOptions({ endpoints: 'member:2379', attemptTimeoutMs: 1_000 });
   const deps = { transport: { open: () => member as Channel }, clock, random: new SeededRandom(1) };
-  const channel = createFailoverEndpoints(settings, deps, () => ({})).channel('member:2379');
+  const channel = createFailoverEndpoints(settings, deps, () => []).channel('member:2379');
   const stalls: Stall[] = [];
   const options = { deadline: Infinity, movable: true, onStall: (stall: Stall) => void stalls.push(stall) };
   channel.unary('/etcdserverpb.KV/Range', new Uint8Array(0), options, () => {});
