@@ -78,6 +78,17 @@ describe('sessions', () => {
     expect(await clock.runUntil(step.blocked())).toBe(false);
   });
 
+  it("fall back to the quiet period on time if TiDB's lock views are slow", async () => {
+    const gate = held();
+    const clock = new SimulatedClock();
+    const server = new ScriptedServer(() => gate.wait);
+    Object.assign(server, { product: 'tidb', lockWaits: () => clock.sleep(60_000).then(() => []) });
+    await using s = await openSessions(server, ['A'], { clock });
+    const begin = clock.monotonic();
+    expect(await clock.runUntil(s.A.start('update').waitsFor())).toMatchObject({ kind: 'unknown' });
+    expect(clock.monotonic() - begin).toBe(5000);
+  });
+
   it('return errors as values, and reject a full queue and duplicate names', async () => {
     const server = new ScriptedServer(() => failure(1213));
     await using s = await openSessions(server, ['A'], { maxQueued: 1 });

@@ -110,16 +110,14 @@ export class SessionStep implements Step {
   }
 
   async #ownWait(): Promise<LockWait | undefined> {
-    const { server, clock, serverId, statement } = this.#parts;
+    const { clock, serverId, statement } = this.#parts;
     const since = clock.monotonic();
     if (await this.#endsWithin(promptMs)) return undefined;
+    // A slow poll gets time to name the blocker, but must not hold up the fallback indefinitely.
+    const pollsEnd = since + Math.max(this.#quietMs(true), quietOnTidbMs);
     let hasViews = false;
     for (;;) {
-      // If the server is down, the statement itself reports the error.
-      const waits = await Promise.race([
-        server.lockWaits().catch(() => undefined),
-        this.#outcome.then(() => undefined),
-      ]);
+      const waits = await this.#poll(pollsEnd);
       if (this.#ended) return undefined;
       const own = waits?.find(({ waiter }) => waiter === serverId());
       if (own !== undefined) return own;
@@ -131,6 +129,14 @@ export class SessionStep implements Step {
       }
       if (await this.#endsWithin(hasViews ? Math.min(leftMs, promptMs) : leftMs)) return undefined;
     }
+  }
+
+  /** Returns undefined if the lock views cannot be read by the deadline, or the statement ends first. */
+  #poll(deadline: number): Promise<readonly LockWait[] | undefined> {
+    const { server, clock } = this.#parts;
+    const waits = Promise.race([server.lockWaits(), this.#outcome.then(() => undefined)]);
+    // If the server is down, the statement itself reports the error.
+    return waitWithin(waits, clock, { deadline }, () => new Error()).catch(() => undefined);
   }
 
   #quietMs(hasViews: boolean): number {

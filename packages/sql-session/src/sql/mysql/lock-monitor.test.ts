@@ -1,6 +1,6 @@
 import { SimulatedClock } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
-import { ScriptedServer } from '../../testing/scripted-server.js';
+import { failure, ScriptedServer } from '../../testing/scripted-server.js';
 import { ConnectionIds } from './connection-ids.js';
 import { LockMonitor } from './lock-monitor.js';
 import { metadataBlockers } from './metadata-locks.js';
@@ -58,6 +58,53 @@ test("two processes that poll in alternation let InnoDB's cache refresh", async 
   };
   await clock.runUntil(Promise.all([poll(0), poll(55)]));
   expect(refreshes).toBeGreaterThan(5);
+});
+
+test.each(['tidb', 'mariadb'] as const)(
+  'a slow %s has one poll in flight, however many callers ask',
+  async (product) => {
+    const clock = new SimulatedClock();
+    let inFlight = 0;
+    let mostInFlight = 0;
+    const server = new ScriptedServer(async () => {
+      mostInFlight = Math.max(mostInFlight, ++inFlight);
+      await clock.sleep(200);
+      inFlight--;
+    });
+    const connection = await server.connect();
+    const ids = new ConnectionIds(() => false);
+    const monitor = new LockMonitor({
+      product,
+      version: '',
+      clock,
+      ids,
+      connection: () => Promise.resolve(connection),
+    });
+    const polls: Promise<unknown>[] = [];
+    for (let callers = 0; callers < 100; callers++) {
+      polls.push(monitor.waits());
+      await clock.runUntil(clock.sleep(20));
+    }
+    await clock.runUntil(Promise.all(polls));
+    expect(mostInFlight).toBe(1);
+  },
+);
+
+test('a caller gets a poll that starts after its call, even if the poll in flight fails', async () => {
+  const clock = new SimulatedClock();
+  const server = new ScriptedServer(async (statement) => {
+    const isFirst = server.log.length === 1;
+    await clock.sleep(200);
+    return isFirst ? failure(2013) : { rows: statement.includes('data_lock_waits') ? [{ waiter: 2, blocker: 1 }] : [] };
+  });
+  const ids = new ConnectionIds(() => false);
+  const monitor = new LockMonitor({ product: 'tidb', version: '', clock, ids, connection: () => server.connect() });
+  const first = monitor.waits();
+  await clock.runUntil(clock.sleep(100));
+  expect(await clock.runUntil(Promise.allSettled([first, monitor.waits()]))).toMatchObject([
+    { reason: { errno: 2013 } },
+    { value: [{ waiter: 2, blockers: [1] }] },
+  ]);
 });
 
 test('handles of closed connections are evicted first', () => {

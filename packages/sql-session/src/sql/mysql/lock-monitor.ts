@@ -36,18 +36,26 @@ export class LockMonitor {
   readonly #parts: LockMonitorParts;
   #polledAt = -Infinity;
   #pollsInARow = 0;
+  /** The poll that has not started yet. */
   #next: Promise<readonly LockWait[]> | undefined;
+  /** Resolves when the latest poll has ended. */
+  #idle: Promise<unknown> = Promise.resolve();
 
   constructor(parts: LockMonitorParts) {
     this.#parts = parts;
   }
 
   /**
-   * Returns the current lock waits. Callers share a poll that has not started yet. Rejects if the row lock views cannot
-   * be read.
+   * Returns the current lock waits. Rejects if the row lock views cannot be read.
+   *
+   * At most one poll is in flight, however slow the server is. Its result may be older than this call, so callers share
+   * the poll after it.
    */
   waits(): Promise<readonly LockWait[]> {
-    this.#next ??= this.#poll();
+    if (this.#next === undefined) {
+      this.#next = this.#idle.then(() => this.#poll());
+      this.#idle = this.#next.catch(() => {});
+    }
     return this.#next;
   }
 
