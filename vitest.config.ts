@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import type { TestProjectInlineConfiguration } from 'vitest/config';
-import { slowFiles, soakFiles, tier, whollySlowFiles } from './tools/vitest/tiers.js';
+import { slowFiles, tags, tagsFilter, tier } from './tools/vitest/tiers.js';
 
 /**
  * `npm test` sets this after its build. Tests then import other packages as they are published, which is what users get and
@@ -10,13 +10,17 @@ import { slowFiles, soakFiles, tier, whollySlowFiles } from './tools/vitest/tier
 const built = process.env.TEST_BUILT_PACKAGES === '1';
 
 const everyFile = ['{packages,tools}/*/{src,test}/**/*.test.ts', 'e2e/**/*.test.ts'];
-const leftOut = tier === 'quick' ? [soakFiles, ...whollySlowFiles] : [];
+const leftOut = tier === 'quick' ? ['**/*.soak.test.ts'] : [];
+const slow =
+  tier === 'slow'
+    ? ['packages', 'tools', 'e2e'].flatMap((folder) => slowFiles(import.meta.dirname, folder))
+    : undefined;
 
 /** Files that need a process to themselves, because they count its handles or watch its memory. */
 const alone = [
-  'e2e/tikv/component/closing.test.ts',
-  'packages/sql-test/test/every-order.test.ts',
-  'packages/transport/test/robustness.test.ts',
+  'e2e/tikv/component/closing.soak.test.ts',
+  'packages/sql-test/test/every-order.soak.test.ts',
+  'packages/transport/test/robustness.soak.test.ts',
 ];
 
 /** Projects do not extend the root configuration: an inherited `maxWorkers` would override the flag `--maxWorkers`. */
@@ -31,7 +35,9 @@ function project(test: NonNullable<TestProjectInlineConfiguration['test']>): Tes
       expect: { poll: { timeout: 30_000 } },
       // Files share the modules of their worker, because loading takes longer than most tests.
       isolate: false,
-      setupFiles: ['./tools/vitest/setup.ts', './tools/vitest/tier-setup.ts'],
+      setupFiles: ['./tools/vitest/setup.ts'],
+      tags,
+      ...(tagsFilter.length > 0 && { tagsFilter }),
       // Clear this variable, because it makes every child process parse a CA bundle at startup. Tests trust only
       // certificates that they generate.
       env: { NODE_EXTRA_CA_CERTS: '' },
@@ -54,12 +60,12 @@ export default defineConfig({
     projects: [
       project({
         name: 'together',
-        include: tier === 'slow' ? [soakFiles, ...Object.keys(slowFiles)] : everyFile,
+        include: slow ?? everyFile,
         exclude: [...alone, ...leftOut, '**/node_modules/**'],
       }),
       project({
         name: 'alone',
-        include: alone.filter((file) => tier !== 'slow' || file in slowFiles || file.includes('.soak.')),
+        include: alone.filter((file) => slow?.includes(file) ?? true),
         exclude: leftOut,
         isolate: true,
       }),

@@ -77,7 +77,8 @@ const jobs = {
     await bundle();
     const isWhole = args.some((word) => /\.test(\.ts)?$|^--config\b/.test(word));
     await vitest('tests', isWhole ? 'both' : 'quick', args);
-    if (!isWhole) printLeftOut();
+    if (!isWhole)
+      process.stdout.write('Left out: the slow tests. "npm run soak" runs them, and "npm run test:all" everything.\n');
   },
   /** The slow tier. */
   async soak() {
@@ -242,15 +243,6 @@ async function vitest(name, tier, vitestArgs) {
   await step(name, node('node_modules/vitest/vitest.mjs', 'run', ...flags, ...vitestArgs), {
     env: { ...environment, TEST_TIER: tier, TEST_SOAK: tier === 'quick' ? '0' : '1', TEST_BUILT_PACKAGES: '1' },
   });
-}
-
-function printLeftOut() {
-  const patterns = Object.values(JSON.parse(readFileSync(join(root, 'tools/vitest/slow-tests.json'), 'utf8')));
-  const whole = patterns.filter((pattern) => pattern === null).length;
-  process.stdout.write(
-    `Left out: ${whole} slow files and most cases of ${patterns.length - whole} others (tools/vitest/slow-tests.json), ` +
-      'the *.soak.test.ts files, and the coverage map.\n"npm run soak" runs those tests, and "npm run test:all" everything.\n',
-  );
 }
 
 /** Splits `--since COMMIT` or `--since=COMMIT` from the other arguments. */

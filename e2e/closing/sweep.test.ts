@@ -1,3 +1,4 @@
+// @module-tag slow
 import { sweepClosing } from './sweep.js';
 
 sweepClosing(10);

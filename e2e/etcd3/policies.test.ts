@@ -1,3 +1,4 @@
+// @module-tag slow
 import { UndeterminedError } from '@tikv-client/etcd-client';
 import { GRPCCancelledError, GRPCUnavailableError, isRecoverableError } from '@tikv-client/etcd3';
 import type { Etcd3 } from '@tikv-client/etcd3';
@@ -32,7 +33,7 @@ test.each<[string, (client: Etcd3) => PromiseLike<unknown>]>([
   expect(warnings('faultHandling')).toEqual([]);
 });
 
-test('a policy resends a write whose response was lost, which is then applied twice', async () => {
+test('a policy resends a write whose response was lost, which is then applied twice', { tags: 'quick' }, async () => {
   const client = connect('client', { faultHandling: { global: retrying } });
   await run(client.get('k'));
   loseResponses();

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { createEtcdCluster } from '@tikv-client/etcd-raft';
@@ -37,16 +38,20 @@ test.each([
   expect(await runScript(script)).toEqual({ stdout: 'done\n', stderr: '' });
 });
 
-test('a watch that fails without an error listener gives a process warning, and the script continues', async () => {
-  const { stdout, stderr } = await runScript(`
+test(
+  'a watch that fails without an error listener gives a process warning, and the script continues',
+  { tags: 'quick' },
+  async () => {
+    const { stdout, stderr } = await runScript(`
     await client.kv.compact({ revision: (await client.put('k')).header.revision });
     const warned = require('node:events').once(process, 'warning');
     await client.watch().key('config').startRevision('1').create();
     await warned;
     await client.get('k')`);
-  expect(stdout).toBe('done\n');
-  expect(stderr).toMatch(/ETCD3_WATCH_FAILED.*"config".*compacted/);
-});
+    expect(stdout).toBe('done\n');
+    expect(stderr).toMatch(/ETCD3_WATCH_FAILED.*"config".*compacted/);
+  },
+);
 
 test('errors match their classes and parents in another copy of the package, and no other class', async () => {
   const { stderr } = await runScript(`

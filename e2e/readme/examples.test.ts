@@ -1,3 +1,4 @@
+// @module-tag slow
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -50,20 +51,22 @@ const printed: Record<string, readonly string[]> = {
 };
 
 describe('examples', () => {
-  test('each one is run here', () => {
+  test('each one is run here', { tags: 'quick' }, () => {
     const names = readdirSync(folder).flatMap((file) =>
       file.endsWith('.ts') && file !== 'run.ts' ? [file.slice(0, -3)] : [],
     );
     expect(names.sort()).toEqual(Object.keys(printed).sort());
   });
 
-  test.each(Object.entries(printed))('%s', async (name, lines) => {
-    const example = (await import(join(folder, `${name}.ts`))) as {
-      main(print: (line: string) => void): Promise<void>;
-    };
-    const seen: string[] = [];
-    // A second may pass between a write and the read of its TTL.
-    await example.main((line) => seen.push(line.replace(/TTL 59$/, 'TTL 60').replace(/ 3599 s/, ' 3600 s')));
-    expect(seen).toEqual(lines);
-  });
+  for (const [name, lines] of Object.entries(printed)) {
+    test(`${name}`, { tags: name === 'raw-quickstart' ? ['quick'] : [] }, async () => {
+      const example = (await import(join(folder, `${name}.ts`))) as {
+        main(print: (line: string) => void): Promise<void>;
+      };
+      const seen: string[] = [];
+      // A second may pass between a write and the read of its TTL.
+      await example.main((line) => seen.push(line.replace(/TTL 59$/, 'TTL 60').replace(/ 3599 s/, ' 3600 s')));
+      expect(seen).toEqual(lines);
+    });
+  }
 });

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { execFile } from 'node:child_process';
 import {
   mkdirSync,
@@ -44,11 +45,11 @@ const nodeFlags =
     ? []
     : ['--conditions=source', '--import', pathToFileURL(createRequire(import.meta.url).resolve('tsx')).href];
 
-test('the README of every package has an example', () => {
+test('the README of every package has an example', { tags: 'quick' }, () => {
   expect(packages.filter(({ examples }) => examples.length === 0)).toEqual([]);
 });
 
-test('every example imports its package and exactly the others that it says to install', () => {
+test('every example imports its package and exactly the others that it says to install', { tags: 'quick' }, () => {
   for (const { title, source, installed } of programs) {
     const imported = [...source.matchAll(/from '(?!node:)((?:@[^/']+\/)?[^/']+)/g)].map(([, name]) => name);
     expect.soft(new Set(imported), title).toEqual(new Set(installed));
@@ -58,7 +59,7 @@ test('every example imports its package and exactly the others that it says to i
 test.each([
   ['rawkv', 'txnkv'],
   ['txnkv', 'rawkv'],
-])('%s and connection do not install %s', (wanted, other) => {
+])('%s and connection do not install %s', { tags: 'quick' }, (wanted, other) => {
   const installed = new Set([`@tikv-client/${wanted}`, '@tikv-client/connection']);
   for (const name of installed)
     for (const dependency of packages.find((one) => one.name === name)?.dependencies ?? []) installed.add(dependency);

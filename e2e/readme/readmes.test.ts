@@ -1,3 +1,4 @@
+// @module-tag slow
 import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { format, promisify } from 'node:util';
@@ -21,10 +22,12 @@ function expectPromised(promised: readonly string[], output: readonly string[]):
 }
 
 describe('the programs of the READMEs run', () => {
-  test.each(programs.filter(({ notRun }) => notRun === undefined))('$name', async ({ file, promised }) => {
-    await import(file);
-    expectPromised(promised, printed);
-  });
+  for (const { name, file, promised } of programs.filter(({ notRun }) => notRun === undefined)) {
+    test(`${name}`, { tags: name.startsWith('README') ? ['quick'] : [] }, async () => {
+      await import(file);
+      expectPromised(promised, printed);
+    });
+  }
 });
 
 // A first-time user may have neither TypeScript nor a newer Node.

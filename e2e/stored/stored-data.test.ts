@@ -1,3 +1,4 @@
+// @module-tag slow
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { json, tuple } from 'tikv-client';
@@ -40,41 +41,53 @@ describe.each([
   { release: '0.5', folder: 'written-by-851244ba', savedAs: 'token' },
   { release: '0.6', folder: 'written-by-5bc2bc4c', savedAs: 'token' },
   { release: '0.7', folder: 'written-by-747bf548', savedAs: 'token' },
-])('data written by $release', ({ folder, savedAs }) => {
+])('data written by $release', ({ release, folder, savedAs }) => {
   const read = (file: string) => readFileSync(pathOf(folder, file), 'utf8');
 
-  test('a dump restores, and its tuple keys decode, sort and encode as they did', async () => {
-    const { client, tikv } = await setUp();
-    expect(await tikv('restore -', { stdin: read('tuples.dump') })).toMatchObject({ code: 0 });
-    const orders = (await client.snapshot()).prefix('order/', { key: tuple(...elementTypes), value: json() });
-    expect(await orders.scan()).toEqual(tupleRows);
-    for (const { key, value } of tupleRows) expect(await orders.get(key)).toEqual(value);
-  });
+  test(
+    'a dump restores, and its tuple keys decode, sort and encode as they did',
+    { tags: release === '0.5' ? ['quick'] : [] },
+    async () => {
+      const { client, tikv } = await setUp();
+      expect(await tikv('restore -', { stdin: read('tuples.dump') })).toMatchObject({ code: 0 });
+      const orders = (await client.snapshot()).prefix('order/', { key: tuple(...elementTypes), value: json() });
+      expect(await orders.scan()).toEqual(tupleRows);
+      for (const { key, value } of tupleRows) expect(await orders.get(key)).toEqual(value);
+    },
+  );
 
-  test('an etcd-tikv store serves its keys, leases and users, and accepts writes', async () => {
-    const { url: pd, tikv } = await setUp();
-    expect(await tikv('restore -', { stdin: read('etcd-store.dump') })).toMatchObject({ code: 0 });
-    await expectStore(pd, folder);
-  });
+  test(
+    'an etcd-tikv store serves its keys, leases and users, and accepts writes',
+    { tags: release === '0.5' ? ['quick'] : [] },
+    async () => {
+      const { url: pd, tikv } = await setUp();
+      expect(await tikv('restore -', { stdin: read('etcd-store.dump') })).toMatchObject({ code: 0 });
+      await expectStore(pd, folder);
+    },
+  );
 
-  test(`a feed resumes from a position that was saved as a ${savedAs}`, () => {
-    const { clusterId, commits, saved, resumed } = JSON.parse(read('feed.json')) as RecordedFeed;
-    const after = savedAs === 'token' ? saved : BigInt(saved);
-    return withTxn(
-      async ({ client, setup }) => {
-        // A timestamp has a meaning only with its history, so the commits are repeated at their own timestamps.
-        for (const { key, value, startTs, commitTs } of commits) {
-          const txn = new ForeignTxn(setup, BigInt(startTs), key);
-          await txn.prewrite({ [key]: value });
-          expect(await txn.commit([key], BigInt(commitTs))).toBeUndefined();
-        }
-        const feed = await client.txn.watch({ prefix: 'jobs/' }, { after, progress: true });
-        expect(await catchUp(feed, client)).toEqual(resumed);
-      },
-      {},
-      { gcLifeTimeMs: Infinity, ...(clusterId !== undefined && { clusterId: BigInt(clusterId) }) },
-    );
-  });
+  test(
+    `a feed resumes from a position that was saved as a ${savedAs}`,
+    { tags: release === '0.5' ? ['quick'] : [] },
+    () => {
+      const { clusterId, commits, saved, resumed } = JSON.parse(read('feed.json')) as RecordedFeed;
+      const after = savedAs === 'token' ? saved : BigInt(saved);
+      return withTxn(
+        async ({ client, setup }) => {
+          // A timestamp has a meaning only with its history, so the commits are repeated at their own timestamps.
+          for (const { key, value, startTs, commitTs } of commits) {
+            const txn = new ForeignTxn(setup, BigInt(startTs), key);
+            await txn.prewrite({ [key]: value });
+            expect(await txn.commit([key], BigInt(commitTs))).toBeUndefined();
+          }
+          const feed = await client.txn.watch({ prefix: 'jobs/' }, { after, progress: true });
+          expect(await catchUp(feed, client)).toEqual(resumed);
+        },
+        {},
+        { gcLifeTimeMs: Infinity, ...(clusterId !== undefined && { clusterId: BigInt(clusterId) }) },
+      );
+    },
+  );
 });
 
 test.for([

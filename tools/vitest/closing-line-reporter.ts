@@ -1,6 +1,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import type { Reporter, TestModule } from 'vitest/node';
 import { closingLine } from './closing-line.js';
+import { isInOtherTier } from './tiers.js';
 
 /** Ends a run over all packages with one plain summary line that any log parser can read. */
 export default class ClosingLine implements Reporter {
@@ -22,7 +23,7 @@ export default class ClosingLine implements Reporter {
         const { state } = result;
         if (state === 'passed') passed += 1;
         else if (state === 'failed') failed += 1;
-        else if (test.meta().otherTier !== true) {
+        else if (!isInOtherTier(test.tags)) {
           skipped += 1;
           // Keep only the first line, because Node appends the require stack of a missing module.
           const reason = result.state === 'skipped' ? result.note?.split('\n', 1)[0] : undefined;

@@ -1,22 +1,29 @@
 // The two tiers of tests. `TEST_TIER=quick` or `slow` selects one. Without the variable, Vitest runs both.
-import { readFileSync } from 'node:fs';
-
-declare module 'vitest' {
-  interface TaskMeta {
-    /** The test did not run, because it belongs to the other tier. That is not a skip. */
-    otherTier?: boolean;
-  }
-}
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 
 export const tier = process.env['TEST_TIER'];
 
-/** The slow files. Each has null, or a pattern for the full titles of its tests that stay in the quick tier. */
-export const slowFiles = JSON.parse(readFileSync(new URL('./slow-tests.json', import.meta.url), 'utf8')) as Readonly<
-  Record<string, string | null>
->;
+export const tags = [
+  { name: 'slow', description: 'Runs in the slow tier, although its file is not named *.soak.test.ts.' },
+  { name: 'quick', description: 'Runs in the quick tier, although its file or suite has the tag "slow".' },
+];
 
-/** These files are slow without being listed. */
-export const soakFiles = '{packages/*/{src,test},tools/*/{src,test},e2e}/**/*.soak.test.ts';
+/** Selects the tier's tests within its files. */
+export const tagsFilter = tier === 'quick' ? ['!slow || quick'] : tier === 'slow' ? ['!quick'] : [];
 
-/** The listed files that have no test in the quick tier. */
-export const whollySlowFiles = Object.keys(slowFiles).filter((file) => slowFiles[file] === null);
+/** Whether a test with these tags is left to the other tier. That is not a skip. */
+export function isInOtherTier(own: readonly string[]): boolean {
+  return own.includes('slow') && tier === (own.includes('quick') ? 'slow' : 'quick');
+}
+
+/** The files below `folder` that have slow tests. Vitest would have to load every file to find the tags. */
+export function slowFiles(root: string, folder: string): string[] {
+  return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
+    const path = `${folder}/${entry.name}`;
+    if (entry.isDirectory()) return /^(node_modules|dist|cache)$/.test(entry.name) ? [] : slowFiles(root, path);
+    if (!path.endsWith('.test.ts')) return [];
+    const isTagged = (): boolean => /@module-tag slow|\btags:.*'slow'/.test(readFileSync(join(root, path), 'utf8'));
+    return path.endsWith('.soak.test.ts') || isTagged() ? [path] : [];
+  });
+}

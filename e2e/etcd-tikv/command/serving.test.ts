@@ -1,3 +1,4 @@
+// @module-tag slow
 import { freePorts } from '@tikv-client/simulator';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -21,21 +22,28 @@ test('--version, --help and an unknown flag start nothing', async () => {
   expect(unknown.lines[0]).toBe('flag provided but not defined: -pds');
 });
 
-test('on an embedded cluster it serves the JSON gateway, the key API, health and metrics', async () => {
-  const [status, keys] = (await freePorts(2)).map((port) => `http://127.0.0.1:${port}`);
-  const { url, command } = await startFrontEnd('http', `--listen-metrics-urls=${status}`, `--listen-kv-urls=${keys}`);
-  expect(JSON.parse(command.lines[0]!)).toMatchObject({ level: 'warn', msg: expect.stringContaining('DATA IS LOST') });
-  const body = JSON.stringify({ key: btoa('color'), value: btoa('blue') });
-  const put = await fetch(`${url}/v3/kv/put`, { method: 'POST', body });
-  expect(await put.json()).toMatchObject({ header: { revision: '2' } });
-  expect(await (await fetch(`${keys}/color`)).text()).toBe('blue');
-  expect(await (await fetch(`${url}/health`)).json()).toMatchObject({ health: 'true' });
-  const metrics = await (await fetch(`${status}/metrics`)).text();
-  expect(metrics).toMatch(/^etcd_server_has_leader 1$/m);
-  expect(metrics).toMatch(/^process_cpu_seconds_total /m);
-  command.stop();
-  expect(await command.exitCode).toBe(0);
-});
+test(
+  'on an embedded cluster it serves the JSON gateway, the key API, health and metrics',
+  { tags: 'quick' },
+  async () => {
+    const [status, keys] = (await freePorts(2)).map((port) => `http://127.0.0.1:${port}`);
+    const { url, command } = await startFrontEnd('http', `--listen-metrics-urls=${status}`, `--listen-kv-urls=${keys}`);
+    expect(JSON.parse(command.lines[0]!)).toMatchObject({
+      level: 'warn',
+      msg: expect.stringContaining('DATA IS LOST'),
+    });
+    const body = JSON.stringify({ key: btoa('color'), value: btoa('blue') });
+    const put = await fetch(`${url}/v3/kv/put`, { method: 'POST', body });
+    expect(await put.json()).toMatchObject({ header: { revision: '2' } });
+    expect(await (await fetch(`${keys}/color`)).text()).toBe('blue');
+    expect(await (await fetch(`${url}/health`)).json()).toMatchObject({ health: 'true' });
+    const metrics = await (await fetch(`${status}/metrics`)).text();
+    expect(metrics).toMatch(/^etcd_server_has_leader 1$/m);
+    expect(metrics).toMatch(/^process_cpu_seconds_total /m);
+    command.stop();
+    expect(await command.exitCode).toBe(0);
+  },
+);
 
 test.each(['SIGTERM', 'SIGHUP'] as const)(
   'on %s the built program hands over to the other front end',

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describeSeed, runSeed } from '@tikv-client/simulator';
 import { expect, test } from 'vitest';
 import { replayCommand } from '../replay.js';
@@ -5,7 +6,7 @@ import { scenarios } from '../scenarios.js';
 import { blockTimeoutMs } from './run-block.js';
 
 // `npm run soak` runs whole blocks of these scenarios, and checks that every fault occurs in them.
-test.each([
+const firstSeeds = [
   ['raw', 4],
   ['txn', 3],
   ['serializable', 1],
@@ -14,15 +15,16 @@ test.each([
   ['etcd-balancer', 1],
   ['etcd-tikv', 1],
   ['etcd-tikv-restore', 1],
-] as const)(
-  'the scenario %s holds its invariants in its first %i seeds',
-  { timeout: blockTimeoutMs },
-  async (name, count) => {
+] as const;
+
+for (const [name, count] of firstSeeds) {
+  const options = { timeout: blockTimeoutMs, tags: name === 'raw' ? ['quick'] : [] };
+  test(`the scenario ${name} holds its invariants in its first ${count} seeds`, options, async () => {
     for (let seed = 0; seed < count; seed += 1) {
       const result = await runSeed(seed, scenarios[name].make({}), { replay: replayCommand(name) });
       if (!result.ok) expect.fail(describeSeed(result));
       expect(result.operations).toBeGreaterThanOrEqual(300);
       expect(result.faults).toBeGreaterThanOrEqual(5);
     }
-  },
-);
+  });
+}

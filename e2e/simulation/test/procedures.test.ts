@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describeSeed, runSeed } from '@tikv-client/simulator';
 import { describe, expect, test } from 'vitest';
 import { proceduresScenario } from '../procedures/procedures-scenario.js';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -53,7 +54,7 @@ describe('TLS between client and cluster', () => {
     expect(await client.raw.get('key')).toHaveLength(5);
   });
 
-  test('the API version is detected over TLS too', async () => {
+  test('the API version is detected over TLS too', { tags: 'quick' }, async () => {
     const cluster = await start(certificates.server);
     const rejected = timed(() => connect(cluster, { apiVersion: 'v1ttl', tls: { ca: certificates.ca } }));
     expect((await rejected).error).toMatchObject({ code: 'CONFIG', field: 'apiVersion' });

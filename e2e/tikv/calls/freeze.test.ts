@@ -1,3 +1,4 @@
+// @module-tag slow
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
@@ -41,21 +42,25 @@ async function behindGateway(target: string) {
 }
 
 describe.each<Fate>(['kept', 'reset', 'dropped'])('after a freeze in which connections were %s', (fate) => {
-  test.each([true, false])('the first compare-and-swap succeeds, with rpc.batch %s', async (batch) => {
-    await using cluster = await createEmbeddedCluster({ stores: 1 });
-    const store = cluster.stores[0]?.address ?? '';
-    const { address, clock, freeze } = await behindGateway(store);
-    const options = { addressMap: { [store]: address }, raw: { atomic: true }, rpc: { batch } };
-    await using client = await createTikvClient({ pd: cluster.pdEndpoints, ...options }, { clock });
-    await client.raw.put('key', '1');
-    freeze(fate);
-    expect(await client.raw.compareAndSwap('key', { previous: '1', value: '2' })).toMatchObject({ swapped: true });
-    // The annotation is what the DOM's types require of a body.
-    const body: ArrayBufferView<ArrayBuffer> | undefined = await client.raw.get('key');
-    expect(new TextDecoder().decode(body as Uint8Array)).toBe('2');
-  });
+  test.each([true, false])(
+    'the first compare-and-swap succeeds, with rpc.batch %s',
+    { tags: fate === 'reset' ? ['quick'] : [] },
+    async (batch) => {
+      await using cluster = await createEmbeddedCluster({ stores: 1 });
+      const store = cluster.stores[0]?.address ?? '';
+      const { address, clock, freeze } = await behindGateway(store);
+      const options = { addressMap: { [store]: address }, raw: { atomic: true }, rpc: { batch } };
+      await using client = await createTikvClient({ pd: cluster.pdEndpoints, ...options }, { clock });
+      await client.raw.put('key', '1');
+      freeze(fate);
+      expect(await client.raw.compareAndSwap('key', { previous: '1', value: '2' })).toMatchObject({ swapped: true });
+      // The annotation is what the DOM's types require of a body.
+      const body: ArrayBufferView<ArrayBuffer> | undefined = await client.raw.get('key');
+      expect(new TextDecoder().decode(body as Uint8Array)).toBe('2');
+    },
+  );
 
-  test("the etcd client's first put is applied once", async () => {
+  test("the etcd client's first put is applied once", { tags: fate === 'reset' ? ['quick'] : [] }, async () => {
     await using cluster = await createEtcdCluster();
     const { address, clock, freeze } = await behindGateway(cluster.endpoints[0] ?? '');
     const client = createEtcdClient({ endpoints: [address] }, { clock });

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { Simulated } from '../hostile/simulated.js';
 import { testEndings } from './write-endings.js';
@@ -20,17 +21,21 @@ const others: Readonly<Record<string, string>> = {
     splitRegions regions regionProperties lockWaits findTransaction`,
 };
 
-test('every public method has a row in the table of writes, or is listed as not writing', async () => {
-  const simulated = await Simulated.start({ stores: 1 });
-  const client = await simulated.client();
-  const { raw, txn, admin } = client;
-  const [transaction, pipelined] = await simulated.run(Promise.all([client.begin(), client.beginPipelined()]));
-  const owners = { client, raw, view: raw.prefix('p'), txn, transaction, pipelined, admin };
-  const writing = Object.entries(owners).flatMap(([owner, object]) => {
-    const listed = ['constructor', ...(others[owner]?.split(/\s+/) ?? [])];
-    return Object.entries(Object.getOwnPropertyDescriptors(Reflect.getPrototypeOf(object) ?? {}))
-      .filter(([name, { value }]) => typeof value === 'function' && !listed.includes(name))
-      .map(([name]) => `${owner}.${name}`);
-  });
-  expect(new Set(writing)).toEqual(new Set(writes.map(({ name }) => name.split(' ')[0])));
-});
+test(
+  'every public method has a row in the table of writes, or is listed as not writing',
+  { tags: 'quick' },
+  async () => {
+    const simulated = await Simulated.start({ stores: 1 });
+    const client = await simulated.client();
+    const { raw, txn, admin } = client;
+    const [transaction, pipelined] = await simulated.run(Promise.all([client.begin(), client.beginPipelined()]));
+    const owners = { client, raw, view: raw.prefix('p'), txn, transaction, pipelined, admin };
+    const writing = Object.entries(owners).flatMap(([owner, object]) => {
+      const listed = ['constructor', ...(others[owner]?.split(/\s+/) ?? [])];
+      return Object.entries(Object.getOwnPropertyDescriptors(Reflect.getPrototypeOf(object) ?? {}))
+        .filter(([name, { value }]) => typeof value === 'function' && !listed.includes(name))
+        .map(([name]) => `${owner}.${name}`);
+    });
+    expect(new Set(writing)).toEqual(new Set(writes.map(({ name }) => name.split(' ')[0])));
+  },
+);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { encodeBytes } from '@tikv-client/codec';
 import { tikvVersions } from '@tikv-client/embedded-tikv';
 import { describe, expect, test } from 'vitest';
@@ -10,58 +11,66 @@ const range = { start: 'a', end: 'd' };
 const long = 'x'.repeat(300);
 
 describe.each(tikvVersions)('a change feed on TiKV %s', (version) => {
-  test('delivers history and live changes of every commit protocol, in commit order', () =>
-    onVersion(version, async ({ client, other }) => {
-      await put(other, { a: 'before' });
-      const { timestamp: after } = await client.snapshot();
-      await put(other, { c: '1', a: '1', z: 'outside' });
-      const feed = await client.txn.watch(range, { after, progress: true });
-      await put(other, { b: long, d: 'outside' });
-      await other.runTransaction(async (txn) => txn.put('a', '1pc'), { onePhaseCommit: true });
-      await other.runTransaction(
-        async (txn) => {
-          txn.put('c', 'async');
-          txn.delete('b');
-        },
-        { asyncCommit: true },
-      );
-      await other.runTransaction(
-        async (txn) => {
-          await txn.lockKeys(['a', 'c']);
-          txn.put('c', 'locked');
-        },
-        { mode: 'pessimistic' },
-      );
-      const expected = ['a=1', 'c=1', `b=${long}`, 'a=1pc', 'b deleted', 'c=async', 'c=locked'];
-      expect(await catchUp(feed, client)).toEqual(expected);
-    }));
+  test(
+    'delivers history and live changes of every commit protocol, in commit order',
+    { tags: version.startsWith('8.5') ? ['quick'] : [] },
+    () =>
+      onVersion(version, async ({ client, other }) => {
+        await put(other, { a: 'before' });
+        const { timestamp: after } = await client.snapshot();
+        await put(other, { c: '1', a: '1', z: 'outside' });
+        const feed = await client.txn.watch(range, { after, progress: true });
+        await put(other, { b: long, d: 'outside' });
+        await other.runTransaction(async (txn) => txn.put('a', '1pc'), { onePhaseCommit: true });
+        await other.runTransaction(
+          async (txn) => {
+            txn.put('c', 'async');
+            txn.delete('b');
+          },
+          { asyncCommit: true },
+        );
+        await other.runTransaction(
+          async (txn) => {
+            await txn.lockKeys(['a', 'c']);
+            txn.put('c', 'locked');
+          },
+          { mode: 'pessimistic' },
+        );
+        const expected = ['a=1', 'c=1', `b=${long}`, 'a=1pc', 'b deleted', 'c=async', 'c=locked'];
+        expect(await catchUp(feed, client)).toEqual(expected);
+      }),
+  );
 
-  test('follows splits, merges, leader changes and restarts', () =>
-    onVersion(version, async ({ client, other, cluster, setup }) => {
-      const feed = await client.txn.watch(range, { progress: true });
-      const regionAt = (index: number) => cluster.regions()[index] ?? expect.unreachable();
-      const faults = [
-        () => cluster.splitRegion(encodeBytes(Buffer.from('a5'))),
-        () => cluster.stores.map(({ id }) => cluster.transferLeader(regionAt(1).id, id)),
-        () => cluster.mergeRegions(regionAt(2).id, regionAt(3).id),
-        ...cluster.stores.map(
-          ({ id }) =>
-            () =>
-              cluster.restartStore(id),
-        ),
-        () => cluster.moveStoreAddress(1n),
-      ];
-      const expected: string[] = [];
-      for (const [round, fault] of faults.entries()) {
-        const writing = put(other, { a1: `${round}`, a9: `${round}`, b: `${round}` });
-        await fault();
-        await writing;
-        expected.push(`a1=${round}`, `a9=${round}`, `b=${round}`);
-        await setup.sleep(700);
-      }
-      expect(await catchUp(feed, client)).toEqual(expected);
-      expect(feed.debugSnapshot()).toMatchObject({ regions: 3, registeredRegions: 3, bufferedBytes: 0 });
-    }));
+  test(
+    'follows splits, merges, leader changes and restarts',
+    { tags: version.startsWith('8.5') ? ['quick'] : [] },
+    () =>
+      onVersion(version, async ({ client, other, cluster, setup }) => {
+        const feed = await client.txn.watch(range, { progress: true });
+        const regionAt = (index: number) => cluster.regions()[index] ?? expect.unreachable();
+        const faults = [
+          () => cluster.splitRegion(encodeBytes(Buffer.from('a5'))),
+          () => cluster.stores.map(({ id }) => cluster.transferLeader(regionAt(1).id, id)),
+          () => cluster.mergeRegions(regionAt(2).id, regionAt(3).id),
+          ...cluster.stores.map(
+            ({ id }) =>
+              () =>
+                cluster.restartStore(id),
+          ),
+          () => cluster.moveStoreAddress(1n),
+        ];
+        const expected: string[] = [];
+        for (const [round, fault] of faults.entries()) {
+          const writing = put(other, { a1: `${round}`, a9: `${round}`, b: `${round}` });
+          await fault();
+          await writing;
+          expected.push(`a1=${round}`, `a9=${round}`, `b=${round}`);
+          await setup.sleep(700);
+        }
+        expect(await catchUp(feed, client)).toEqual(expected);
+        expect(feed.debugSnapshot()).toMatchObject({ regions: 3, registeredRegions: 3, bufferedBytes: 0 });
+      }),
+  );
 
   test('resolves abandoned locks, and waits for a live transaction', () =>
     onVersion(version, async ({ client, other, setup }) => {

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { concatBytes, encodeBytes, encodeUint } from '@tikv-client/codec';
 import { encodeTuple } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
@@ -6,7 +7,7 @@ import { afterRequest, brokenPipe, commandFor, fill, jsonLines, scratchFile, set
 const everyByte = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte));
 
 describe('get, put and scan', () => {
-  test('write, read and delete a transactional key, and read its past', async () => {
+  test('write, read and delete a transactional key, and read its past', { tags: 'quick' }, async () => {
     const { client, tikv } = await setUp();
     const json = String.raw`{"path":"C:\\x64\n"}`;
     const [{ commitTs } = {}] = jsonLines((await tikv(['put', 'a', json, '--json'])).stdout);

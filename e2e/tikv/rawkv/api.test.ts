@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { createCrc64Xz } from './crc64-xz.js';
 import { setUpRaw, shown, text } from './raw-setup.js';
@@ -5,7 +6,7 @@ import { setUpRaw, shown, text } from './raw-setup.js';
 const many = Array.from({ length: 20_480 }, (_, i) => ({ key: `key@${i}`, value: `value@${i}` }));
 
 describe('client-go: integration_tests/raw/api_test.go TestAPI', () => {
-  test('client-go: integration_tests/raw/api_test.go TestSimple', async () => {
+  test('client-go: integration_tests/raw/api_test.go TestSimple', { tags: 'quick' }, async () => {
     const { client } = await setUpRaw();
     await client.raw.put('test_simple/key', 'value');
     expect(text(await client.raw.get('test_simple/key'))).toBe('value');

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterAll, describe, expect, test } from 'vitest';
 import { failOnStrayRejections } from '../bad-input/no-stray-rejections.js';
 import type { Crashed, Scenario } from './scenario.js';
@@ -64,5 +65,9 @@ async function runCell(scenario: Scenario, kind: FaultKind, rival: Rival): Promi
 }
 
 describe.each(scenarios.map((scenario) => [scenario.name, scenario] as const))('%s', (_, scenario) => {
-  test.each(columns)('%s, another client %s', async (kind, rival) => runCell(scenario, kind, rival));
+  test.each(columns)(
+    '%s, another client %s',
+    { tags: scenario.name === 'prewrite of the primary' ? ['quick'] : [] },
+    async (kind, rival) => runCell(scenario, kind, rival),
+  );
 });

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { createTikvClient } from 'tikv-client';
 import type { TikvClient, Transaction, TransactionMode } from 'tikv-client';
 import { describe, expect, onTestFinished, test } from 'vitest';
@@ -143,40 +144,44 @@ async function countPoints(sim: Simulated, mode: TransactionMode): Promise<numbe
 const modes = ['optimistic', 'pessimistic'] as const;
 
 describe.each(modes)('%s: a client is killed at every message of its transaction', (victim) => {
-  test.each(modes)('%s: another client proceeds within the TTL, and sees all of the writes or none', async (mode) => {
-    const sim = await clusterOf('h', 'q');
-    const { clock, cluster, network, random } = sim;
-    const deps = { clock, transport: network.from('rival'), random: random.fork('rival') };
-    const rival = await sim.run(createTikvClient(settings(sim), deps));
-    onTestFinished(async () => sim.run(rival.close()));
-    const fill = async (n: number): Promise<void> =>
-      rival.runTransaction(async (txn) => {
-        for (const name of names) if (before[name] !== undefined) txn.put(keyOf(name, `victim ${n}`), before[name]);
-      });
-    await sim.run(fill(0));
-    const count = await sim.run(countPoints(sim, victim));
-    const all = Array.from({ length: count }, (_, index) => index + 1);
-    await sim.run(Promise.all(all.map(fill)));
-    await sim.run(rival.txn.backgroundIdle());
-    const findings = await sim.run(Promise.all(all.map(async (n) => killAt(sim, rival, n, { victim, rival: mode }))));
-    const slowest = Math.max(...findings.map(({ tookMs }) => tookMs));
-    const committed = findings.filter(({ verdict }) => verdict.startsWith('committed')).length;
-    console.log(
-      `${victim} transaction killed at ${count} points, met by ${mode} ones: ${committed} committed, ` +
-        `${count - committed} not; the slowest took over after ${Math.round(slowest)} ms`,
-    );
-    for (const { point, read, tookMs, verdict, reported } of findings) {
-      const committedHere = verdict.startsWith('committed at ');
-      if (!committedHere) expect({ point, verdict }).toEqual({ point, verdict: 'rolledBack' });
-      expect({ point, read }).toEqual({ point, read: committedHere ? after : before });
-      if (reported === 'committed') expect({ point, committedHere }).toEqual({ point, committedHere: true });
-      expect({ point, reported }).not.toEqual({ point, reported: 'failed' });
-      expect({ point, inTime: tookMs <= ttlMs + marginMs[mode] }).toEqual({ point, inTime: true });
-    }
-    // The enumeration reaches from before the first lock to after the commit.
-    expect(committed).toBeGreaterThan(0);
-    expect(committed).toBeLessThan(count);
-    expect(expiredLocks(cluster, clock.now())).toEqual([]);
-    expect(cluster.locks()).toEqual([]);
-  });
+  test.each(modes)(
+    '%s: another client proceeds within the TTL, and sees all of the writes or none',
+    { tags: victim === 'optimistic' ? ['quick'] : [] },
+    async (mode) => {
+      const sim = await clusterOf('h', 'q');
+      const { clock, cluster, network, random } = sim;
+      const deps = { clock, transport: network.from('rival'), random: random.fork('rival') };
+      const rival = await sim.run(createTikvClient(settings(sim), deps));
+      onTestFinished(async () => sim.run(rival.close()));
+      const fill = async (n: number): Promise<void> =>
+        rival.runTransaction(async (txn) => {
+          for (const name of names) if (before[name] !== undefined) txn.put(keyOf(name, `victim ${n}`), before[name]);
+        });
+      await sim.run(fill(0));
+      const count = await sim.run(countPoints(sim, victim));
+      const all = Array.from({ length: count }, (_, index) => index + 1);
+      await sim.run(Promise.all(all.map(fill)));
+      await sim.run(rival.txn.backgroundIdle());
+      const findings = await sim.run(Promise.all(all.map(async (n) => killAt(sim, rival, n, { victim, rival: mode }))));
+      const slowest = Math.max(...findings.map(({ tookMs }) => tookMs));
+      const committed = findings.filter(({ verdict }) => verdict.startsWith('committed')).length;
+      console.log(
+        `${victim} transaction killed at ${count} points, met by ${mode} ones: ${committed} committed, ` +
+          `${count - committed} not; the slowest took over after ${Math.round(slowest)} ms`,
+      );
+      for (const { point, read, tookMs, verdict, reported } of findings) {
+        const committedHere = verdict.startsWith('committed at ');
+        if (!committedHere) expect({ point, verdict }).toEqual({ point, verdict: 'rolledBack' });
+        expect({ point, read }).toEqual({ point, read: committedHere ? after : before });
+        if (reported === 'committed') expect({ point, committedHere }).toEqual({ point, committedHere: true });
+        expect({ point, reported }).not.toEqual({ point, reported: 'failed' });
+        expect({ point, inTime: tookMs <= ttlMs + marginMs[mode] }).toEqual({ point, inTime: true });
+      }
+      // The enumeration reaches from before the first lock to after the commit.
+      expect(committed).toBeGreaterThan(0);
+      expect(committed).toBeLessThan(count);
+      expect(expiredLocks(cluster, clock.now())).toEqual([]);
+      expect(cluster.locks()).toEqual([]);
+    },
+  );
 });

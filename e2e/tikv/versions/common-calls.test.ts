@@ -1,3 +1,4 @@
+// @module-tag slow
 import { tikvVersions } from '@tikv-client/embedded-tikv';
 import { WriteConflictError } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
@@ -16,26 +17,29 @@ async function increment(client: TikvClient, key: string): Promise<void> {
 }
 
 describe.each(tikvVersions)('calls that work on every version: TiKV %s', (version) => {
-  test.each(['v1ttl', 'v2'] as const)('raw keys under API %s', (apiVersion) =>
-    onVersion(
-      version,
-      async ({ setup, client: { raw } }) => {
-        await raw.batchPut([
-          { key: 'a1', value: '1' },
-          { key: 'b1', value: '2' },
-        ]);
-        await raw.put('c1', '3', { ttlSeconds: 2 });
-        expect(await raw.compareAndSwap('a1', { previous: '1', value: '4' })).toMatchObject({ swapped: true });
-        const scan = async () =>
-          (await raw.scan({ start: 'a', end: 'z' }, { limit: 10 })).map(({ value }) => text(value));
-        expect(await scan()).toEqual(['4', '2', '3']);
-        await setup.sleep(3000);
-        await raw.deleteRange({ start: 'b', end: 'c' });
-        expect(await scan()).toEqual(['4']);
-      },
-      { apiVersion, raw: { atomic: true } },
-      { apiVersion },
-    ),
+  test.each(['v1ttl', 'v2'] as const)(
+    'raw keys under API %s',
+    { tags: version.startsWith('8.5') ? ['quick'] : [] },
+    (apiVersion) =>
+      onVersion(
+        version,
+        async ({ setup, client: { raw } }) => {
+          await raw.batchPut([
+            { key: 'a1', value: '1' },
+            { key: 'b1', value: '2' },
+          ]);
+          await raw.put('c1', '3', { ttlSeconds: 2 });
+          expect(await raw.compareAndSwap('a1', { previous: '1', value: '4' })).toMatchObject({ swapped: true });
+          const scan = async () =>
+            (await raw.scan({ start: 'a', end: 'z' }, { limit: 10 })).map(({ value }) => text(value));
+          expect(await scan()).toEqual(['4', '2', '3']);
+          await setup.sleep(3000);
+          await raw.deleteRange({ start: 'b', end: 'c' });
+          expect(await scan()).toEqual(['4']);
+        },
+        { apiVersion, raw: { atomic: true } },
+        { apiVersion },
+      ),
   );
 
   test.each([
@@ -60,24 +64,28 @@ describe.each(tikvVersions)('calls that work on every version: TiKV %s', (versio
     ),
   );
 
-  test('pessimistic increments of one key are not lost while its leader moves', () =>
-    onVersion(
-      version,
-      async ({ setup, client, other, cluster }) => {
-        const moveLeaders = async (): Promise<void> => {
-          for (const storeId of [2n, 3n, 1n]) {
-            await setup.sleep(7);
-            for (const { id } of cluster.regions()) cluster.transferLeader(id, storeId);
-          }
-        };
-        const increments = Array.from({ length: 10 }, (_, at) => increment(at % 2 === 0 ? client : other, 'a1'));
-        await Promise.all([moveLeaders(), ...increments]);
-        expect(await values(client, 'a1')).toEqual(['10']);
-      },
-      allProtocols,
-    ));
+  test(
+    'pessimistic increments of one key are not lost while its leader moves',
+    { tags: version.startsWith('8.5') ? ['quick'] : [] },
+    () =>
+      onVersion(
+        version,
+        async ({ setup, client, other, cluster }) => {
+          const moveLeaders = async (): Promise<void> => {
+            for (const storeId of [2n, 3n, 1n]) {
+              await setup.sleep(7);
+              for (const { id } of cluster.regions()) cluster.transferLeader(id, storeId);
+            }
+          };
+          const increments = Array.from({ length: 10 }, (_, at) => increment(at % 2 === 0 ? client : other, 'a1'));
+          await Promise.all([moveLeaders(), ...increments]);
+          expect(await values(client, 'a1')).toEqual(['10']);
+        },
+        allProtocols,
+      ),
+  );
 
-  test('a deadlock fails one of its transactions', () =>
+  test('a deadlock fails one of its transactions', { tags: version.startsWith('8.5') ? ['quick'] : [] }, () =>
     onVersion(version, async ({ setup, client, other }) => {
       const [first, second] = [await client.begin(pessimistic), await other.begin(pessimistic)];
       await first.lockKeys(['a1']);
@@ -88,7 +96,8 @@ describe.each(tikvVersions)('calls that work on every version: TiKV %s', (versio
       await second.rollback();
       await waiting;
       await first.rollback();
-    }));
+    }),
+  );
 
   test.each(['optimistic', 'pessimistic'] as const)(
     "%s writers get past a crashed client's pessimistic locks",
@@ -173,20 +182,28 @@ describe.each(tikvVersions)('calls that work on every version: TiKV %s', (versio
       { splitReportDelayMs: 120 },
     ));
 
-  test('garbage collection stops at a service safe point, and older snapshots fail', () =>
-    onVersion(version, async ({ setup, client }) => {
-      await put(client, { a1: 'first' });
-      const first = await client.snapshot();
-      await put(client, { a1: 'second' });
-      const second = await client.snapshot();
-      await put(client, { a1: 'third' });
-      await client.pd.updateServiceGcSafePoint({ serviceId: 'backup', safePoint: second.timestamp, ttlSeconds: 600n });
-      const { safePoint } = await client.txn.collectGarbage(client.pd, await client.pd.getTimestamp());
-      expect(safePoint).toBe(second.timestamp);
-      await setup.sleep(100_000);
-      await client.admin.compact();
-      expect(await failure(first.get('a1'))).toMatchObject({ code: 'TXN_ABORTED_BY_GC' });
-      expect(text(await second.get('a1'))).toBe('second');
-      expect(setup.cluster.mvcc('a1').writes).toHaveLength(2);
-    }));
+  test(
+    'garbage collection stops at a service safe point, and older snapshots fail',
+    { tags: version.startsWith('8.5') ? ['quick'] : [] },
+    () =>
+      onVersion(version, async ({ setup, client }) => {
+        await put(client, { a1: 'first' });
+        const first = await client.snapshot();
+        await put(client, { a1: 'second' });
+        const second = await client.snapshot();
+        await put(client, { a1: 'third' });
+        await client.pd.updateServiceGcSafePoint({
+          serviceId: 'backup',
+          safePoint: second.timestamp,
+          ttlSeconds: 600n,
+        });
+        const { safePoint } = await client.txn.collectGarbage(client.pd, await client.pd.getTimestamp());
+        expect(safePoint).toBe(second.timestamp);
+        await setup.sleep(100_000);
+        await client.admin.compact();
+        expect(await failure(first.get('a1'))).toMatchObject({ code: 'TXN_ABORTED_BY_GC' });
+        expect(text(await second.get('a1'))).toBe('second');
+        expect(setup.cluster.mvcc('a1').writes).toHaveLength(2);
+      }),
+  );
 });

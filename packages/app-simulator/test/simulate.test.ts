@@ -1,3 +1,4 @@
+// @module-tag slow
 import assert from 'node:assert/strict';
 import { createEtcdClient } from '@tikv-client/etcd-client';
 import type { EtcdClient } from '@tikv-client/etcd-client';
@@ -107,7 +108,7 @@ describe('a fault at a write', () => {
 });
 
 describe('a failure', () => {
-  test('is shrunk to the fault that it needs, and replays', async () => {
+  test('is shrunk to the fault that it needs, and replays', { tags: 'quick' }, async () => {
     const options = {
       ...small,
       processes: 8,

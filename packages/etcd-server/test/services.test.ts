@@ -1,3 +1,4 @@
+// @module-tag slow
 import {
   authMethods,
   electionMethods,
@@ -17,6 +18,7 @@ import { encodeCommand } from '../src/store/command.js';
 import { ServedStore } from './served-store.js';
 
 describe.each(everyEngine)('on %s', (engine) => {
+  const sample = { tags: engine === 'memory' ? ['quick'] : [] };
   let served: ServedStore;
 
   beforeEach(async (context) => {
@@ -26,7 +28,7 @@ describe.each(everyEngine)('on %s', (engine) => {
 
   afterEach(() => served?.close());
 
-  test('a lease that is not renewed expires, and its keys are deleted in one revision', async () => {
+  test('a lease that is not renewed expires, and its keys are deleted in one revision', sample, async () => {
     const { ID, TTL } = await served.call(leaseMethods.LeaseGrant, { TTL: 1n });
     expect(TTL).toBe(2n);
     for (const key of ['b', 'a']) await served.call(kvMethods.Put, { key: bytes(key), value: bytes('1'), lease: ID });
@@ -84,7 +86,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect(await left(2n)).toBeGreaterThan(55);
   });
 
-  test('a lock goes to the longest waiter, and never to one whose lease has expired', async () => {
+  test('a lock goes to the longest waiter, and never to one whose lease has expired', sample, async () => {
     const leases = [71n, 72n, 73n];
     for (const ID of leases) await served.call(leaseMethods.LeaseGrant, { TTL: 1_000n, ID });
     const name = bytes('lock');
@@ -116,7 +118,7 @@ describe.each(everyEngine)('on %s', (engine) => {
   });
 
   // etcd-io/etcd#22167: the writes of nested transactions were not counted.
-  test('a full store rejects writes until space is freed', async () => {
+  test('a full store rejects writes until space is freed', sample, async () => {
     await served.close();
     served = await ServedStore.start({ quotaBytes: 40_960 }, engine);
     const value = new Uint8Array(5_000);
@@ -167,7 +169,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect((await served.call(maintenanceMethods.Alarm, {})).alarms).toEqual([]);
   });
 
-  test('a watch delivers the events of many large writes completely and in order', async () => {
+  test('a watch delivers the events of many large writes completely and in order', sample, async () => {
     const watch = served.open(watchMethods.Watch);
     watch.send({ requestUnion: { $case: 'createRequest', createRequest: { key: bytes('k'), startRevision: 1n } } });
     await watch.next();
@@ -261,7 +263,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect(await served.call(maintenanceMethods.Status, {})).toMatchObject(over);
   });
 
-  test('tokens expire when unused, and are revoked by a password change', async () => {
+  test('tokens expire when unused, and are revoked by a password change', sample, async () => {
     await served.call(authMethods.UserAdd, { name: 'root', password: 'secret' });
     await served.call(authMethods.UserGrantRole, { user: 'root', role: 'root' });
     await served.call(authMethods.AuthEnable, {});

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -76,7 +77,7 @@ test.each<[string, Issued[], Issued[]]>([
   ['the whole chain, and the client sends none of it', [issuing, middle, root], []],
   ['the issuing CA', [issuing], [issuing, middle]],
   ['the issuing CA and the root', [issuing, root], [issuing, middle]],
-])('a revoked intermediate is rejected if the CA file holds %s', async (_title, trusted, sent) => {
+])('a revoked intermediate is rejected if the CA file holds %s', { tags: 'quick' }, async (_title, trusted, sent) => {
   const revoked = file(listOf(own));
   const admits = await listen({ trustedCa: file(pem(trusted)), revoked });
   const known = client(sent);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { kvMethods, leaseMethods } from '@tikv-client/etcd-proto';
 import { describe, expect, test } from 'vitest';
 import { bytes, World } from './world.js';
@@ -20,34 +21,38 @@ describe.each([
     return { a, b, tikv, term: a.frontEnd.status.term };
   }
 
-  test('on almost full disks rejects new data, and still reads, deletes, compacts and expires leases', () =>
-    World.run(async (world) => {
-      const { a, b, term, tikv } = await start(world);
-      await b.put('leased', 'v', (await b.call(leaseMethods.LeaseGrant, { TTL: 5n })).ID);
-      fill(world, 'almostFull');
-      const [{ deleted, header }] = await Promise.all([
-        b.call(kvMethods.DeleteRange, { key: bytes('old') }),
-        expect(b.put('new', 'v')).rejects.toThrow(noSpace),
-        expect(b.fill('new/', 1)).rejects.toThrow(noSpace),
-        expect(a.call(leaseMethods.LeaseGrant, { TTL: 5n })).rejects.toThrow(noSpace),
-      ]);
-      expect(deleted).toBe(1n);
-      await b.call(kvMethods.Compact, { revision: header!.revision });
-      for (let round = 0; round < 10; round += 1) {
-        await world.clock.sleep(4000);
-        const startedAt = world.clock.monotonic();
-        await expect(b.put('new', 'v')).rejects.toThrow(noSpace);
-        expect(world.clock.monotonic() - startedAt).toBeLessThan(200);
-      }
-      expect([await b.get('kept'), await b.get('leased'), await b.get('new')]).toEqual(['v', undefined, undefined]);
-      // The log is trimmed to the two deletions.
-      expect(await (await tikv.snapshot()).scan({ prefix: 'etcd/default/l' }, { limit: 10 })).toHaveLength(2);
-      expect(world.warnings).toEqual([expect.stringContaining('a: TiKV is out of disk space; rejecting puts')]);
-      fill(world, 'normal');
-      await world.clock.sleep(1000);
-      await b.put('new', 'v');
-      expect(b.frontEnd.status.term).toBe(term);
-    }));
+  test(
+    'on almost full disks rejects new data, and still reads, deletes, compacts and expires leases',
+    { tags: splits.length === 0 ? ['quick'] : [] },
+    () =>
+      World.run(async (world) => {
+        const { a, b, term, tikv } = await start(world);
+        await b.put('leased', 'v', (await b.call(leaseMethods.LeaseGrant, { TTL: 5n })).ID);
+        fill(world, 'almostFull');
+        const [{ deleted, header }] = await Promise.all([
+          b.call(kvMethods.DeleteRange, { key: bytes('old') }),
+          expect(b.put('new', 'v')).rejects.toThrow(noSpace),
+          expect(b.fill('new/', 1)).rejects.toThrow(noSpace),
+          expect(a.call(leaseMethods.LeaseGrant, { TTL: 5n })).rejects.toThrow(noSpace),
+        ]);
+        expect(deleted).toBe(1n);
+        await b.call(kvMethods.Compact, { revision: header!.revision });
+        for (let round = 0; round < 10; round += 1) {
+          await world.clock.sleep(4000);
+          const startedAt = world.clock.monotonic();
+          await expect(b.put('new', 'v')).rejects.toThrow(noSpace);
+          expect(world.clock.monotonic() - startedAt).toBeLessThan(200);
+        }
+        expect([await b.get('kept'), await b.get('leased'), await b.get('new')]).toEqual(['v', undefined, undefined]);
+        // The log is trimmed to the two deletions.
+        expect(await (await tikv.snapshot()).scan({ prefix: 'etcd/default/l' }, { limit: 10 })).toHaveLength(2);
+        expect(world.warnings).toEqual([expect.stringContaining('a: TiKV is out of disk space; rejecting puts')]);
+        fill(world, 'normal');
+        await world.clock.sleep(1000);
+        await b.put('new', 'v');
+        expect(b.frontEnd.status.term).toBe(term);
+      }),
+  );
 
   test('on almost full disks gets a new sequencer and new front ends', () =>
     World.run(async (world) => {

@@ -26,7 +26,7 @@ function carry(
 }
 
 describe('two peers', () => {
-  test('exchange bodies of any size over any windows, split anywhere', () => {
+  test('exchange bodies of any size over any windows, split anywhere', { tags: 'slow' }, () => {
     const body = fc.array(fc.constantFrom(0, 1, 100, 3000, 20_000, 100_000), { maxLength: 4 });
     const property = fc.property(
       fc.array(body, { minLength: 1, maxLength: 8 }),

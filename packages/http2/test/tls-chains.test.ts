@@ -1,3 +1,4 @@
+// @module-tag slow
 import { generateKeyPairSync, X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from 'node:net';
@@ -88,7 +89,7 @@ test('findChain accepts no weak signature or key', () => {
   expect(chainOf({ edit: withKeyAtInfinity })).toBeUndefined();
 });
 
-test('findChain accepts no malformed alternative names', () => {
+test('findChain accepts no malformed alternative names', { tags: 'quick' }, () => {
   const { cert } = issue('leaf', { extensions: [extension('551d11', sequence(der(5)))] });
   expect(readFacts(new X509Certificate(cert))).toBeUndefined();
 });
@@ -116,7 +117,7 @@ describe('a server logs why it rejects a connection', () => {
     await expectWarning(cause);
   });
 
-  test('TLS on a plain text port', async () => {
+  test('TLS on a plain text port', { tags: 'quick' }, async () => {
     const { call, expectWarning } = await listen({});
     await call({ ca: own.cert });
     await expectWarning(/TLS handshake on a plain text port/);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describeSeed, describeSwarm, runSeeds } from '@tikv-client/simulator';
 import type { RunSeedsOptions, SwarmResult } from '@tikv-client/simulator';
 import { afterEach, describe, expect, test, vi } from 'vitest';
@@ -46,7 +47,7 @@ describe('a seeded bug is detected:', () => {
     expect(await finding({ ...one, ...unsteady })).toMatch(broken);
   });
 
-  test('votes go to candidates whose log is too short', async () => {
+  test('votes go to candidates whose log is too short', { tags: 'quick' }, async () => {
     vi.spyOn(RaftLog.prototype, 'isUpToDate').mockReturnValue(true);
     expect(await finding({})).toMatch(broken);
   });

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { fstatSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -19,7 +20,7 @@ function pids(output: string): string[] {
   return [...output.matchAll(/up (\d+)/g)].map(([, pid]) => pid!);
 }
 
-test('a server is killed, started again, paused, resumed and stopped', async () => {
+test('a server is killed, started again, paused, resumed and stopped', { tags: 'quick' }, async () => {
   needProgram('ps');
   await using server = new ServerProcess({ command: [process.execPath, '-e', program] });
   await expect.poll(() => server.output).toContain('tick');

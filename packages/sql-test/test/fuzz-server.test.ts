@@ -1,3 +1,4 @@
+// @module-tag slow
 import { SimulatedClock } from '@tikv-client/runtime';
 import { runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
 import type { SqlServer } from '@tikv-client/sql-session';
@@ -41,7 +42,7 @@ async function fuzzUntil(server: SqlServer, signature: string): Promise<OrderGro
   return found!;
 }
 
-test('a correct server passes, and keeps no schema', async () => {
+test('a correct server passes, and keeps no schema', { tags: 'quick' }, async () => {
   const server = journalServer();
   expect(await fuzz(server, { schedules: 15 })).toMatchObject({
     verdict: 'passed',

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { SimulatedClock } from '@tikv-client/runtime';
 import { runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
 import { failure, ScriptedServer } from '@tikv-client/sql-session/internal';
@@ -57,7 +58,7 @@ test('schedules use only the levels and locks that both servers have', async () 
   ).toEqual([true, true, false]);
 });
 
-test('differences are grouped and shrunk, with data first, and each replays', async () => {
+test('differences are grouped and shrunk, with data first, and each replays', { tags: 'quick' }, async () => {
   const { groups } = await fuzzServers(atOneLevel(), faulty(), { schedules: 30 });
   expect(groups.map(({ signature, example }) => [signature, example.length])).toEqual([
     ['data: the second server affects more rows in an upsert', 1],

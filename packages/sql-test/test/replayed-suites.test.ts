@@ -1,3 +1,4 @@
+// @module-tag slow
 import { replayServer } from '@tikv-client/sql-session';
 import { describe, expect, test } from 'vitest';
 import { mutateTest, runTest } from '../src/index.js';
@@ -16,12 +17,15 @@ describe.each([
       needs.every((capability) => server.has(capability)) && !tags.some((tag) => levelsWithout.includes(tag)),
   );
 
-  test.each(replayed.map((each) => [`${each.id}: ${each.title}`, each] as const))('%s', async (_, each) => {
-    const result = await runTest(each, replayServer(recording));
-    expect(result.reason).toBeUndefined();
-    expect(result.outcome).toBe('passed');
-    expect(result.assertions).toBeGreaterThan(0);
-  });
+  for (const each of replayed) {
+    const isQuick = file === 'mariadb-10.11' && /^[DT]0/.test(each.id);
+    test(`${each.id}: ${each.title}`, { tags: isQuick ? ['quick'] : [] }, async () => {
+      const result = await runTest(each, replayServer(recording));
+      expect(result.reason).toBeUndefined();
+      expect(result.outcome).toBe('passed');
+      expect(result.assertions).toBeGreaterThan(0);
+    });
+  }
 
   test('every test detects a corrupted response', async () => {
     const blind: string[] = [];

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -212,7 +213,7 @@ describe('plugins in Python', () => {
     });
   });
 
-  test('the smallest handler passes without a server', async () => {
+  test('the smallest handler passes without a server', { tags: 'quick' }, async () => {
     expect(await run(join(import.meta.dirname, 'plugins/example.py'))).toMatchObject([
       { title: 'MyHandler', outcome: 'passed', statements: [{ session: 'default', statement: 'SELECT 1' }] },
     ]);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
 import { MemoryTarget, MemoryTxnStore } from '@tikv-client/workloads/internal';
 import type { TxnBug } from '@tikv-client/workloads/internal';
@@ -180,21 +181,25 @@ describe('the demo', () => {
     );
   });
 
-  test('all six workloads on a correct store: every invariant holds, and faults are planned, injected and healed', async () => {
-    const { result, begun, undone, store } = await run({ durationMs: 500, workloads: letters });
-    expect(result).toMatchObject({ ok: true, interrupted: false, failure: undefined });
-    expect(result.workloads.map(({ name }) => name)).toEqual(letters);
-    for (const row of result.workloads) {
-      expect(row.operations).toBeGreaterThan(120);
-      expect(row.seconds).toBeGreaterThanOrEqual(0.5);
-      expect(row.invariants.map((invariant) => invariant.result)).toEqual(['held', 'held']);
-      expect(row.faults).toHaveLength(8);
-      expect(row.timeline.reduce((sum, point) => sum + point.operations, 0)).toBe(row.operations);
-    }
-    expect(begun).toHaveLength(48);
-    expect(undone).toBe(48);
-    expect(store.keys().every((key) => key.startsWith('test/'))).toBe(true);
-  });
+  test(
+    'all six workloads on a correct store: every invariant holds, and faults are planned, injected and healed',
+    { tags: 'quick' },
+    async () => {
+      const { result, begun, undone, store } = await run({ durationMs: 500, workloads: letters });
+      expect(result).toMatchObject({ ok: true, interrupted: false, failure: undefined });
+      expect(result.workloads.map(({ name }) => name)).toEqual(letters);
+      for (const row of result.workloads) {
+        expect(row.operations).toBeGreaterThan(120);
+        expect(row.seconds).toBeGreaterThanOrEqual(0.5);
+        expect(row.invariants.map((invariant) => invariant.result)).toEqual(['held', 'held']);
+        expect(row.faults).toHaveLength(8);
+        expect(row.timeline.reduce((sum, point) => sum + point.operations, 0)).toBe(row.operations);
+      }
+      expect(begun).toHaveLength(48);
+      expect(undone).toBe(48);
+      expect(store.keys().every((key) => key.startsWith('test/'))).toBe(true);
+    },
+  );
 
   test('--operations limits a workload without a duration', async () => {
     const { result } = await run({ workloads: ['B'], durationMs: undefined, operations: 300 });

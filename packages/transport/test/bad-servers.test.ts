@@ -1,3 +1,4 @@
+// @module-tag slow
 import { once } from 'node:events';
 import { createServer as createHttp2Server } from 'node:http2';
 import type { ServerHttp2Session } from 'node:http2';
@@ -256,7 +257,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
     });
   });
 
-  describe('TLS mismatches', () => {
+  describe('TLS mismatches', { tags: name === 'http2' ? ['quick'] : [] }, () => {
     const { UNAVAILABLE } = StatusCode;
 
     test.each<[string, RegExp, (c: Certificates) => Partial<ServerOptions>, (c: Certificates) => ChannelOptions]>([

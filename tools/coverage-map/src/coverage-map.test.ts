@@ -31,7 +31,7 @@ test('a test that one tier leaves to the other has the result of that tier', () 
   const run = (result: object) => ({
     testResults: [{ name: 'a', assertionResults: [{ ancestorTitles: [], title: 'b', ...result }] }],
   });
-  const left = run({ status: 'skipped', meta: { otherTier: true } });
+  const left = run({ status: 'skipped', tags: ['slow'] });
   expect([...readResults([left, run({ status: 'passed' })], '/repo')]).toEqual([['a :: b', true]]);
   expect([...readResults([left, run({ status: 'skipped' })], '/repo')]).toEqual([['a :: b', false]]);
   expect([...readResults([left], '/repo')]).toEqual([]);

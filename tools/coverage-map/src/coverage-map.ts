@@ -23,7 +23,7 @@ interface VitestReport {
       readonly ancestorTitles: readonly string[];
       readonly title: string;
       readonly status: string;
-      readonly meta?: { readonly otherTier?: boolean };
+      readonly tags?: readonly string[];
     }[];
   }[];
 }
@@ -33,8 +33,9 @@ export function readResults(reports: readonly unknown[], root: string): Results 
   const results = new Map<string, boolean>();
   for (const file of reports.flatMap((report) => (report as VitestReport).testResults)) {
     const path = file.name.startsWith(root) ? file.name.slice(root.length).replace(/^\//, '') : file.name;
-    for (const { ancestorTitles, title, status, meta } of file.assertionResults) {
-      if (meta?.otherTier === true) continue;
+    for (const { ancestorTitles, title, status, tags } of file.assertionResults) {
+      // Each tier reports the other tier's tests of a shared file as skipped.
+      if (status === 'skipped' && tags?.includes('slow') === true) continue;
       const id = `${path} :: ${[...ancestorTitles, title].join(' > ')}`;
       results.set(id, status === 'passed' && (results.get(id) ?? true));
     }

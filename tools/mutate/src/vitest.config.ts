@@ -31,6 +31,7 @@ export default defineConfig({
     execArgv: ['--max-semi-space-size=32'],
     testTimeout: 60_000,
     hookTimeout: 60_000,
+    strictTags: false,
     maxWorkers: 1,
     isolate: false,
     reporters: [{}],

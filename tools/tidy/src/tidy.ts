@@ -9,7 +9,6 @@ import { checkLinks } from './rules/links.js';
 import { checkRanges } from './rules/ranges.js';
 import { checkStructure } from './rules/structure.js';
 import { checkText } from './rules/text.js';
-import { checkTiers } from './rules/tiers.js';
 import { parse } from './source-facts.js';
 
 /** Checks a repository against all rules. Returns the findings sorted by file and line. */
@@ -25,7 +24,6 @@ export function tidy(repository: Repository): Problem[] {
     ...checkFloors(repository, sources),
     ...checkStructure(repository),
     ...checkText(repository),
-    ...checkTiers(repository),
     ...checkLinks(repository),
     ...checkCitations(repository),
     ...sources.flatMap(checkBans),

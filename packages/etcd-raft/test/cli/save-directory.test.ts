@@ -1,3 +1,4 @@
+// @module-tag slow
 import { openSnapshotFile } from '@tikv-client/etcd-server/internal/snapshot';
 import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -122,7 +123,7 @@ test('a truncated WAL is not reported as harmless', async () => {
   expect(await save(...args)).toMatchObject({ code: 0, errors: expect.stringMatching(/if the file was truncated$/) });
 });
 
-test('a start names the command, which rescues a member with a WAL directory', async (context) => {
+test('a start names the command, which rescues a member with a WAL directory', { tags: 'quick' }, async (context) => {
   needEngine('rocksdb', context);
   const { backup, foldersOf, restore, start, startWithBackup, valueIn } = await memberHome('rocksdb');
   const folders = foldersOf('member', true);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { authMethods, kvMethods } from '@tikv-client/etcd-proto';
 import { systemClock } from '@tikv-client/runtime';
 import { freePorts } from '@tikv-client/simulator';
@@ -73,7 +74,7 @@ function call<Request, Response>(
   return callMethod(channel, method, method.request.fromPartial(request), { deadline });
 }
 
-test('a client certificate authenticates the user that it names', async () => {
+test('a client certificate authenticates the user that it names', { tags: 'quick' }, async () => {
   const endpoint = await serve('--client-cert-auth');
   const { ca, client, server } = certificates;
   const named = connect(endpoint, { ca, ...client });

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { kvMethods, etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { createEtcdCluster } from '../../src/index.js';
@@ -12,6 +13,7 @@ afterEach(() => served?.close());
 const sizes = everyEngine.flatMap((engine) => [[1, engine] as const, [3, engine] as const]);
 
 describe.each(sizes)('a cluster of %i on %s', (members, engine) => {
+  const sample = { tags: members === 3 && engine === 'memory' ? ['quick'] : [] };
   beforeEach(async (context) => {
     needEngine(engine, context);
     served = await ServedCluster.start({ members, engine });
@@ -24,7 +26,7 @@ describe.each(sizes)('a cluster of %i on %s', (members, engine) => {
     for (const seen of await served.everywhere(prefix)) expect(seen).toEqual(expected);
   }
 
-  test('a write to one member is visible on all', async () => {
+  test('a write to one member is visible on all', sample, async () => {
     await served.run(served.put(0, 'a', '1'));
     await sameEverywhere('a', ['a=1']);
   });
@@ -66,7 +68,7 @@ describe.each(sizes)('a cluster of %i on %s', (members, engine) => {
     for (const other of others) expect(other).toEqual(first);
   });
 
-  test('a transaction takes the same branch on every member', async () => {
+  test('a transaction takes the same branch on every member', sample, async () => {
     await served.run(served.put(0, 't', 'old'));
     const compareAndPut = (value: string) => ({
       compare: [
@@ -104,7 +106,7 @@ describe.each(sizes)('a cluster of %i on %s', (members, engine) => {
     expect(new Set(headers.map(({ header }) => header?.revision)).size).toBe(1);
   });
 
-  test('watches on every member see every event once and in order', async () => {
+  test('watches on every member see every event once and in order', sample, async () => {
     const seen = Array.from({ length: members }, (): string[] => []);
     for (const [member, events] of seen.entries()) await served.watch(member, 'w', (event) => events.push(event));
     const expected: string[] = [];
@@ -127,7 +129,7 @@ describe.each(sizes)('a cluster of %i on %s', (members, engine) => {
     await sameEverywhere('l', []);
   });
 
-  test('all data survives killing and restarting every member', async () => {
+  test('all data survives killing and restarting every member', sample, async () => {
     await served.run(
       Promise.all(Array.from({ length: 30 }, (_, number) => served.put(at(number), `r${number % 10}`, 'x'))),
     );

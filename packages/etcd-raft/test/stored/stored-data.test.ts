@@ -1,3 +1,4 @@
+// @module-tag slow
 import { decodeSegmentHead, frameHeaderBytes } from '@tikv-client/raft-node/internal';
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -60,14 +61,18 @@ describe.each([
   ['0.5', 'written-by-851244ba'],
   ['0.6', 'written-by-5bc2bc4c'],
   ['0.7', 'written-by-747bf548'],
-])('data written by %s', (_release, folderName) => {
+])('data written by %s', (release, folderName) => {
   const fixtures = fileURLToPath(new URL(folderName, import.meta.url));
 
-  test.for(dataDirectories)('the data directory $name opens with all its contents', async (fixture, context) => {
-    needEngine(fixture.engine, context);
-    await cp(join(fixtures, fixture.name), dataDir, { recursive: true });
-    await expectUsable(fixture.engine, fixtures);
-  });
+  test.for(dataDirectories)(
+    'the data directory $name opens with all its contents',
+    { tags: release === '0.5' ? ['quick'] : [] },
+    async (fixture, context) => {
+      needEngine(fixture.engine, context);
+      await cp(join(fixtures, fixture.name), dataDir, { recursive: true });
+      await expectUsable(fixture.engine, fixtures);
+    },
+  );
 
   test.for(everyEngine)('the backup restores with all its contents on the engine %s', async (engine, context) => {
     needEngine(engine, context);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -42,7 +43,7 @@ describe.each([
   ['0.5', 'written-by-851244ba', /bank: transfers +20 +5 +26\.0 +4386\.8 +3126 /],
   ['0.6', 'written-by-5bc2bc4c', /bank: transfers +20 +3 +50\.2 +5759\.0 +3161 /],
   ['0.7', 'written-by-747bf548', /bank: transfers +20 +10 +41\.1 +1544\.2 +1267 /],
-])('files written by %s', (_release, folderName, figures) => {
+])('files written by %s', (release, folderName, figures) => {
   const fixtures = fileURLToPath(new URL(folderName, import.meta.url));
   beforeEach(() => cpSync(fixtures, folder, { recursive: true }));
 
@@ -54,16 +55,20 @@ describe.each([
     expect(parseRecording(formatRecording(recording))).toEqual(recording);
   });
 
-  test('schedules and suite tests replay from the recording with the results of the original run', async () => {
-    expect(await call(`${replay} --json @replayed.json`)).toMatchObject({ code: 1 });
-    expect(outcomes('replayed.json')).toEqual(outcomes('tests.json'));
-    expect(Object.fromEntries(outcomes('replayed.json').map(({ id, outcome }) => [id, outcome]))).toEqual({
-      T02: 'passed',
-      T08: 'passed',
-      purse: 'passed',
-      wrong: 'failed',
-    });
-  });
+  test(
+    'schedules and suite tests replay from the recording with the results of the original run',
+    { tags: release === '0.5' ? ['quick'] : [] },
+    async () => {
+      expect(await call(`${replay} --json @replayed.json`)).toMatchObject({ code: 1 });
+      expect(outcomes('replayed.json')).toEqual(outcomes('tests.json'));
+      expect(Object.fromEntries(outcomes('replayed.json').map(({ id, outcome }) => [id, outcome]))).toEqual({
+        T02: 'passed',
+        T08: 'passed',
+        purse: 'passed',
+        wrong: 'failed',
+      });
+    },
+  );
 
   test('every result in a schedule is still checked', async () => {
     const lines = read('purse.txt').split('\n');

@@ -61,6 +61,7 @@ export default {
     include: ['*/programs.test.js', '*/e2e/{test,readme}/*.test.ts', '*/examples/test-runners/vitest/*.test.ts'],
     testTimeout: 60_000,
     isolate: false,
+    strictTags: false,
     maxWorkers: 2,
     server: { deps: { external: [/\\/packages\\/[^/]+\\/dist\\//] } },
   },
