@@ -386,6 +386,26 @@ export function describeCompliance(fixture: Fixture): void {
       expect(channel.state).toBe('closed');
     });
 
+    test('closing the channel loses a request that was made since the last event', async () => {
+      const received: string[] = [];
+      const gone = signalled();
+      const onMessage = (message: Uint8Array): void => void received.push(text(message));
+      const channel = connect(
+        await serve({
+          unary: { '/a.B/Note': (request) => (onMessage(request), request) },
+          stream: { '/a.B/Notes': () => ({ onMessage, onClose: () => gone.resolve() }) },
+        }),
+      );
+      const { stream } = new OpenStream(channel, '/a.B/Notes', { deadline: Infinity });
+      await drive(callUnary(channel, '/a.B/Note', bytes('awaited'), within(clock, 5000)));
+      stream.send(bytes('message'));
+      const lost = callUnary(channel, '/a.B/Note', bytes('request'), within(clock, 5000));
+      await Promise.resolve();
+      channel.close();
+      await drive(Promise.all([lost, gone.promise]));
+      expect(received).toEqual(['awaited']);
+    });
+
     test('both sides reject messages over their limit with RESOURCE_EXHAUSTED', async () => {
       const server = await serve(
         { unary: { ...echo.unary, '/a.B/Big': () => new Uint8Array(3000) } },

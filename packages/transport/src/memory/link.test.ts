@@ -92,6 +92,21 @@ describe('MemoryNetwork under a link policy', () => {
     ]);
   });
 
+  test('a request that has left before its channel is closed is still executed', async () => {
+    const { clock, network } = setUp();
+    let served = 0;
+    await network.listen({ unary: { '/a.B/C': (request) => ((served += 1), request) } }, { address: 's:1' });
+    const channel = network.open('s:1');
+    await clock.runUntil(call(channel, 1000));
+    void call(channel, 1000);
+    await clock.settle();
+    void call(channel, 1000);
+    channel.close();
+    expect(served).toBe(1);
+    await clock.advance(10);
+    expect(served).toBe(2);
+  });
+
   test('a cancelled request is still executed when the link heals', async () => {
     const { clock, state, network } = setUp();
     let served = 0;

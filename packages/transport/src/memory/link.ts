@@ -21,10 +21,20 @@ export type LinkVerdict =
  */
 export type LinkPolicy = (from: string, to: string, bytes: number) => LinkVerdict;
 
+/** The packets that a socket would write with one system call. */
+interface Batch {
+  isDiscarded: boolean;
+}
+
 interface Packet {
   readonly bytes: number;
+  readonly batch: Batch;
   readonly deliver: () => void;
 }
+
+const settled = Promise.resolve();
+/** Saved at load, because Jest's fake timers replace it. */
+const nextTick = process.nextTick.bind(process);
 
 export interface LinkEnds {
   readonly from: string;
@@ -41,6 +51,7 @@ export class Link {
   readonly #ends: LinkEnds;
   readonly #inFlight: Packet[] = [];
   #held: Packet[] = [];
+  #unflushed: Batch | undefined;
   #transmittedAt = -Infinity;
   #arrivesAt = -Infinity;
   #keepalive: Timer | undefined;
@@ -63,8 +74,15 @@ export class Link {
 
   send(bytes: number, deliver: () => void): void {
     if (this.#closed) return;
-    if (this.stalled) this.#held.push({ bytes, deliver });
-    else this.#admit({ bytes, deliver });
+    const packet = { bytes, batch: (this.#unflushed ??= this.#beginBatch()), deliver };
+    if (this.stalled) this.#held.push(packet);
+    else this.#admit(packet);
+  }
+
+  /** Loses the packets that a socket would not have written yet. Earlier and later packets still arrive. */
+  discardUnflushed(): void {
+    if (this.#unflushed !== undefined) this.#unflushed.isDiscarded = true;
+    this.#unflushed = undefined;
   }
 
   /** Runs the policy again for the stalled packets. */
@@ -85,6 +103,15 @@ export class Link {
     this.#held = [];
     this.#inFlight.length = 0;
     this.#keepalive?.cancel();
+  }
+
+  /**
+   * A batch is flushed once the pending microtasks have run, as in the HTTP/2 transport. That is before the clock's next
+   * event, so it needs no event of its own.
+   */
+  #beginBatch(): Batch {
+    void settled.then(() => nextTick(() => (this.#unflushed = undefined)));
+    return { isDiscarded: false };
   }
 
   #admit(packet: Packet): void {
@@ -112,7 +139,7 @@ export class Link {
 
   #arrive(): void {
     const packet = this.#inFlight.shift();
-    if (packet === undefined) return;
+    if (packet === undefined || packet.batch.isDiscarded) return;
     this.#bytesDelivered += packet.bytes;
     packet.deliver();
   }

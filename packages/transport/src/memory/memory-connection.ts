@@ -78,13 +78,17 @@ export class MemoryConnection implements Dialed, ClientConnection {
     if (this.#running === 0 && this.#state === 'draining') this.abandon();
   }
 
-  /** Closes the client's side. The server is notified by a packet, if the link delivers it. */
+  /**
+   * Closes the client's side, and loses its unflushed packets. The server is notified by a packet, if the link delivers
+   * it.
+   */
   abandon(): void {
     if (this.#state === 'over') return;
     const server = this.#server;
     this.#leave();
     if (server === undefined) this.toServer.close();
     else {
+      this.toServer.discardUnflushed();
       this.toServer.send(0, () => {
         server.onGone();
         this.toServer.close();

@@ -41,8 +41,8 @@ const nextTurn = { delayMs: 0 };
 /**
  * An in-process network of gRPC servers and clients, with addresses such as `store-1:20160`.
  *
- * Messages are copied. Deadlines, cancellation, metadata, size limits, draining and reconnecting behave as over
- * sockets. On a simulated clock, runs are deterministic.
+ * Messages are copied. Deadlines, cancellation, metadata, size limits, draining, closing and reconnecting behave as
+ * over sockets. On a simulated clock, runs are deterministic.
  * @example
  * ```ts
  * const network = new MemoryNetwork({ clock: systemClock });
