@@ -1,3 +1,30 @@
+// The attempts of one unary call. `docs/internals/request-path.md#the-etcd-client` shows the parts around them.
+//
+// Invariants:
+// 1. A call has at most one attempt in flight per endpoint. An attempt is a request and its copies.
+// 2. Only a movable call, which is idempotent and names no endpoint, ever has two requests in flight.
+// 3. A request that was sent is never cancelled for being slow, and the first response counts.
+// 4. An abort never hides the outcome of a write that is not idempotent.
+// 5. `end` cancels every request that is still in flight.
+//
+// | Event                 | Condition                                     | Decision                                    |
+// | --------------------- | --------------------------------------------- | ------------------------------------------- |
+// | `send`                | The endpoint has an attempt in flight         | Skip the endpoint                           |
+// |                       | `maxRequests` are in flight                   | Send only to a healthier member             |
+// | No connection in time | There are other endpoints                     | Cancel the request, which is still unsent   |
+// | First stall           | There are other endpoints, and it is movable  | Hedge: send to the next endpoint as well    |
+// |                       | There are other endpoints, and the silence    | Avoid the endpoint in later calls           |
+// |                       | has lasted `attemptTimeoutMs`                 |                                             |
+// | Any stall             | It is movable, no response has begun, and the | Send copies on the same connection, as many |
+// |                       | endpoint leads to several members             | as `decideStall` allows                     |
+// | A copy ends           | With a response or a final rejection          | End its attempt. Ignore other failures.     |
+// | A hedged attempt ends | With a response or a final rejection other    | End the call with `lateOutcome`. Ignore     |
+// |                       | than `unimplemented`                          | other failures.                             |
+// | An attempt is hedged  | Before `attemptTimeoutMs`                     | Avoid the endpoint only if a later attempt  |
+// | or times out          |                                               | succeeds on another one                     |
+// | An attempt fails      | The member is unavailable or has no leader    | Avoid the endpoint in later calls           |
+// | `abort`               | A write that is not idempotent was sent       | Report its response, or an unknown outcome  |
+// |                       | Otherwise                                     | Reject with the abort's reason              |
 import { ClosedError, UndeterminedError } from '@tikv-client/errors';
 import type { Method } from '@tikv-client/etcd-proto';
 import { addAbortListener, removeAbortListener, waitWithin } from '@tikv-client/runtime';
@@ -71,8 +98,7 @@ interface Attempt {
 }
 
 /**
- * The attempts of one call, at most one per endpoint at a time. An attempt that was sent is never cancelled for being
- * slow: a repeatable call goes to the next member as well, and the first response counts.
+ * The attempts of one call, under the rules at the top of this file.
  *
  * Attempts are cancelled directly. An `AbortController` costs as much as the rest of a call, so one is created only
  * when a backoff or a token renewal needs a signal.
@@ -236,15 +262,16 @@ export class Attempts<Req, Res> {
   async #sendCopies(attempt: Attempt, stall: Stall, done: UnaryDone): Promise<void> {
     const probe = probeOf(this.#deps.endpoints, attempt.endpoint);
     if (!(await probe.reachesSeveralMembers())) return;
-    const { copies, copiesIfFailing } = this.#decide(attempt, stall);
+    // The call can go to other endpoints during each probe, which leaves room for fewer copies.
+    const allowed = (): StallRemedy => this.#decide(attempt, stall);
+    const { copies, copiesIfFailing } = allowed();
     const isFailing = copiesIfFailing > copies && (await probe.hasFailingMember(stall.waitedMs / 4));
     if (this.#aborted !== undefined || !this.#inFlight.includes(attempt)) return;
     const onCopy: UnaryDone = (failure, bytes) => {
       if (failure === undefined || judgeStatus(failure, attempt.endpoint, false).kind === 'refuse')
         done(failure, bytes);
     };
-    // The call may have gone to other endpoints during the probe.
-    const count = this.#decide(attempt, stall)[isFailing ? 'copiesIfFailing' : 'copies'];
+    const count = isFailing ? allowed().copiesIfFailing : allowed().copies;
     for (let copy = 0; copy < count; copy += 1) this.#request(attempt, onCopy);
   }
 
