@@ -101,7 +101,7 @@ export class EtcdClient extends EtcdNamespace implements AsyncDisposable {
       leases.close();
       endpoints.close();
     };
-    this.#shutdown = new Shutdown(clock, () => caller.isBusy, stop);
+    this.#shutdown = new Shutdown(clock, () => caller.drain(), stop);
     this.leases = leases;
     this.members = new Members(caller);
     this.maintenance = new Maintenance(caller, endpoints);
@@ -140,7 +140,7 @@ export class EtcdClient extends EtcdNamespace implements AsyncDisposable {
 
   /**
    * Waits up to `drainMs` for calls in flight and software transactions, and then closes the client. It does not wait
-   * for watches, mirrors, or calls that are queued for a lock or election.
+   * for watches or mirrors. Calls that wait for a lock or election leave its queue, and reject with `ClosedError`.
    * @example
    * ```ts
    * await etcd.close({ drainMs: 5_000 });

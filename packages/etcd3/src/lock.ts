@@ -1,5 +1,6 @@
 import type { CallOptions } from './call/options.js';
 import { EtcdLockFailedError, GRPCGenericError } from './errors.js';
+import { giveUp } from './give-up.js';
 import type { Lease } from './lease.js';
 import type { KeySpace } from './key-space.js';
 
@@ -46,8 +47,7 @@ export class Lock {
       // The grant's promise has several consumers, so the stack of its error does not reach the caller.
       if (error instanceof GRPCGenericError) Error.captureStackTrace(error);
       // A transaction without a response may have taken the key. If the revocation fails too, the lease expires.
-      const revoked = lease.revoke(this.#options).catch(() => {});
-      if (error instanceof EtcdLockFailedError) await revoked;
+      await giveUp(lease, keys.pool.clock, this.#options);
       throw error;
     }
     this.#lease = lease;

@@ -49,7 +49,11 @@ interface LongCall {
   readonly defaultTimeoutMs?: number | undefined;
   /** Whether a drain waits for it. Set it unless the call can wait indefinitely for other clients. */
   readonly isDrained: boolean;
+  /** Whether it waits in a queue on the server. A drain aborts it last, and waits until it has left. @default false */
+  readonly isQueued?: boolean | undefined;
 }
+
+const drained: LongCall = { isDrained: true };
 
 /** Pauses between rounds over all members. */
 const betweenRounds: BackoffKind = {
@@ -74,8 +78,8 @@ export class EtcdCaller {
   readonly #deps: CallerDeps;
   readonly #attemptDeps: AttemptDeps;
   readonly #closing = new AbortController();
-  /** The calls that `close` aborts, each with whether a drain waits for it. */
-  readonly #running = new CallMap<{ abort(reason: unknown): void }, boolean>();
+  /** The calls that `close` aborts, each with how a drain treats it. */
+  readonly #running = new CallMap<{ abort(reason: unknown): void }, LongCall>();
   readonly #requests: Admission;
   /** Operations queue separately, so that the commit of one does not wait behind the first reads of all the others. */
   readonly #operations: Admission;
@@ -97,20 +101,28 @@ export class EtcdCaller {
     return this.#closing.signal;
   }
 
-  /** Whether a drain has a call to wait for. */
+  /** Whether a call that a drain lets finish is running. */
   get isBusy(): boolean {
-    for (const isDrained of this.#running.values()) if (isDrained) return true;
+    for (const { isDrained } of this.#running.values()) if (isDrained) return true;
     return false;
+  }
+
+  /** Takes one step of a drain, and returns whether there is a call to wait for. */
+  drain(): boolean {
+    if (this.isBusy) return true;
+    const queued = [...this.#running.entries()].filter(([, { isQueued }]) => isQueued === true);
+    for (const [call] of queued) call.abort(new ClosedError('etcd client'));
+    return queued.length > 0;
   }
 
   /** Runs `work` with the deadline and signal of one user call. `close` aborts the signal too. */
   async within<T>(
     options: CallOptions | undefined,
-    { defaultTimeoutMs, isDrained }: LongCall,
+    kind: LongCall,
     work: (limits: CallLimits) => Promise<T>,
   ): Promise<T> {
-    const given = this.#limits(options, defaultTimeoutMs);
-    const { limits, release } = this.#follow(given, isDrained);
+    const given = this.#limits(options, kind.defaultTimeoutMs);
+    const { limits, release } = this.#follow(given, kind);
     try {
       const turn = this.#operations.enter(given);
       if (turn !== undefined) await turn;
@@ -123,8 +135,8 @@ export class EtcdCaller {
   }
 
   /** Like `within`, for a call that is not a single promise, such as a stream. Call `release` when it has finished. */
-  begin(options: CallOptions | undefined, { defaultTimeoutMs = Infinity, isDrained }: LongCall): BegunCall {
-    return this.#follow(this.#limits(options, defaultTimeoutMs), isDrained);
+  begin(options: CallOptions | undefined, kind: LongCall): BegunCall {
+    return this.#follow(this.#limits(options, kind.defaultTimeoutMs ?? Infinity), kind);
   }
 
   #limits(options: CallOptions | undefined, defaultTimeoutMs = this.#deps.settings.timeoutMs): CallLimits {
@@ -132,11 +144,11 @@ export class EtcdCaller {
     return resolveCall(this.#deps.clock, options, defaultTimeoutMs, InvalidArgumentError.of);
   }
 
-  #follow({ deadline, signal: given }: CallLimits, isDrained: boolean): BegunCall {
+  #follow({ deadline, signal: given }: CallLimits, kind: LongCall): BegunCall {
     const call = new AbortController();
     const onAbort = (): void => call.abort(given?.reason);
     addAbortListener(given, onAbort);
-    this.#running.set(call, isDrained);
+    this.#running.set(call, kind);
     const release = (): void => {
       this.#running.delete(call);
       removeAbortListener(given, onAbort);
@@ -167,7 +179,7 @@ export class EtcdCaller {
     const limits = this.#limits(options);
     const request = method.request.encode(method.request.fromPartial(fields));
     const attempts = new Attempts(this.#attemptDeps, { method, request, limits, manner });
-    this.#running.set(attempts, true);
+    this.#running.set(attempts, drained);
     let outcome: Outcome<Res>;
     try {
       const turn = this.#requests.enter(limits);
@@ -246,7 +258,7 @@ export class EtcdCaller {
     leaderless: boolean,
   ): AsyncGenerator<Res, void, undefined> {
     const { clock, endpoints, settings } = this.#deps;
-    const { limits, release } = this.begin({ signal: options.signal }, { isDrained: true });
+    const { limits, release } = this.begin({ signal: options.signal }, drained);
     const stalled = new AbortController();
     const { signal } = followSignals(limits.signal, stalled.signal);
     const stallMs = Math.min(settings.attemptTimeoutMs, options.timeoutMs ?? settings.timeoutMs);

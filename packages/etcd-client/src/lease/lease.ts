@@ -1,3 +1,4 @@
+import { DeadlineExceededError } from '@tikv-client/errors';
 import type { CallOptions, Clock, Timer } from '@tikv-client/runtime';
 import { EtcdError } from '../call/etcd-error.js';
 import type { EtcdErrorKind } from '../call/etcd-error.js';
@@ -71,6 +72,8 @@ export interface Grant {
 
 /** The number of renewals per TTL. */
 const renewalsPerTtl = 3;
+
+const giveUpMs = 1_000;
 
 export class KeptLease implements Lease {
   readonly id: bigint;
@@ -149,9 +152,8 @@ export class KeptLease implements Lease {
 
   async [Symbol.asyncDispose](): Promise<void> {
     if (this.#isReleased) return;
-    // Do not wait to revoke a lost lease. The loss has already been reported.
-    if (this.lost.aborted) void this.revoke().catch(() => undefined);
-    else await this.revoke();
+    // The loss of a lease has already been reported, so a failure to revoke it is not an error.
+    await (this.lost.aborted ? giveUp(this) : this.revoke());
   }
 
   #onResponse(ttlSeconds: number, sentAt: number, header: ResponseHeader): void {
@@ -208,6 +210,19 @@ export class KeptLease implements Lease {
     this.#end?.cancel();
     this.#deps.keepAlive.remove(this.id);
     this.#deps.onOver();
+  }
+}
+
+/**
+ * Revokes a lease that its holder no longer wants. Await it before returning to the program, which may then close its
+ * client. It resolves within `giveUpMs`, and continues in the background. It never rejects: at worst, the lease expires.
+ */
+export async function giveUp(lease: Lease): Promise<void> {
+  try {
+    // With a short timeout, the call also goes to the next member in time if one hangs.
+    await lease.revoke({ timeoutMs: giveUpMs });
+  } catch (error) {
+    if (error instanceof DeadlineExceededError) lease.revoke().catch(() => {});
   }
 }
 

@@ -9,6 +9,7 @@ import { EtcdError } from '../call/etcd-error.js';
 import type { KeyValue } from '../kv/key-value.js';
 import { compare } from '../kv/compare.js';
 import { operation } from '../kv/txn.js';
+import { giveUp } from '../lease/lease.js';
 import type { Lease } from '../lease/lease.js';
 import type { Leases } from '../lease/leases.js';
 import type { MirrorDeps } from '../mirror/follower.js';
@@ -131,7 +132,8 @@ export class Claims {
     const enter = (callerSignal: AbortSignal): Promise<Claimed | undefined> =>
       this.#enter(prefix, ttlSeconds, callerSignal, (attempt) => acquire({ ...attempt, onWait }));
     // `lock` and `campaign` wait indefinitely by default.
-    const call = what === 'tryLock' ? { isDrained: true } : { isDrained: false, defaultTimeoutMs: Infinity };
+    const call =
+      what === 'tryLock' ? { isDrained: true } : { isDrained: false, isQueued: true, defaultTimeoutMs: Infinity };
     const { caller, clock } = this.#deps;
     return caller.within({ signal, timeoutMs }, call, (limits) => runWithin(enter, clock, limits, late));
   }
@@ -153,9 +155,8 @@ export class Claims {
       return { key, held: this.#heldBy(claim, lease), lease, release: (limits) => lease.revoke(limits) };
     } finally {
       forget();
-      // Leave the queue by revoking the lease, so that the abandoned key blocks no other client. If this fails, the
-      // lease expires.
-      if (claim === undefined) void lease.revoke().catch(() => {});
+      // Leave the queue by revoking the lease, so that the abandoned key blocks no other client.
+      if (claim === undefined) await giveUp(lease);
     }
   }
 

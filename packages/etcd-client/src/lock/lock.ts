@@ -2,7 +2,10 @@ import type { OwnedBytes } from '@tikv-client/codec';
 import type { CallOptions } from '@tikv-client/runtime';
 import type { Condition } from '../kv/compare.js';
 
-/** Options of `lock` and `campaign`. */
+/**
+ * Options of `lock` and `campaign`. After a timeout or abort, the call leaves the queue before it rejects. That takes up
+ * to one more second if the cluster is unreachable.
+ */
 export interface ClaimOptions extends CallOptions {
   /** The TTL of the holder's lease in whole seconds, which is how long others wait if this process dies. @default 10 */
   readonly ttlSeconds?: number | undefined;

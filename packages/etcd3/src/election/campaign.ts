@@ -2,6 +2,7 @@ import { EtcdError as ClientEtcdError } from '@tikv-client/etcd-client';
 import { fromClientError } from '../call/cast-error.js';
 import { Emitter } from '../emitter.js';
 import { NotCampaigningError, isRecoverableError } from '../errors.js';
+import { giveUp } from '../give-up.js';
 import type { KeySpace } from '../key-space.js';
 import type { Lease } from '../lease.js';
 import { watchContext } from '../watch/watcher.js';
@@ -23,6 +24,8 @@ export class Campaign extends Emitter<CampaignEvents> {
   readonly #over = new AbortController();
   #isElected = false;
   #failure: Error | undefined;
+  /** Resolves when the revocation that ended the campaign is over. It never rejects. */
+  #left: Promise<void> | undefined;
 
   constructor(candidates: KeySpace, value: string | Buffer, ttl: number) {
     super();
@@ -51,7 +54,7 @@ export class Campaign extends Emitter<CampaignEvents> {
       .then(keys.put(key).value(value).lease(key))
       .commit();
     if (succeeded) return;
-    this.resign().catch(() => {});
+    await this.#giveUp();
     throw keyGone();
   }
 
@@ -62,9 +65,16 @@ export class Campaign extends Emitter<CampaignEvents> {
 
   /** Leaves the election, as leader or as a waiting candidate. */
   async resign(): Promise<void> {
-    if (this.#over.signal.aborted) return;
-    this.#over.abort(new NotCampaigningError('the campaign is over'));
-    await this.#lease.revoke();
+    if (this.#over.signal.aborted) return this.#left;
+    this.#over.abort(campaignOver());
+    const revoked = this.#lease.revoke();
+    this.#left = revoked.catch(() => {});
+    await revoked;
+  }
+
+  #giveUp(): Promise<void> {
+    this.#over.abort(campaignOver());
+    return (this.#left ??= giveUp(this.#lease, this.#candidates.pool.clock));
   }
 
   /** Creates the candidate's key. It is idempotent: a retry finds the key of the first attempt. */
@@ -127,10 +137,20 @@ export class Campaign extends Emitter<CampaignEvents> {
 
   #fail(error: Error): void {
     if (this.#over.signal.aborted) return;
-    this.#failure = error;
-    this.resign().catch(() => {});
-    if (!this.#candidates.pool.isClosed) this.notify('error', error);
+    const report = (): void => {
+      this.#failure = error;
+      if (!this.#candidates.pool.isClosed) this.notify('error', error);
+    };
+    // A lost lease is reported at once, because a leader must stop before the next one is elected.
+    const isLost = this.#lease.revoked();
+    const left = this.#giveUp();
+    if (isLost) report();
+    else void left.then(report);
   }
+}
+
+function campaignOver(): Error {
+  return new NotCampaigningError('the campaign is over');
 }
 
 function keyGone(): Error {
