@@ -190,7 +190,8 @@ describe('the demo', () => {
       expect(result.workloads.map(({ name }) => name)).toEqual(letters);
       for (const row of result.workloads) {
         expect(row.operations).toBeGreaterThan(120);
-        expect(row.seconds).toBeGreaterThanOrEqual(0.5);
+        expect(row.loadSeconds).toBeGreaterThanOrEqual(0.5);
+        expect(row.seconds).toBeGreaterThan(row.loadSeconds!);
         expect(row.invariants.map((invariant) => invariant.result)).toEqual(['held', 'held']);
         expect(row.faults).toHaveLength(8);
         expect(row.timeline.reduce((sum, point) => sum + point.operations, 0)).toBe(row.operations);

@@ -18,6 +18,8 @@ export interface CliIo {
   /** Collects the command's secrets as they become known. */
   readonly secrets?: Secrets | undefined;
   readonly environment: Readonly<Record<string, string | undefined>>;
+  /** The words with which the user's shell starts the demo. @default 'tikv-harness demo' */
+  readonly demoLauncher?: string | undefined;
   /** Aborted by the first SIGINT, SIGTERM or SIGHUP, and by an uncaught error. */
   readonly signal: AbortSignal;
   /** Aborted by the first uncaught error, which is its reason. */

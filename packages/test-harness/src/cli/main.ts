@@ -3,6 +3,7 @@
 import { keepExitCodeAfterHangup } from '@tikv-client/runtime';
 import { name as packageName, toolkitVersion, version } from '../../package.json';
 import { forTerminal } from '../report/printable.js';
+import { demoLauncher } from './demo-launcher.js';
 import { watchStrayErrors } from './execute/stray-errors.js';
 import type { CliIo } from './io.js';
 import { runHarness } from './run-harness.js';
@@ -57,6 +58,7 @@ async function main(): Promise<void> {
     progress: process.stderr,
     stdout: process.stdout,
     environment: process.env,
+    demoLauncher: demoLauncher({ script: process.argv[1] ?? '', cwd: process.cwd(), environment: process.env }),
     isOutputClosed: () => isOutputClosed,
     // The handlers are installed after parsing, so that Ctrl-C still kills a test module that hangs while it loads.
     get signal() {

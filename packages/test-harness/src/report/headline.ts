@@ -8,6 +8,8 @@ export interface Headline {
   readonly verdict: string;
   /** The main figures, each as a formatted number and its label. */
   readonly figures: ReadonlyArray<readonly [value: string, of: string]>;
+  /** Explains why failed calls do not contradict a verdict of `OK`. Undefined for other verdicts, or if none failed. */
+  readonly note?: string | undefined;
   /** A description of the longest period without a successful call. Undefined if no workload ran. */
   readonly stall: string | undefined;
 }
@@ -27,8 +29,14 @@ export function headlineOf(result: DemoResult): Headline {
       [counted(calls), `calls, ${counted(failed)} failed`],
       [counted(faults), faults === 1 ? 'fault' : 'faults'],
     ],
+    note: result.ok && failed > 0 ? noteOnFailures(faults) : undefined,
     stall: worstStall(workloads),
   };
+}
+
+function noteOnFailures(faults: number): string {
+  const why = faults > 0 ? 'Some calls are expected to fail under faults.' : 'A failed call is not a violation.';
+  return `${why} The checks cover the failed calls too.`;
 }
 
 function verdictOf({ ok, interrupted, workloads, failure }: DemoResult, invariants: readonly Invariant[]): string {

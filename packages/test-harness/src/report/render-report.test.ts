@@ -16,7 +16,10 @@ describe('report', () => {
       'Worst stall: 0.32 s without a successful call, in raw A after 0.45 s: store 2 stops',
       '>raw A</a> <small>update heavy</small></th><td class="held"><b>OK</b></td><td>300</td>',
       '9.3',
-      'notLeader 6',
+      '6 × leader moved',
+      'Failed calls: 2 × outcome unknown',
+      'Some calls are expected to fail under faults.',
+      'data-rates="[1200]"',
       '310 attempts on all 10 keys',
       '0.50 to 0.80 s: store 2 stops',
       '(rejected: no other store is up)',
@@ -29,6 +32,13 @@ describe('report', () => {
     expect(page).not.toMatch(/\bsrc=|href="[^#]|https?:|@import|url\(/);
     // The summary comes before the table.
     expect(page.indexOf('Worst stall')).toBeLessThan(page.indexOf('<table'));
+  });
+
+  test('says when the load ended only if calls finished well after it', () => {
+    const pageOf = (loadSeconds?: number) =>
+      renderReport(sampleResult({ workloads: [sampleWorkload({ loadSeconds })] }), assets);
+    expect(pageOf(1)).toContain('stopped making calls after 1.0 s. The last call finished after 2.0 s.');
+    for (const loadSeconds of [1.9, undefined]) expect(pageOf(loadSeconds)).not.toContain('stopped making calls');
   });
 
   test('untrusted text is escaped', () => {
@@ -89,7 +99,8 @@ describe('report', () => {
     }
     const document = {
       createElement: () => ({ getContext: () => ({ measureText: ({ length }: string) => ({ width: length * 6 }) }) }),
-      getElementById: (id: string) => (id === 'result' ? { textContent: json } : { id, clientWidth: 300 }),
+      getElementById: (id: string) =>
+        id === 'result' ? { textContent: json } : { id, clientWidth: 300, dataset: { rates: '[1200]' } },
     };
     runInNewContext(script, {
       document,

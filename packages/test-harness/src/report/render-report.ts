@@ -1,8 +1,9 @@
 import { Eta } from 'eta';
 import type { DemoResult, WorkloadResult } from '../run/result.js';
+import { listFailures, listRetries } from './causes.js';
 import { counted, headlineOf } from './headline.js';
 import { pageScript, pageStyle, reportTemplate } from './report-template.js';
-import { byKind, retriesByKind } from './summary.js';
+import { throughputOf } from './throughput.js';
 
 /** The uPlot files that `renderReport` inlines into the page. */
 export interface ReportAssets {
@@ -19,7 +20,9 @@ export function renderReport(result: DemoResult, assets: ReportAssets): string {
     headline: headlineOf(result),
     counted,
     verdictOf,
-    retries: byKind(retriesByKind(result.workloads)) || 'none',
+    retries: listRetries(result.workloads) || 'none',
+    failures: listFailures(result.workloads) || 'none',
+    throughputOf,
     json: scriptJson(result),
     pageStyle,
     pageScript,

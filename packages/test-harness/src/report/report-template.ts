@@ -12,6 +12,7 @@ export const reportTemplate = `<!doctype html>
 <header class="<%= it.result.ok && !it.result.interrupted ? 'held' : 'violated' %>">
 <h1><%= it.headline.verdict %></h1>
 <dl><% it.headline.figures.forEach(([value, of]) => { %><div><dt><%= value %></dt><dd><%= of %></dd></div><% }) %></dl>
+<% if (it.headline.note) { %><p><%= it.headline.note %></p><% } %>
 <% if (it.headline.stall) { %><p>Worst stall: <%= it.headline.stall %></p><% } %>
 <% if (it.result.failure && !it.headline.verdict.endsWith(it.result.failure)) { %><p class="violated">Stopped: <%= it.result.failure %></p><% } %>
 <% if (it.result.cleanupFailure) { %><p class="unknown">Warning: <%= it.result.cleanupFailure %></p><% } %>
@@ -24,19 +25,21 @@ export const reportTemplate = `<!doctype html>
 </ul><% } %>
 <h2>Workloads</h2>
 <div class="scroll"><table>
-<thead><tr><th>workload</th><th>verdict</th><th>calls</th><th>calls/s</th><th>p50 ms</th><th>p99 ms</th><th>max ms</th><th>worst stall</th><th>retries</th><th>conflicts</th><th>unde\u00adter\u00admined</th><th>failed</th></tr></thead>
+<thead><tr><th>workload</th><th>verdict</th><th>calls</th><th>calls/s</th><th>p50 ms</th><th>p99 ms</th><th>max ms</th><th>worst stall</th><th>retries</th><th>conflicts</th><th>outcome unknown</th><th>failed</th></tr></thead>
 <tbody><% it.result.workloads.forEach((row, at) => { %>
 <tr><th><a href="#workload-<%= at %>"><%= row.mode %> <%= row.name %></a> <small><%= row.title %></small></th><% const verdict = it.verdictOf(row); %><td class="<%= verdict.result %>"><b><%= verdict.text %></b></td><td><%= it.counted(row.operations) %></td><td><%= it.counted(Math.round(row.operationsPerSecond)) %></td><td><%= row.latency.p50Ms.toFixed(1) %></td><td><%= row.latency.p99Ms.toFixed(1) %></td><td><%= row.latency.maxMs.toFixed(0) %></td><td><%= row.stall.ms.toFixed(0) %> ms</td><td><%= it.counted(row.attempts.retries) %></td><td><%= it.counted(row.conflicts) %></td><td><%= row.undetermined %></td><td><%= it.counted(row.failedCalls) %></td></tr><% }) %>
 </tbody></table></div>
-<p>Retries by kind: <%= it.retries %></p>
+<p>Retries: <%= it.retries %></p>
+<p>Failed calls: <%= it.failures %></p>
 <% it.result.workloads.forEach((row, at) => { %>
 <section id="workload-<%= at %>">
 <h2><%= row.mode %> <%= row.name %>: <%= row.title %></h2>
 <ul class="invariants"><% row.invariants.forEach((invariant) => { %>
 <li class="<%= invariant.result %>"><b><%= invariant.result %></b> <%= invariant.title ?? invariant.name %> <small><%= invariant.detail %></small></li><% }) %>
 </ul>
-<div class="chart" id="throughput-<%= at %>" role="img" aria-label="calls per second over time"></div>
+<div class="chart" id="throughput-<%= at %>" data-rates="<%= JSON.stringify(it.throughputOf(row)) %>" role="img" aria-label="calls per second over time"></div>
 <div class="chart" id="latency-<%= at %>" role="img" aria-label="latency over time, on a logarithmic axis"></div>
+<% if ((row.seconds - row.loadSeconds) * 1000 > row.stretchMs) { %><p class="about">The clients stopped making calls after <%= row.loadSeconds.toFixed(1) %> s. The last call finished after <%= row.seconds.toFixed(1) %> s.</p><% } %>
 <% if (row.faults.length > 0) { %><details><summary><%= row.faults.length %> <%= row.faults.length === 1 ? 'fault' : 'faults' %></summary><ol><% row.faults.forEach((fault) => { %>
 <li><%= (fault.atMs / 1000).toFixed(2) %><%= fault.untilMs ? ' to ' + (fault.untilMs / 1000).toFixed(2) : '' %> s: <%= fault.what %><%= fault.error ? ' (rejected: ' + fault.error + ')' : '' %></li><% }) %>
 </ol></details><% } %>
@@ -153,7 +156,7 @@ export const pageScript = `(() => {
   };
   result.workloads.forEach((row, at) => {
     const x = row.timeline.map((point) => point.atMs / 1000);
-    const rate = row.timeline.map((point) => point.operations * 1000 / row.stretchMs);
+    const rate = JSON.parse(document.getElementById('throughput-' + at).dataset.rates);
     const of = (field) => row.timeline.map((point) => point.operations === 0 || !(point[field] > 0) ? null : point[field]);
     draw('throughput-' + at, [{ label: 'calls/s', stroke: '#218bff', width: 2 }], [x, rate], row.faults, 'calls/s');
     draw('latency-' + at, [{ label: 'p50 ms', stroke: '#2da44e', width: 2 }, { label: 'p99 ms', stroke: '#d4a72c', width: 2 }],

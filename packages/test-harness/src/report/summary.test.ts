@@ -19,16 +19,37 @@ describe('summary', () => {
     expect(text).toMatch(/workload +calls +calls\/s +p50 ms +p99 ms +stall ms +retries +failed +invariants/);
     expect(text).toMatch(/raw A: update heavy +300 +150 +1\.5 +9\.3 +320 +10 +2 +1 of 1/);
     expect(text).toMatch(/raw B: read mostly +1,234,567/);
-    expect(text).toContain('retries: notLeader 18, epochNotMatch 9, rpc unavailable 3');
-    expect(text).toContain('failed calls: UNDETERMINED 6');
-    expect(text).toContain('faults: store 2 stops 3, the leader of a region moves (rejected) 3');
-    expect(text.split('\n').slice(-4)).toEqual([
+    expect(text).toContain('retries: 18 × leader moved, 9 × region changed, 3 × store unreachable');
+    expect(text).toContain('failed calls: 6 × outcome unknown');
+    expect(text).toContain('faults: 3 × store 2 stops, 3 × the leader of a region moves (rejected)');
+    expect(text.split('\n').slice(-5)).toEqual([
       'OK: all invariants held',
       '3 of 3 invariants held · 1,235,167 calls, 6 failed · 3 faults',
+      'Some calls are expected to fail under faults. The checks cover the failed calls too.',
       'worst stall: 1.9 s without a successful call, in txn bank after 0.40 s: store 2 stops',
       'rerun: tikv-harness demo --seed 1',
     ]);
     for (const line of text.split('\n')) expect(line.length).toBeLessThanOrEqual(110);
+  });
+
+  test('failed calls are explained only beside OK, and blamed on faults only if there were any', () => {
+    const noteOf = (fields: Parameters<typeof sampleWorkload>[0], ok = true) =>
+      headlineOf(sampleResult({ ok, workloads: [sampleWorkload(fields)] })).note;
+    expect(noteOf({ faults: [] })).toMatch(/^A failed call is not a violation\./);
+    expect(noteOf({ failedCalls: 0 })).toBeUndefined();
+    expect(noteOf({ invariants: broken }, false)).toBeUndefined();
+  });
+
+  test('causes with the same words are summed, and an unknown cause keeps its name', () => {
+    const attempts = {
+      attempts: 9,
+      retries: 6,
+      regionErrors: { notLeader: 1, staleCommand: 3, diskFull: 2 },
+      failures: {},
+    };
+    expect(formatSummary(sampleResult({ workloads: [sampleWorkload({ attempts })] }))).toContain(
+      'retries: 4 × leader moved, 2 × diskFull',
+    );
   });
 
   test('a violation is shown with its findings', () => {

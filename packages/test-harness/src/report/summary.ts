@@ -1,6 +1,7 @@
 import { labelOf } from '@tikv-client/workloads/internal';
 import Table from 'cli-table3';
 import type { DemoResult, WorkloadResult } from '../run/result.js';
+import { listFailures, listFaults, listRetries } from './causes.js';
 import { counted, headlineOf } from './headline.js';
 
 const plainBorders = {
@@ -30,26 +31,22 @@ export function formatSummary(result: DemoResult): string {
   const lines = [`${result.target}, ${result.seconds.toFixed(1)} s`, ''];
   if (workloads.length > 0) lines.push(tableOf(workloads), '');
   lines.push(...failedInvariants(workloads));
-  const faults = byKind(faultCounts(workloads));
+  const faults = listFaults(workloads);
   if (faults !== '') lines.push(`faults: ${faults}`);
-  const retries = byKind(retriesByKind(workloads));
+  const retries = listRetries(workloads);
   if (retries !== '') lines.push(`retries: ${retries}`);
-  const errors = byKind(merge(workloads.map((row) => row.errors)));
+  const errors = listFailures(workloads);
   if (errors !== '') lines.push(`failed calls: ${errors}`);
   if (lines.at(-1) !== '') lines.push('');
   if (result.failure !== undefined) lines.push(`stopped: ${result.failure}`);
   if (result.cleanupFailure !== undefined) lines.push(`warning: ${result.cleanupFailure}`);
   if (result.interrupted) lines.push('interrupted: this is a partial summary');
-  const { verdict, figures, stall } = headlineOf(result);
+  const { verdict, figures, note, stall } = headlineOf(result);
   lines.push(verdict, figures.map(([value, of]) => `${value} ${of}`).join(' · '));
+  if (note !== undefined) lines.push(note);
   if (stall !== undefined) lines.push(`worst stall: ${stall}`);
   lines.push(`rerun: ${result.replay}`);
   return lines.join('\n');
-}
-
-/** The causes of retries in all workloads, by kind of region error or failure. */
-export function retriesByKind(rows: readonly WorkloadResult[]): Record<string, number> {
-  return merge(rows.flatMap(({ attempts }) => [attempts.regionErrors, attempts.failures]));
 }
 
 function tableOf(workloads: readonly WorkloadResult[]): string {
@@ -87,26 +84,4 @@ function failedInvariants(workloads: readonly WorkloadResult[]): string[] {
     }
   }
   return lines.length === 0 ? [] : [...lines, ''];
-}
-
-function faultCounts(rows: readonly WorkloadResult[]): Record<string, number> {
-  const counts: Record<string, number> = {};
-  for (const { what, error } of rows.flatMap(({ faults }) => faults)) {
-    const name = error === undefined ? what : `${what} (rejected)`;
-    counts[name] = (counts[name] ?? 0) + 1;
-  }
-  return counts;
-}
-
-function merge(records: ReadonlyArray<Readonly<Record<string, number>>>): Record<string, number> {
-  const merged: Record<string, number> = {};
-  for (const record of records)
-    for (const [name, count] of Object.entries(record)) merged[name] = (merged[name] ?? 0) + count;
-  return merged;
-}
-
-/** Formats counts in descending order. */
-export function byKind(counts: Readonly<Record<string, number>>): string {
-  const entries = Object.entries(counts).sort(([, a], [, b]) => b - a);
-  return entries.map(([name, count]) => `${name} ${count}`).join(', ');
 }

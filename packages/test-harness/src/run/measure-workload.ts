@@ -115,6 +115,8 @@ export function resultOf(
     workload: name,
     title,
     seconds,
+    loadSeconds:
+      statistics.loadEndedAt === undefined ? seconds : (statistics.loadEndedAt - statistics.startedAt) / 1000,
     operations: statistics.operations,
     operationsPerSecond: seconds > 0 ? statistics.operations / seconds : 0,
     latency: statistics.latency.summary(),

@@ -6,9 +6,10 @@ export function quoteWord(word: string): string {
 }
 
 /**
- * The `demo` command line for these options: the seed, and whatever differs from the defaults. `user` is the etcd user.
+ * The `demo` command line for these options: the seed, and whatever differs from the defaults. `user` is the etcd user,
+ * and `launcher` has the words before the flags.
  */
-export function replayCommand(options: DemoOptions, user?: string): string {
+export function replayCommand(options: DemoOptions, user?: string, launcher = 'tikv-harness demo'): string {
   const login = user === undefined ? '' : `${encodeURIComponent(user)}@`;
   const flags: ReadonlyArray<readonly [flag: string, value: string | number | undefined, byDefault?: string | number]> =
     [
@@ -42,5 +43,5 @@ export function replayCommand(options: DemoOptions, user?: string): string {
       ['keyspace', options.keyspace],
     ];
   const given = flags.filter(([, value, byDefault]) => value !== undefined && value !== byDefault);
-  return ['tikv-harness demo', ...given.map(([flag, value]) => `--${flag} ${quoteWord(String(value))}`)].join(' ');
+  return [launcher, ...given.map(([flag, value]) => `--${flag} ${quoteWord(String(value))}`)].join(' ');
 }

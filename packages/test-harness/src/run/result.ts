@@ -24,6 +24,8 @@ export interface WorkloadResult {
   readonly title: string;
   /** The duration in seconds, without loading and checking. */
   readonly seconds: number;
+  /** The seconds until the clients stopped making calls. In the rest of `seconds`, their last calls finished. */
+  readonly loadSeconds?: number | undefined;
   /** The number of operations, including failed ones. */
   readonly operations: number;
   /** The mean throughput. */

@@ -25,6 +25,8 @@ export class RunStatistics {
   operations = 0;
   /** The number of conflicts: compare-and-swaps that found another value, or transaction attempts that were retried. */
   conflicts = 0;
+  /** When the first client stopped making calls, on the monotonic clock. Calls in flight finish after that. */
+  loadEndedAt?: number | undefined;
   #endedAt: number | undefined;
   #lastAt: number;
   #stall: Stall = { atMs: 0, ms: 0 };

@@ -31,7 +31,7 @@ export async function runWorkers<Worker>(
   const run = async (worker: Worker, index: number): Promise<void> => {
     while (begun < operations && !signal.aborted && clock.monotonic() < deadline) {
       const task = next(worker, index);
-      if (task === undefined) return;
+      if (task === undefined) break;
       begun += 1;
       const from = clock.monotonic();
       let error: string | undefined;
@@ -46,6 +46,7 @@ export async function runWorkers<Worker>(
       // Yield, so that a target that fails immediately cannot starve timers and signals.
       if (error !== undefined || task.pauseMs !== undefined) await clock.sleep(task.pauseMs ?? 1);
     }
+    statistics.loadEndedAt ??= clock.monotonic();
   };
   await Promise.all(workers.map(run));
   statistics.end(clock.monotonic());

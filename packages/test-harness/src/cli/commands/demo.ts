@@ -56,7 +56,7 @@ async function planDemo({ config, io }: Invocation<typeof demoSettings>): Promis
     options,
     login,
     announces: true,
-    replay: replayCommand(options, login?.user),
+    replay: replayCommand(options, login?.user, io.demoLauncher),
     outputs,
   };
 }
