@@ -13,7 +13,7 @@ export { interleave } from './run/interleave.js';
 export type { Interleaved, MoveResult, Move } from './run/interleave.js';
 export { recordSchedule, runSchedule, ScheduleError } from './run/run-schedule.js';
 export type { RunScheduleOptions, ScheduleRun } from './run/run-schedule.js';
-export type { ScheduleWarning } from './run/schedule-run.js';
+export type { ResultDetails, ScheduleWarning } from './run/schedule-run.js';
 export { describeSandbox } from './sandbox/describe-sandbox.js';
 export type { Permission } from './sandbox/permissions.js';
 export { planSandbox, SandboxError } from './sandbox/plan-sandbox.js';

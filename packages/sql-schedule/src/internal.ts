@@ -14,6 +14,7 @@ export { compareOutput } from './paste/compare-output.js';
 export { describeReading, describeUnused, describeWarnings } from './paste/describe-reading.js';
 export { inFile, readScheduleFile } from './paste/read-report.js';
 export type { ScheduleFile } from './paste/read-report.js';
+export { detailsByStep } from './paste/executed.js';
 export { withOriginal } from './paste/to-schedule.js';
 export { lineAfterWriting, pinCollation, recordParsedSchedule, writeAnswers } from './run/run-schedule.js';
 export type { SessionSettings } from './run/session-settings.js';

@@ -1,27 +1,33 @@
-import { hintsAtSession, isShortName, reportsWait, stepIn, trailingLabelIn } from './labels.js';
+import { hintsAtSession, isShortName, stepIn, trailingLabelIn } from './labels.js';
 import { checkCount } from './limits.js';
 import { mentionsAnySession, remarkMarker } from './mentions.js';
-import { isResult, isSession } from './model.js';
-import type { Candidate, Ignored, Note, Reported, Section, Statement, Token } from './model.js';
+import { hasResult, isResult, isSession } from './model.js';
+import type { Candidate, Ignored, Note, Reported, ReportedResult, Section, Statement, Token } from './model.js';
 import type { Reject } from './problems.js';
+import { resultInRemark, sourceIn } from './remarks.js';
 import {
   changesConnection,
   createdTable,
   endsTransaction,
   fingerprint,
   isPreamble,
+  isQuery,
   isTypicalSetup,
   opensTransaction,
   readsOnlyTables,
 } from './sql-shape.js';
-import { resultIn } from './terminal-output.js';
 
 export interface Assigned {
   readonly candidates: readonly Candidate[];
   readonly ignored: readonly Ignored[];
   readonly warnings: readonly Note[];
-  /** The line numbers of output and remarks that are not among any statement's `reported` results. */
+  /** The line numbers of output that is not among any statement's `reported` results. */
   readonly unread: readonly number[];
+  /** The line numbers of remarks that may state a result. */
+  readonly remarks: readonly number[];
+  /** The output among the actual results that follows no statement. */
+  readonly lone: readonly Reported[];
+  readonly expected: readonly ReportedResult[];
 }
 
 /**
@@ -96,6 +102,15 @@ class Assigner {
   readonly ignored: Ignored[] = [];
   readonly warnings: Note[] = [];
   readonly unread: number[] = [];
+  readonly remarks: number[] = [];
+  readonly lone: Reported[] = [];
+  readonly expected: ReportedResult[] = [];
+  /** Whether output from MySQL is only there for comparison. */
+  readonly #isAboutTidb: boolean;
+  /** Whether a remark that is only a number may be a step number. */
+  readonly #hasBareSteps: boolean;
+  /** Whether a caption says that the output below it is not what the reporter saw on the faulty server. */
+  #isReference = false;
   /** Each session's last statement, by its name in lower case. */
   readonly #latest = new Map<string, Assigner['candidates'][number]>();
   /** Names such as `t1` that this report uses for tables, and never as a heading above transaction control. */
@@ -138,6 +153,10 @@ class Assigner {
         names.delete(token.session.toLowerCase());
     }
     this.#tableNames = names;
+    this.#isAboutTidb = tokens.some((token) => token.type === 'text' && /\btidb\b|see instead/i.test(token.text));
+    this.#hasBareSteps = tokens.some(
+      (token) => token.type === 'statement' && /^\W?\d+\W?$/.test(token.remark) && !isQuery(token.sql),
+    );
   }
 
   take(token: Token): void {
@@ -152,6 +171,7 @@ class Assigner {
       case 'section':
         if (token.section !== 'steps' && this.#hasSteps) this.#endOfSteps ??= token.line;
         this.#section = token.section;
+        this.#isReference = false;
         this.#block++;
         this.#canTakeOutput = false;
         return this.#endScope(`it is under a new heading (line ${token.line})`);
@@ -160,14 +180,22 @@ class Assigner {
       case 'text':
         return this.#text(token);
       case 'output':
-        return this.#output({ ...token.result, line: token.line }, token.session);
+        return this.#output(this.#reported(token.result, token.line), token.session);
       case 'ignored':
         this.ignored.push(token);
     }
   }
 
-  #heading({ line, session, step }: Token & { readonly type: 'heading' }): void {
+  #heading({ line, session, step, follows }: Token & { readonly type: 'heading' }): void {
     this.#canTakeOutput = false;
+    if (
+      follows !== undefined &&
+      this.#latest.get(follows.session.toLowerCase())?.sql.toLowerCase().startsWith(follows.verb) !== true
+    )
+      this.#reject(
+        line,
+        `this line describes a step of ${follows.session} that is not its last statement; write that step as SQL above this line`,
+      );
     if (isShortName(session) && this.#tableNames.has(session.toLowerCase())) {
       this.ignored.push({ line, until: line, reason: 'the name of a table' });
       this.#endScope(`line ${line} may name a table or a session`);
@@ -207,6 +235,10 @@ class Assigner {
     this.ignored.push({ line, until: line, reason: reasons[kind] });
     if (kind === 'remark') return;
     this.#introduction.push(text);
+    const source = sourceIn(text);
+    if (source === 'seen') this.#isReference = false;
+    else if (source === 'mysql') this.#isReference ||= this.#isAboutTidb;
+    else if (source === 'wish') this.#isReference ||= this.#section === 'actual';
     if (kind !== 'comment' && !/^(?:\w+ )?(?:output|result|returns|got)s?(?: is)?:?$/i.test(text))
       this.#canTakeOutput = false;
     if (/\b(?:expect|should)/i.test(text)) this.#canTakeOutput = false;
@@ -230,13 +262,13 @@ class Assigner {
     checkCount('sessions', this.#spellings.size - Number(this.#spellings.has('setup')), line);
     const ownStep = statement.step ?? stepIn(statement.remark);
     if (ownStep !== undefined) this.#step = undefined;
-    const remarked = reportsWait(remark) ? ({ type: 'waits' } as const) : resultIn(remark);
-    const result = this.#section === 'expected' ? undefined : remarked;
+    const remarked = resultInRemark(remark, sql, this.#hasBareSteps);
+    const result = this.#section === 'expected' || this.#isReference ? undefined : remarked;
     // The remark at the end of a line describes the line's last statement.
     const previous = this.candidates.at(-1);
     if (result !== undefined && previous?.until === line && previous.session === session) previous.reported.pop();
     if (remarked === undefined && isSession(session) && this.#section !== 'expected' && mayBeResult(remark, sql))
-      this.unread.push(until);
+      this.remarks.push(until);
     const candidate: Assigner['candidates'][number] = {
       line,
       until,
@@ -244,7 +276,7 @@ class Assigner {
       sql,
       remark: isNamed && remark === '' ? '' : statement.remark,
       step: ownStep ?? this.#step,
-      reported: result === undefined ? [] : [{ ...result, line: until }],
+      reported: result === undefined ? [] : [this.#reported(result, until)],
       section: this.#section,
       block: this.#block,
       isNamed,
@@ -342,17 +374,37 @@ class Assigner {
     return isAboutTable || isValue ? undefined : trailing;
   }
 
+  #reported(result: ReportedResult, line: number): Reported {
+    return { ...result, line, ...(this.#section === 'actual' && { isActual: true }) };
+  }
+
   #output(reported: Reported, session: string | undefined): void {
     const heading = this.#isBelowHeading && this.#scope.type === 'heading' ? this.#scope.session : undefined;
     const name = session ?? heading;
     const last = name === undefined ? this.candidates.at(-1) : this.#latest.get(name.toLowerCase());
     const owner = session !== undefined || this.#canTakeOutput ? last : undefined;
     const { line } = reported;
-    if (this.#section === 'expected')
+    // Output that is separated from a quoted statement belongs to it, and that statement runs only in a single session.
+    const followsQuotation = last?.section === 'actual' && !hasResult(last) && this.#defaultSession === 'setup';
+    if (this.#section === 'expected' || this.#isReference) {
       this.ignored.push({ line, until: line, reason: 'output that the reporter expected' });
-    else if (owner === undefined || owner.reported.some(({ type }) => type !== 'waits' || reported.type === 'waits')) {
+      this.expected.push(reported);
+    } else if (owner?.reported.every(({ type }) => type === 'waits' && reported.type !== 'waits') === true)
+      owner.reported.push(reported);
+    else if (
+      owner !== undefined &&
+      hasResult(owner) &&
+      owner.reported[0]?.line === owner.until &&
+      owner.remark !== '' &&
+      reported.type !== 'waits'
+    )
+      // The client's own output is more exact than a remark.
+      owner.reported[0] = reported;
+    else if (this.#section === 'actual' && name === undefined && !followsQuotation && reported.type !== 'waits')
+      this.lone.push(reported);
+    else {
       this.ignored.push({ line, until: line, reason: 'output that does not directly follow its statement' });
       this.unread.push(line);
-    } else owner.reported.push(reported);
+    }
   }
 }

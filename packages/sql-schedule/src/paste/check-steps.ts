@@ -90,6 +90,29 @@ function checkConcurrency(steps: readonly Step[], tokens: readonly Token[], reje
   return [];
 }
 
+const concurrency = /\b(?:concurrent(?:ly)?|simultaneous(?:ly)?|in parallel|parallel DDLs?|at the same time)\b|并发/i;
+
+/** The line that calls the statements concurrent, if no step runs while another session waits or has a transaction open. */
+export function findUntriedRace(steps: readonly Step[], tokens: readonly Token[]): number | undefined {
+  const statements = steps.filter(({ session }) => isSession(session));
+  const busy = new Set<string>();
+  for (const { session, sql, reported } of statements) {
+    if (busy.size > Number(busy.has(session))) return undefined;
+    if (opensTransaction(sql) || reported[0]?.type === 'waits') busy.add(session);
+    else if (endsTransaction(sql)) busy.delete(session);
+  }
+  // Below the steps of a single session, the words more often describe the server's own threads.
+  const isOneSession = statements.every(({ session }) => session === statements[0]?.session);
+  let isInSteps = true;
+  for (const token of tokens) {
+    if (token.type === 'section') isInSteps = token.section === 'steps';
+    const isText = token.type === 'text' && (token.kind === 'prose' || token.kind === 'comment');
+    const text = isText ? token.text : token.type === 'statement' ? token.remark : '';
+    if ((isInSteps || !isOneSession) && concurrency.test(text)) return token.line;
+  }
+  return undefined;
+}
+
 function isolationInProse(steps: readonly Step[], tokens: readonly Token[]): Note[] {
   const mention = tokens.find(
     (token) =>

@@ -3,7 +3,7 @@ import { headingIn, isColumnHeader, reportsWait, splitPrefix, stepIn, wordHeadin
 import type { Heading, Prefix } from './labels.js';
 import { remarkMarker } from './mentions.js';
 import type { Section } from './model.js';
-import { hasTerminator, sqlShape, startsSql } from './sql-shape.js';
+import { hasEnglish, hasTerminator, sqlShape, startsSql } from './sql-shape.js';
 
 /** The classification of a line of a pasted bug report, without regard to the lines around it. */
 export type LineClass =
@@ -12,7 +12,7 @@ export type LineClass =
   | ({ readonly type: 'heading' } & Heading)
   | { readonly type: 'word'; readonly word: string }
   | { readonly type: 'step'; readonly step: number }
-  | { readonly type: 'section'; readonly section: Section }
+  | { readonly type: 'section'; readonly section: Section; readonly isUnknown: boolean }
   | { readonly type: 'delimiter'; readonly delimiter: string };
 
 const sections: readonly (readonly [Section, RegExp])[] = [
@@ -21,6 +21,8 @@ const sections: readonly (readonly [Section, RegExp])[] = [
   ['actual', /see instead|what happen|\bactual|\bobserved|实际/i],
   ['version', /\bversion\b|\benvironment\b|版本/i],
 ];
+/** The titles of TiDB's issue template that have no question mark, as they are copied from the rendered page. */
+const templateTitle = /^(?:\d\. )?(?:Minimal reproduce step|What did you see instead)(?: \(Required\))?$/;
 const shell =
   /^(?:\$ |[\w.-]+@[\w.-]+:\S*[$#] |(?:mysql|mariadb|mycli) +-|(?:tiup|docker|sudo|curl|cd|export) |\.\/\w)/;
 /** The title of a scenario: `autocommit test case`, `scenario 2`. */
@@ -53,7 +55,7 @@ export function classifyLine(text: string, isProse: boolean): LineClass {
     return { type: 'heading', session: prefix.label, step: prefix.step, extra: heading?.extra };
   if (heading !== undefined) return { type: 'heading', ...heading };
   const section = sectionIn(text, isProse);
-  if (section !== undefined) return { type: 'section', section };
+  if (section !== undefined) return { type: 'section', ...section };
   const step = /^\W*step/i.test(text) ? stepIn(text) : undefined;
   if (step !== undefined) return { type: 'step', step };
   const word = wordHeadingIn(text);
@@ -78,17 +80,20 @@ export function withoutCodeSpan(text: string): string {
   );
 }
 
-function sectionIn(text: string, isProse: boolean): Section | undefined {
+function sectionIn(text: string, isProse: boolean): { section: Section; isUnknown: boolean } | undefined {
   const isHeading = (isProse ? /^(?:#+ |h\d\. )/ : /^#{2,} /).test(text);
   const isTitle = /^(?:\*\*[^*]+\*\*:?|(?:\d\. )?What [^.]*\?.{0,12}|\w[\w ]{0,24}:)$/.test(text);
-  if (!isHeading && !isTitle) return undefined;
+  if (!isHeading && !isTitle && !templateTitle.test(text)) return undefined;
   const section = sections.find(([, words]) => words.test(text))?.[0];
+  if (section !== undefined) return { section, isUnknown: false };
   // Outside Markdown, `## lock the row` is a comment.
-  return section ?? (isHeading && isProse && stepIn(text) === undefined ? 'steps' : undefined);
+  return isHeading && isProse && stepIn(text) === undefined ? { section: 'steps', isUnknown: true } : undefined;
 }
 
 function isMistypedSql({ rest }: Prefix): boolean {
-  if (sqlShape(rest) === 'verb' && /[=*]/.test(rest) && /[\w)']$/.test(rest)) return true;
+  // A sentence can start with an SQL verb, and quote code in backticks.
+  const isCode = /[=*]/.test(hideQuoted(rest)) && !(/^[A-Z][a-z]/.test(rest) && hasEnglish(rest));
+  if (sqlShape(rest) === 'verb' && isCode && /[\w)']$/.test(rest)) return true;
   return rest.endsWith(';') && /[=(*]|^\w+;$|\b(?:from|into|table)\b/i.test(rest) && !/\b(?:the|is|are)\b/i.test(rest);
 }
 

@@ -10,7 +10,16 @@ function verdict(sql: string, output: string, recorded: string, isComplete = tru
 }
 
 test.each([
-  ['select 1', grid('| 2.50 | NULL |', '| x | 0x41 |'), " => ('x', x'41'), ('2.5', NULL)"],
+  ['select 1', grid('| 2.50 | NULL |', '| x | 0x41 |'), " => ('x', x'41'), (2.5, NULL)"],
+  ['select 1', grid('| 1e20 | é |'), " => (100000000000000000000, x'c3a9')"],
+  ['select (select 1 order by a)', grid('| 1 | 1 |', '| 2 | 2 |'), ' => (2, 2), (1, 1)'],
+  [
+    'show create table t',
+    grid('| t | CREATE TABLE t (', '  a int', ') |'),
+    String.raw` => ('t', 'CREATE TABLE t (\n  a int\n)')`,
+  ],
+  ['select 1', grid('| 1 | 1 |').replaceAll(/^/gm, '-- '), ' => (1, 1)'],
+  ['select 1', '2 rows in set (0.00 sec)', ' => (1), (2)'],
   ['check table t', grid('| shop.t | OK |'), " => ('$schema.t', 'OK')"],
   ['select 1', '*** 1. row ***\na: 1\nb: two\n1 row in set', " => (1, 'two')"],
   ['select 1', 'Empty set (0.00 sec)', ' => no rows'],
@@ -25,6 +34,8 @@ test.each([
 test.each([
   ['select 1 order by a', grid('| 1 | 1 |', '| 2 | 2 |'), ' => (2, 2), (1, 1)'],
   ['select 1', grid('| 1 | 1 |'), ' => (1, 1), (1, 1)'],
+  ['select 1', grid('| 2.50 | 1 |'), " => ('2.5', 1)"],
+  ['select 1', '2 rows in set (0.00 sec)', ' => 2'],
   ['commit', 'ERROR 9007 (HY000): Write conflict', ''],
   ['commit', 'Query OK, 0 rows affected', ' => error 1213'],
   ['delete from t', 'Query OK, 2 rows affected', ' => 1 changed'],
@@ -46,6 +57,8 @@ test('a reproduced report lists the queries that it shows no output for', () => 
   expect(compareOutput(paste, parseSchedule('a: delete from t => 1 changed\na: select 1 => 1'), true)).toEqual([
     expect.stringMatching(/^Reproduced/),
     '  line 3 of the report shows no output, so it was not compared',
+    '  line 1 of the report, a: delete from t',
+    '    agrees with line 2: 1 changed',
   ]);
 });
 
@@ -81,7 +94,7 @@ test("output under a label is the result of that session's last statement", () =
   expect(readPaste(paste).steps.map(({ reported }) => reported)).toEqual([
     [
       { type: 'waits', line: 2 },
-      { type: 'error', code: 1213, line: 6 },
+      { type: 'error', code: 1213, message: 'Deadlock', line: 6 },
     ],
     [],
   ]);

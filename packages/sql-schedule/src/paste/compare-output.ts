@@ -1,138 +1,166 @@
+// Decides the verdict on a pasted bug report.
+import type { ResultDetails } from '../run/schedule-run.js';
 import { describeExpectations } from '../syntax/expectation.js';
 import type { Expectation } from '../syntax/expectation.js';
-import type { Literal } from '../syntax/literal.js';
 import type { Schedule } from '../syntax/parse-schedule.js';
-import { quote, unquote } from '../syntax/quoted-text.js';
-import { isSession } from './model.js';
-import type { Reading, ReportedResult, Step } from './model.js';
-import { isPlainRead } from './sql-shape.js';
+import { shortened } from './check-lines.js';
+import { describeReported } from './describe-reported.js';
+import { withResults } from './executed.js';
+import type { Executed } from './executed.js';
+import { matchResults } from './match-results.js';
+import type { Match } from './match-results.js';
+import { hasResult } from './model.js';
+import type { Reading, Step } from './model.js';
+import { looksAlike } from './same-result.js';
+import { changesNothing, endsTransaction, isPlainRead, isQuery } from './sql-shape.js';
 
-const lockWaitTimeout = 1205;
-
-/** Formats a reported result in schedule syntax. */
-export function describeReported(result: ReportedResult): string {
-  if (result.type === 'waits') return 'waits';
-  if (result.type === 'error') return `error ${result.code}`;
-  if (result.type === 'changed') return `${result.rows} changed`;
-  const rows = result.rows.map((row) =>
-    row.map((cell) => (/^(?:NULL|-?\d+(?:\.\d+)?)$/.test(cell) ? cell : quote(cell))),
-  );
-  if (rows.length === 0) return 'no rows';
-  return rows.length === 1 && rows[0]?.length === 1
-    ? rows.join('')
-    : rows.map((row) => `(${row.join(', ')})`).join(', ');
-}
+/** The errors of a statement that was not really tried: bad syntax, a cancellation, or a missing name or privilege. */
+const notTried: ReadonlySet<unknown> = new Set([1044, 1046, 1049, 1064, 1142, 1146, 1193, 1227, 1317]);
+/** The errors of a DROP whose object does not exist. Reports often start with one, and it leaves the intended state. */
+const nothingToDrop: ReadonlySet<unknown> = new Set([1008, 1051, 4139]);
 
 /**
  * Compares the output shown in a pasted bug report with this server's results, which are in `recorded`. Returns the
- * lines to print: a verdict, then the differences or the report's lines that were not compared.
+ * lines to print: a verdict, the differences, the lines that were not compared, and the results that agree.
  *
  * @param isComplete Whether the run reached the end. If not, a statement without a result may not have run.
+ * @param details The details of each step that ended, in the order of the run.
  */
-export function compareOutput({ steps, uncompared }: Reading, recorded: Schedule, isComplete: boolean): string[] {
-  const differences: string[] = [];
-  let compared = 0;
-  const results = resultsOf(recorded);
-  const statements = steps.filter(({ session, sql }) => isSession(session) && !sql.startsWith('=>'));
-  for (const [at, step] of statements.entries()) {
-    const { first, last } = results[at] ?? {};
-    for (const reported of step.reported) {
-      const isLeftWaiting = isComplete && last === undefined && first !== undefined;
-      const written = reported.type === 'waits' || isLeftWaiting ? first : last;
-      if (written === undefined && !isComplete) continue;
-      // A successful BEGIN or COMMIT has no recorded result, and its success is no evidence of a reproduction.
-      if (written === undefined && reported.type === 'changed' && reported.rows === 0) continue;
-      compared++;
-      const actual = written ?? [{ type: 'done' }];
-      // A statement that still waits at the end would time out, as the reporter's did.
-      if (isLeftWaiting && reported.type === 'error' && reported.code === lockWaitTimeout) continue;
-      if (!actual.some((one) => agrees(reported, one, step)))
-        differences.push(
-          `  line ${step.line} of the report, ${step.session}: ${step.sql}`,
-          `    the report has ${describeReported(reported)}; this server gives ${describeExpectations(actual)}`,
-        );
-    }
-  }
-  const count = `${compared} ${compared === 1 ? 'result' : 'results'}`;
-  if (differences.length > 0)
+export function compareOutput(
+  reading: Reading,
+  recorded: Schedule,
+  isComplete: boolean,
+  details: ReadonlyMap<Step, ResultDetails> = new Map(),
+): string[] {
+  const { steps, uncompared, untriedRace } = reading;
+  const [lastRun, { error } = {}] = [...details].at(-1) ?? [];
+  if (!isComplete && lastRun?.session === 'setup' && error !== undefined)
+    return describeFailure(lastRun, { type: 'error', which: error.code, text: error.message });
+  if (untriedRace !== undefined)
     return [
-      `Not reproduced: this server differs from the report in ${differences.length / 2} of ${count}.`,
-      ...differences,
+      `Not compared: the race was not tried. Line ${untriedRace} mentions concurrency, but each statement ended before the next started.`,
     ];
-  if (!isComplete) return [`Not compared: the run stopped early, after ${count} that the report also has.`];
-  const unread = uncompared.map(({ line, text }) => `  line ${line} of the report was not compared: ${text}`);
-  if (compared === 0) return ['Not compared: the report has no client output that belongs to a step.', ...unread];
+  const executed = withResults(steps, recorded, isComplete, details);
+  const all = matchResults(reading, executed, isComplete);
+  const failure = findFailure(executed, all);
+  const matches = all.filter((match) => match.step.index < (failure?.index ?? Infinity) && isEvidence(match, executed));
+  const same = matches.filter(({ agreement }) => agreement === 'same');
+  const different = matches.filter(({ agreement }) => agreement === 'different');
+  const unknown = matches.filter(({ agreement }) => typeof agreement === 'object');
+  const compared = same.length + different.length;
+  const count = `${compared} ${compared === 1 ? 'result' : 'results'}`;
+  const matched = new Set(matches.map(({ step }) => step));
   const unreadLines = new Set(uncompared.map(({ line }) => line));
+  const lines = [
+    ...[...different, ...unknown].flatMap(describeMatch),
+    ...uncompared.map(({ line, text }) => `  line ${line} of the report was not compared: ${text}`),
+    ...executed
+      .filter(
+        ({ sql, until, reported }) =>
+          compared > 0 && isPlainRead(sql) && reported.every(({ isLone }) => isLone) && !unreadLines.has(until),
+      )
+      .filter((step) => !matched.has(step))
+      .map(({ line }) => `  line ${line} of the report shows no output, so it was not compared`),
+    ...same.flatMap(describeMatch),
+  ];
+  // Output under "What did you see instead" shows the bug. Other output may only lead up to it.
+  const missesBug =
+    uncompared.some(({ isOutput, isActual }) => isOutput && isActual) ||
+    unknown.some(({ reported }) => reported.isActual === true);
+  if (different.some(({ reported }) => reported.isActual === true) || (different.length > 0 && !missesBug))
+    return [`Not reproduced: this server differs from the report in ${different.length} of ${count}.`, ...lines];
+  if (failure?.last !== undefined) return describeFailure(failure, failure.last);
+  if (different.length > 0)
+    return ['Not compared: some of the output that shows the bug could not be compared.', ...lines];
+  if (!isComplete && executed.some(({ last }) => last === undefined))
+    return [`Not compared: the run stopped early, after ${count} that the report also has.`];
+  if (compared === 0)
+    return [
+      unknown.length === 0
+        ? 'Not compared: the report has no client output that belongs to a step.'
+        : 'Not compared: no result in the report could be checked.',
+      ...lines,
+    ];
+  const shown = same.filter(({ reported }) => reported.isActual === true);
+  const isAlsoExpected = ({ reported, step }: Match): boolean =>
+    reading.expected.some((one) => looksAlike(reported, one, step.sql));
+  if ((shown.length > 0 ? shown : same).every(isAlsoExpected))
+    return ['Not compared: the reporter expected the same results, so the bug is in something else.', ...lines];
   const agreement = `this server agrees with the report in ${compared} of ${count}`;
+  const isWhole =
+    unknown.length === 0 &&
+    (uncompared.length === 0 || (uncompared.every(({ isOutput }) => !isOutput) && coversOutcome(executed, same)));
   return [
-    unread.length === 0
+    isWhole
       ? `Reproduced: ${agreement}.`
       : `Partly compared: ${agreement}, but the report may state more. Check these lines yourself.`,
-    ...unread,
-    ...statements
-      .filter(({ sql, reported }) => isPlainRead(sql) && reported.length === 0)
-      .filter(({ until }) => !unreadLines.has(until))
-      .map(({ line }) => `  line ${line} of the report shows no output, so it was not compared`),
+    ...lines,
   ];
 }
 
-interface Results {
-  /** The statement's immediate result, which may be a wait. */
-  readonly first: readonly Expectation[] | undefined;
-  last: readonly Expectation[] | undefined;
+/** The success of a BEGIN or an ALTER is no evidence, unless it is the last statement and the reporter shows it as the bug. */
+function isEvidence({ reported, actual, agreement, step }: Match, steps: readonly Executed[]): boolean {
+  return actual.type !== 'done' || agreement !== 'same' || (reported.isActual === true && step === steps.at(-1));
 }
 
-/** Returns the results of each statement, in order. A statement that waited has its final result on a later line. */
-function resultsOf({ lines }: Schedule): Results[] {
-  const results: Results[] = [];
-  const latest = new Map<string, Results>();
-  for (const { type, session, variants } of lines) {
-    const expected = variants[0]?.expected;
-    const waiting = latest.get(session);
-    if (type === 'answer' && waiting !== undefined) waiting.last = expected;
-    else {
-      const one = { first: expected, last: expected?.[0]?.type === 'waits' ? undefined : expected };
-      results.push(one);
-      latest.set(session, one);
-    }
-  }
-  return results;
-}
-
-function agrees(reported: ReportedResult, actual: Expectation, { sql }: Step): boolean {
-  if (reported.type === 'waits') return actual.type === 'waits';
-  if (reported.type === 'error') return actual.type === 'error' && actual.which === reported.code;
-  if (reported.type === 'changed') return actual.type === 'changed' && actual.rows === reported.rows;
-  if (actual.type !== 'rows') return false;
-  const unmatched = actual.rows.map((row) => row.map(asPrinted));
-  // Without ORDER BY, a server may return rows in any order.
-  const isOrdered = /\border\s+by\b/i.test(sql);
-  for (const row of reported.rows) {
-    const at = unmatched.findIndex(
-      (cells) => cells.length === row.length && cells.every((cell, place) => isSameCell(row[place] ?? '', cell)),
-    );
-    if (at < 0 || (isOrdered && at > 0)) return false;
-    unmatched.splice(at, 1);
-  }
-  return unmatched.length === 0;
+/** The first step that fails with an error that the report does not show, and so invalidates the results after it. */
+function findFailure(steps: readonly Executed[], matches: readonly Match[]): Executed | undefined {
+  // A lone result has left its provisional step if it was matched with another one.
+  const matched = new Set(matches.map(({ reported }) => reported));
+  const lastUnmatched = steps.findLastIndex(({ reported }) => reported.some((one) => !matched.has(one)));
+  const lastShown = Math.max(lastUnmatched, matches.at(-1)?.step.index ?? -1);
+  return steps.find((step) => {
+    const { last, sql, index } = step;
+    if (last?.type !== 'error' || (/^drop\b/i.test(sql) && nothingToDrop.has(last.which))) return false;
+    const own = matches.filter((match) => match.step === step && match.reported.type !== 'waits');
+    if (own.some(({ reported }) => reported.type === 'error' && reported.code === last.which)) return false;
+    if (index > lastShown && lastShown >= 0) return false;
+    if (notTried.has(last.which)) return true;
+    if (index >= lastShown) return false;
+    // The error is a difference if the report is about this statement's result.
+    return !own.some(({ reported }) => reported.isActual === true || reported.type === 'error' || changesNothing(sql));
+  });
 }
 
 /**
- * Compares two cells. `$schema` in a recorded result matches any name, because the reporter used a different schema.
+ * Whether the results that agree include the outcome of the scenario, so that unread prose only comments on them. They must
+ * include the last statement, and either be shown as the bug or cover every query.
  */
-function isSameCell(reported: string, actual: string): boolean {
-  if (!actual.includes('$schema')) return normalized(reported) === normalized(actual);
-  const parts = actual.split('$schema').map((part) => part.replaceAll(/\W/g, String.raw`\$&`));
-  return new RegExp(`^${parts.join(String.raw`\w+`)}$`).test(reported);
+function coversOutcome(steps: readonly Executed[], same: readonly Match[]): boolean {
+  const agreeing = new Set(same.map(({ step }) => step));
+  if (same.some(({ reported }) => reported.isLone === true && reported.type === 'error')) return true;
+  const last = steps.findLast((step) => hasResult(step) || !(endsTransaction(step.sql) || /^drop\b/i.test(step.sql)));
+  if (last === undefined || !agreeing.has(last)) return false;
+  return (
+    same.some(({ reported }) => reported.isActual === true) ||
+    steps.every((step) => !isQuery(step.sql) || agreeing.has(step))
+  );
 }
 
-function asPrinted({ kind, text }: Literal): string {
-  if (kind === 'bytes') return `0x${text.slice(2, -1)}`;
-  return kind === 'text' ? unquote(text).trim() : text;
+function describeStep({ line, session, sql }: Step): string {
+  return `  line ${line} of the report, ${session}: ${sql}`;
 }
 
-/** Normalizes a cell, because clients print bytes as hexadecimal or as text, and `2.50` equals `2.5`. */
-function normalized(cell: string): string {
-  if (/^0x(?:[\da-f]{2})*$/i.test(cell)) return Buffer.from(cell.slice(2), 'hex').toString('latin1');
-  return /^-?\d+\.\d+$/.test(cell) ? cell.replace(/\.?0+$/, '') : cell;
+function describeFailure(step: Step, error: Expectation): string[] {
+  return [
+    `Not compared: line ${step.line} fails with an error that the report does not show, so the scenario did not run.`,
+    describeStep(step),
+    `    this server gives ${describeExpectations([error])}`,
+  ];
+}
+
+function describeMatch({ reported, step, actual, agreement }: Match): string[] {
+  const theirs = describeReported(reported);
+  if (agreement === 'same')
+    return [
+      describeStep({ ...step, sql: shortened(step.sql) }),
+      `    agrees with line ${reported.line}: ${shortened(theirs)}`,
+    ];
+  const both = `the report has ${theirs}; this server gives ${describeExpectations([actual])} (see line ${reported.line})`;
+  if (agreement === 'different') return [describeStep(step), `    ${both}`];
+  const ours = actual.type === 'error' ? describeExpectations([actual]) : shortened(describeExpectations([actual]));
+  return [
+    describeStep(step),
+    `    line ${reported.line} was not compared, because ${agreement.unknown}; this server gives ${ours}`,
+  ];
 }

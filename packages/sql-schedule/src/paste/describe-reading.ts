@@ -1,7 +1,7 @@
 import { implicitCollation } from '../sandbox/collation.js';
 import { describeExpectations } from '../syntax/expectation.js';
 import type { Schedule } from '../syntax/parse-schedule.js';
-import { describeReported } from './compare-output.js';
+import { describeReported } from './describe-reported.js';
 import { isSession } from './model.js';
 import type { Reading } from './model.js';
 
@@ -16,7 +16,8 @@ export function describeReading(schedule: Schedule, reading: Reading | undefined
   const order = schedule.lines.flatMap((line, place) => [
     describe(line),
     ...(steps[place]?.reported ?? []).map(
-      (one) => `${' '.repeat(17)}reported on line ${one.line}: ${describeReported(one)}`,
+      (one) =>
+        `${' '.repeat(17)}reported on line ${one.line}: ${describeReported(one)}${one.isLone === true ? ' (shown without a statement)' : ''}`,
     ),
   ]);
   return [

@@ -1,16 +1,27 @@
 // Pasted bug reports often show their statements twice: once as steps to reproduce, and again with output.
-import { describeReported } from './compare-output.js';
+import { describeReported } from './describe-reported.js';
 import { checkCount } from './limits.js';
-import { isResult, isSession } from './model.js';
-import type { Candidate, Ignored, Step } from './model.js';
+import { hasResult, isResult, isSession } from './model.js';
+import type { Candidate, Ignored, Reported, Step } from './model.js';
 import type { Reject } from './problems.js';
-import { createdTable, endsTransaction, fingerprint, isPlainRead, isVersionQuery } from './sql-shape.js';
+import {
+  changesNothing,
+  createdTable,
+  endsTransaction,
+  fingerprint,
+  isPlainRead,
+  isQuery,
+  isVersionQuery,
+  verbOf,
+} from './sql-shape.js';
 
 export interface Unique {
   readonly steps: readonly Candidate[];
   readonly ignored: readonly Ignored[];
   /** The line numbers of output that was dropped with a repeated statement, and that no remaining step has. */
   readonly unread: readonly number[];
+  /** The output of a quoted query that is among the steps more than once. */
+  readonly lone: readonly Reported[];
 }
 
 /**
@@ -22,9 +33,11 @@ export function dropRepetitions(candidates: readonly Candidate[], reject: Reject
   const hasSteps = candidates.some(({ section, session }) => !isResult(section) && isSession(session));
   const stepsFirst = candidates.toSorted((a, b) => Number(isResult(a.section)) - Number(isResult(b.section)));
   const all = hasSteps ? stepsFirst : candidates;
+  const isOneSession = candidates.every(({ session, isNamed }) => !isNamed && session === 'session1');
   const kept: Candidate[] = [];
   const ignored: Ignored[] = [];
   const unread: number[] = [];
+  const lone: Reported[] = [];
   const ignore = ({ line, until, sql, reported }: Step, reason: string, known: Step['reported'] = []): void => {
     ignored.push({ line, until, reason });
     const texts = known.map(describeReported);
@@ -35,8 +48,9 @@ export function dropRepetitions(candidates: readonly Candidate[], reject: Reject
     for (const [at, again] of repeated.entries()) {
       const place = places[at] ?? 0;
       const first = kept[place] as Candidate;
-      const hasResult = first.reported.some(({ type }) => type !== 'waits');
-      if (!hasResult && again.reported.length > 0) {
+      const [shown, shownAgain] = [first, again].map(({ reported }) => reported.map(describeReported).join());
+      if (again.section === 'actual' && shown === shownAgain) kept[place] = { ...first, reported: again.reported };
+      else if (!hasResult(first) && again.reported.length > 0) {
         const waited = again.reported.some(({ type }) => type === 'waits') ? [] : first.reported;
         kept[place] = { ...first, reported: [...waited, ...again.reported] };
       }
@@ -60,7 +74,24 @@ export function dropRepetitions(candidates: readonly Candidate[], reject: Reject
       while (all[end]?.block === next.block) end++;
       const excerpt = all.slice(at, end);
       const places = placesOf(excerpt, kept);
-      if (Array.isArray(places)) merge(excerpt, places);
+      const quoted = isOneSession && places === undefined ? quotedPart(excerpt, kept) : undefined;
+      if (isOneSession && next.section === 'expected')
+        for (const one of excerpt) ignore(one, 'SQL among the expected results');
+      else if (Array.isArray(places)) merge(excerpt, places);
+      else if (quoted !== undefined) {
+        merge(quoted.repeated, quoted.places);
+        for (const one of quoted.skipped) ignore(one, 'is among quoted steps, but is not a step');
+        for (const one of quoted.added) kept.push(one);
+      } else if (
+        isOneSession &&
+        places === 'ambiguous' &&
+        excerpt.every(({ sql }) => isQuery(sql)) &&
+        endsIn(excerpt, kept)
+      )
+        for (const one of excerpt) {
+          ignore(one, 'quotes one of several equal steps', one.reported);
+          for (const reported of one.reported) lone.push({ ...reported, quotes: keyOf(one) });
+        }
       else if (places === 'ambiguous') for (const one of excerpt) ignore(one, 'quotes a step, but it is unclear which');
       else if (excerpt.some((one) => !isPlainRead(one.sql) || (one.isNamed && one.section === 'expected')))
         rejectDifference(excerpt, kept, reject);
@@ -82,7 +113,7 @@ export function dropRepetitions(candidates: readonly Candidate[], reject: Reject
       at++;
     }
   }
-  return { steps: kept, ignored, unread };
+  return { steps: kept, ignored, unread, lone };
 }
 
 const keys = new WeakMap<Step, string>();
@@ -179,6 +210,46 @@ function placesOf(excerpt: readonly Candidate[], kept: readonly Candidate[]): nu
   const isNamed = excerpt.every((one) => one.isNamed);
   const isFinal = later.every(({ sql }) => isPlainRead(sql) || (isNamed && endsTransaction(sql)));
   return isFinal || !excerpt.every(({ sql }) => isPlainRead(sql)) ? earliest : 'ambiguous';
+}
+
+function isWrite({ sql }: Step): boolean {
+  return !changesNothing(sql) && !/^(?:set|use|execute|prepare)\b/i.test(sql);
+}
+
+/** Whether every statement of an excerpt is also among the steps after the last write. */
+function endsIn(excerpt: readonly Candidate[], kept: readonly Candidate[]): boolean {
+  const final = new Set(kept.slice(kept.findLastIndex(isWrite) + 1).map(keyOf));
+  return excerpt.every((one) => final.has(keyOf(one)));
+}
+
+interface Continuation {
+  /** The statements that quote steps, and the indexes of those steps. */
+  readonly repeated: readonly Candidate[];
+  readonly places: readonly number[];
+  /** The queries and preparations between them that the steps lack. */
+  readonly skipped: readonly Candidate[];
+  /** The new last steps. */
+  readonly added: readonly Candidate[];
+}
+
+/**
+ * Reads an excerpt that continues the steps of a single session, and may first quote some of them. Returns undefined if
+ * it may be a variant of the steps instead, because running both would change the data twice.
+ */
+function quotedPart(excerpt: readonly Candidate[], kept: readonly Candidate[]): Continuation | undefined {
+  const known = new Set(kept.map(keyOf));
+  const length = excerpt.findLastIndex((one) => isWrite(one) && known.has(keyOf(one))) + 1;
+  const isExtra = (one: Step): boolean =>
+    !known.has(keyOf(one)) && (changesNothing(one.sql) || /^(?:use|drop\s+table\s+if)\b/i.test(one.sql));
+  const [start, added] = [excerpt.slice(0, length), excerpt.slice(length)];
+  const repeated = start.filter((one) => !isExtra(one));
+  const places = length === 0 ? [] : placesOf(repeated, kept);
+  if (!Array.isArray(places)) return undefined;
+  if (length > 0 && kept.slice((places.at(-1) ?? 0) + 1).some(({ sql }) => !changesNothing(sql))) return undefined;
+  const lastVerb = length > 0 ? '' : verbOf(kept.findLast(isWrite)?.sql ?? '');
+  const tables = new Set(kept.flatMap(({ sql }) => createdTable(sql) ?? []));
+  const isVariant = ({ sql }: Step): boolean => verbOf(sql) === lastVerb || tables.has(createdTable(sql) ?? '');
+  return added.some(isVariant) ? undefined : { repeated, places, skipped: start.filter(isExtra), added };
 }
 
 function rejectDifference(excerpt: readonly Candidate[], kept: readonly Candidate[], reject: Reject): void {

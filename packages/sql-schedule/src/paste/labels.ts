@@ -1,4 +1,5 @@
 // Recognizes the labels with which pasted bug reports name a statement's session, and their step numbers.
+import type { Prerequisite } from './model.js';
 import { hasTerminator, startsSql } from './sql-shape.js';
 
 /** The words for a session, as a pattern. */
@@ -49,17 +50,19 @@ export function stepIn(text: string): number | undefined {
   return found === null ? undefined : Number(found[1]);
 }
 
-/** Splits off `1.`, `(2)`, `[3]`, `Step 4:` or a bullet. */
+/** Splits off `1.`, `(2)`, `[3]`, `Step 4:`, a bullet or a bare prompt. */
 function splitListMarker(text: string): { readonly step: number | undefined; readonly rest: string } {
   const found =
-    /^(?:(\d+)[.)]\s+|[([](\d+)[)\]]\s+|step[ #]*(\d+)\s*[.:)-]?\s+|\/\* *step *(\d+) *\*\/\s*|[-*+]\s+)/i.exec(text);
+    /^(?:(\d+)[.)]\s+|[([](\d+)[)\]]\s+|step[ #]*(\d+)\s*[.:)-]?\s+|\/\* *step *(\d+) *\*\/\s*|[-*+]\s+|> ?(?=[a-z]))/i.exec(
+      text,
+    );
   const digits = found?.slice(1).find((part) => part !== undefined);
   return { step: digits === undefined ? undefined : Number(digits), rest: text.slice(found?.[0].length ?? 0) };
 }
 
 /** Prompts that name a program or an account: `mysql>`, `MariaDB [db]>`, `root@localhost [test]>`. */
 const clientPrompt =
-  /^(?:(?:mysql|mariadb|tidb|sql|test|obclient)(?:\s*(?:\[[^\]]*\]|\{[^}]*\}|\(+[^)]*\)+)|\s+[\w.-]+@[\w.:()-]+)*|\(?[\w.-]+@[\w.:-]+\)?(?:\s*\[[^\]]*\])?)\s*>\s*/i;
+  /^(?:(?:mysql|mariadb|tidb|sql|test|obclient)(?::\d{4,5}|-\d+\.[\w.-]+)?(?:\s*(?:\[[^\]]*\]|\{[^}]*\}|\(+[^)]*\)+)|\s+[\w.-]+@[\w.:()-]+)*|\(?[\w.-]+@[\w.:-]+\)?(?:\s*\[[^\]]*\])?)\s*>\s*/i;
 const labelForms = [
   new RegExp(String.raw`^/\* *(?<name>${anyName})(?<remark>[ ,:.(][^*]*)?\*/\s*`, 'i'),
   /^\/\* *(?<name>\w+)(?: *: *\w+)? *\*\/\s*/,
@@ -162,6 +165,7 @@ export interface Heading {
    * comment, or the rest of the sentence that introduces a code block.
    */
   readonly extra?: 'remark' | 'caption' | undefined;
+  readonly follows?: Prerequisite | undefined;
 }
 
 /** The session that a line names for the statements below it, if the whole line is a label. */
@@ -182,12 +186,37 @@ export function headingIn(text: string, isComment: boolean): Heading | undefined
 export function captionIn(text: string): Heading | undefined {
   if (text.length > 300 || !/^#{2,} |:\**$/.test(text)) return undefined;
   const { rest, step } = undecorated(text);
+  const timed = timedCaptionIn(rest);
+  if (timed !== undefined) return { ...timed, step: step ?? stepIn(rest), extra: 'caption' };
   const [, subject, predicate, action, location] = oneClause.exec(rest) ?? [];
   const [name, words = ''] = [subject ?? location, predicate ?? action];
   if (name === undefined || anyMention.test(words) || outcome.test(words) || unnamedSession.test(words))
     return undefined;
   if (action !== undefined && placeOfSomethingElse.test(action)) return undefined;
   return { session: sessionName(name), step: step ?? stepIn(rest), extra: 'caption' };
+}
+
+/** A clause that places a step in time by another session: "once session 1 is open", "after session 2 commits". */
+const timeClause = new RegExp(
+  String.raw`(?:^${leadIn}|, ?| )(?:(?:right|just|immediately) )?(?:once|after|when|while|as soon as) (?:the )?(${longName}|${ordinalName}) ([a-z ]+?)(?:, ?| (?=(?:in|on|from) )|(?=:?$))`,
+  'i',
+);
+/** The words of such a clause that describe a state, and no step. */
+const state =
+  /^(?:(?:is|has|remains|stays) )?(?:still )?(?:open|done|finishe[sd]|complete[sd]?|return(?:s|ed)|block(?:s|ed)|wait(?:s|ing)|hangs|idle|running|active|ready)$/i;
+
+/** The session in a caption with a time clause, such as "Once session 1 is open, in session 2:". */
+function timedCaptionIn(text: string): Pick<Heading, 'session' | 'follows'> | undefined {
+  const [clause, other, words = ''] = timeClause.exec(text) ?? [];
+  if (clause === undefined || other === undefined) return undefined;
+  const main = text.replace(clause, '').replace(/:?$/, ':');
+  const session = (headingIn(main, false) ?? captionIn(main))?.session;
+  if (session === undefined) return undefined;
+  if (state.test(words)) return { session };
+  const verb = /^(?:has )?(commit|roll|begin|insert|update|delete)(?:s|t?e?d)(?: back)?$/i.exec(words)?.[1];
+  return verb === undefined
+    ? undefined
+    : { session, follows: { session: sessionName(other), verb: verb.toLowerCase() } };
 }
 
 /** A word and a colon alone on a line, such as `alice:`, or a word alone in a block comment. */

@@ -14,12 +14,28 @@ export function isResult(section: Section): boolean {
 
 /** A result that the reporter's client printed. Cells are text, because a terminal shows no types. */
 export type ReportedResult =
-  | { readonly type: 'rows'; readonly rows: readonly (readonly string[])[] }
+  | { readonly type: 'rows'; readonly rows: readonly (readonly string[])[]; readonly columns?: readonly string[] }
+  /** The only value of a result, as the reporter typed it in a remark. */
+  | { readonly type: 'value'; readonly text: string }
+  /** The number of rows that a query returned. */
+  | { readonly type: 'count'; readonly rows: number }
   | { readonly type: 'changed'; readonly rows: number }
-  | { readonly type: 'error'; readonly code: number }
+  | { readonly type: 'error'; readonly code: number; readonly message?: string }
   | { readonly type: 'waits' };
 
-export type Reported = ReportedResult & { readonly line: number };
+export type Reported = ReportedResult & {
+  readonly line: number;
+  /** Whether it is under a heading such as "What did you see instead", and so shows the bug itself. */
+  readonly isActual?: boolean;
+  /** Whether the report shows it without a statement. Its step is then provisional, and the run decides. */
+  readonly isLone?: boolean;
+  /** The fingerprint of its statement, if the result is lone only because several steps have that text. */
+  readonly quotes?: string;
+};
+
+export function hasResult({ reported }: Pick<Step, 'reported'>): boolean {
+  return reported.some(({ type }) => type !== 'waits');
+}
 
 /** A range of lines, including both ends. */
 export interface Span {
@@ -46,6 +62,12 @@ export interface Statement {
   readonly step?: number | undefined;
 }
 
+export interface Prerequisite {
+  readonly session: string;
+  /** The start of the statement, in lower case. */
+  readonly verb: string;
+}
+
 /** The common representation of all layouts. Tokens are in file order. */
 export type Token = { readonly line: number } & (
   | ({ readonly type: 'statement' } & Statement)
@@ -57,6 +79,8 @@ export type Token = { readonly line: number } & (
       readonly mayBeComment?: boolean;
       /** The whole line, unless the heading is a command or a table's column. */
       readonly text?: string;
+      /** A statement that the heading says another session has run, as in "After session 1 commits, in session 2:". */
+      readonly follows?: Prerequisite | undefined;
     }
   | { readonly type: 'step'; readonly step: number }
   | { readonly type: 'section'; readonly section: Section }
@@ -105,6 +129,13 @@ export interface Note {
   readonly text: string;
 }
 
+/** A line that may state a result, but is not among the steps' `reported` results. */
+export interface Uncompared extends Note {
+  /** Whether it is client output, as opposed to prose or a remark. */
+  readonly isOutput: boolean;
+  readonly isActual: boolean;
+}
+
 /** How a pasted report was read. */
 export interface Reading {
   /** The setup, then the sessions' statements, in the order in which they run. */
@@ -114,8 +145,13 @@ export interface Reading {
   readonly ignored: readonly Ignored[];
   /** The ignored lines between the first and the last step, each with the reason and the start of its text. */
   readonly unused: readonly Ignored[];
-  /** The lines that may state a result, but are not among the steps' `reported` results. */
-  readonly uncompared: readonly Note[];
+  readonly uncompared: readonly Uncompared[];
+  /** The output that the reporter expected. It only shows which differences matter to the reporter. */
+  readonly expected: readonly ReportedResult[];
+  /** The line of prose or code below the last step that may describe a further step. */
+  readonly furtherStep: number | undefined;
+  /** The line that calls the statements concurrent, if no two of them overlap in the schedule. */
+  readonly untriedRace: number | undefined;
   /** Rules that were applied and that the user should check. */
   readonly warnings: readonly Note[];
 }

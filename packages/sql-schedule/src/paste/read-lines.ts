@@ -12,6 +12,7 @@ import { mentionsAnySession, remarkMarker } from './mentions.js';
 import type { SourceLine, Token } from './model.js';
 import { directiveIn } from './mysqltest.js';
 import type { Directive } from './mysqltest.js';
+import type { Position } from './position.js';
 import { recovering, rejectedLine } from './problems.js';
 import type { Reject } from './problems.js';
 import {
@@ -35,6 +36,10 @@ export interface LineOptions {
   readonly isAboveCode?: boolean;
   /** Whether the lines are a cell in a session's column, where statements need no delimiter. */
   readonly isCell?: boolean;
+  /** Whether the lines are a fenced block. */
+  readonly isFenced?: boolean;
+  /** The position in the report, which reading advances. A table's cell has none. */
+  readonly position?: Position;
 }
 
 /** Reads statements, headings, output and text from the lines of a block or a table cell. */
@@ -177,10 +182,28 @@ class LineReader {
 
   #classify(at: number): LineClass {
     const { text } = this.#lines[at] as SourceLine;
-    const found = classifyLine(text, this.#options.isProse);
+    const { isProse, position } = this.#options;
+    const found = classifyLine(text, isProse);
+    if (position?.isAmongResults === true && this.#describesResult(found, at)) return { type: 'prose' };
     const mayBeCaption = at === this.#captionAt && ['prose', 'section', 'step'].includes(found.type);
     const caption = mayBeCaption ? captionIn(text) : undefined;
     return caption === undefined ? found : { type: 'heading', ...caption };
+  }
+
+  /** Whether a line below the steps is prose, although among the steps it would be rejected, or read as SQL or a label. */
+  #describesResult(found: LineClass, at: number): boolean {
+    const { text } = this.#lines[at] as SourceLine;
+    const { isFenced = false, position } = this.#options;
+    if (found.type === 'section') return found.isUnknown && position?.isSubheading(text) === true;
+    if (found.type === 'word') return position?.hasSessions === false;
+    if (found.type !== 'sql' || this.#open !== undefined || found.hasPrompt) return false;
+    if (found.label !== undefined) return position?.hasSessions === false && !isSessionName(found.label);
+    if (isFenced || hasTerminator(text)) return false;
+    // "insert success" has no delimiter in its paragraph, and no output below it.
+    const isEnd = (next: string): boolean =>
+      next === '' || hasTerminator(next) || /^(?:[+#]|ERROR|Empty set)/.test(next);
+    if (this.#endOfParagraph < at) this.#endOfParagraph = findFrom(this.#lines, at, isEnd);
+    return /^(?:#|$)/.test(this.#lines[this.#endOfParagraph]?.text ?? '');
   }
 
   #directiveAt(text: string, line: number): Directive | undefined {
@@ -243,7 +266,10 @@ class LineReader {
         return;
       case 'sql':
         if (this.#isProseAfterAll(found, at)) this.#tokens.push({ type: 'text', kind: 'prose', line, text });
-        else this.#begin(found, line);
+        else {
+          this.#options.position?.passStatement(found.label);
+          this.#begin(found, line);
+        }
         return;
       case 'delimiter':
         this.#delimiter = found.delimiter;
@@ -251,6 +277,7 @@ class LineReader {
       case 'heading':
         if (found.extra === 'remark') this.#ignore(at, 1, 'a remark in a label', true);
         if (found.extra === 'caption') this.#ignore(at, 1, `read only as the label ${found.session}`);
+        this.#options.position?.passLabel();
         this.#tokens.push({ ...found, line, text });
         return;
       case 'step':
@@ -258,13 +285,20 @@ class LineReader {
         if (!/^\W*step\W*\d+\W*$/i.test(text)) this.#tokens.push({ type: 'text', kind: 'comment', line, text });
         return;
       case 'section':
-        this.#tokens.push({ ...found, line }, { type: 'text', kind: 'prose', line, text });
+        this.#options.position?.enter(found.section, text);
+        this.#tokens.push(
+          { type: 'section', section: found.section, line },
+          { type: 'text', kind: 'prose', line, text },
+        );
         return;
       case 'word':
         // Outside code, "Summary:" is more likely than a session called Summary.
         if (this.#options.isProse && /^[A-Z][a-z]+$/.test(found.word))
           this.#tokens.push({ type: 'text', kind: 'prose', line, text });
-        else this.#tokens.push({ type: 'heading', line, session: found.word, mayBeComment: text.startsWith('/*') });
+        else {
+          this.#options.position?.passLabel();
+          this.#tokens.push({ type: 'heading', line, session: found.word, mayBeComment: text.startsWith('/*') });
+        }
         return;
       case 'comment':
       case 'remark':
@@ -286,6 +320,8 @@ class LineReader {
   #isLooseProse(at: number): boolean {
     const { line, text } = this.#lines[at] as SourceLine;
     if (splitPrefix(text).label !== undefined) return false;
+    // Results have messages, stack traces and raw values. A line with a semicolon may be a mistyped statement.
+    if (this.#options.position?.isAmongResults === true && !text.endsWith(';')) return true;
     if (at < this.#startOfSteps && !text.endsWith(';')) return true;
     if (isPlainEnglish(text)) return !/^[a-z].*:$/.test(text) && !this.#mayNameSession(at);
     // Accept the last words of a sentence that was wrapped from the line above.

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { readScheduleFile } from './read-report.js';
-import { describeReported } from './compare-output.js';
+import { describeReported } from './describe-reported.js';
 
 const table = 'create table acct (id int primary key, cash int);';
 const created = '1 setup: create table acct (id int primary key, cash int)';
@@ -94,11 +94,23 @@ describe('sessions', () => {
     'Read the row from connection 2:',
     'In the second connection:',
     '### 2. read in connection 2',
+    'While connection 1 is still open, in connection 2:',
+    'Just after connection 1 has finished, on connection 2 run:',
+    'In connection 2, when connection 1 is idle:',
+    'Once connection 1 begins, connection 2 reads the row:',
   ])('the sentence "%s" names the session of the block below it', (heading) => {
     expect(read('**connection 1**', fenced('begin;'), heading, fenced('select 1;'))).toEqual([
       '3 connection1: begin',
       '7 connection2: select 1',
     ]);
+  });
+
+  test.each([
+    ['After connection 1 commits, in connection 2:', 'not its last statement'],
+    ['Before connection 1 is done, in connection 2:', 'is not a label'],
+    ['When connection 1 drops the table, in connection 2:', 'is not a label'],
+  ])('the sentence "%s" is rejected, because a step may be missing or misplaced', (heading, message) => {
+    expect(() => read('**connection 1**', fenced('begin;'), heading, fenced('select 1;'))).toThrow(message);
   });
 
   test('a remark about another session does not move a statement', () => {
@@ -276,6 +288,8 @@ describe('text that is not a step', () => {
     'Commit hash: 1234abc',
     'Drop table is blocked here',
     'Note: update is slow',
+    'With `paging = 0` a plain `SELECT *` finds nothing',
+    'Use `SELECT *` and it finds nothing',
   ])('"%s" is prose, with fences and without', (prose) => {
     expect(read(prose, 's1> begin;', prose, 's1> commit;')).toEqual(['2 s1: begin', '4 s1: commit']);
     expect(read(prose, fenced('s1> begin;'), prose)).toEqual(['3 s1: begin']);

@@ -1,13 +1,20 @@
 import { assignSessions } from './assign-sessions.js';
 import { checkLines, rejectScenarioTitle, shortened, spanOf } from './check-lines.js';
-import { checkSteps, checkWording, rejectSecondScenario, rejectUnknownSessions } from './check-steps.js';
+import {
+  checkSteps,
+  checkWording,
+  findUntriedRace,
+  rejectSecondScenario,
+  rejectUnknownSessions,
+} from './check-steps.js';
 import { dropRepetitions } from './drop-repetitions.js';
+import { attachLoneResults } from './lone-results.js';
 import { isSession } from './model.js';
 import type { Ignored, Reading, Step } from './model.js';
 import { orderSteps } from './order-steps.js';
 import { Problems } from './problems.js';
 import { tokenize } from './tokenize.js';
-import { possibleResults } from './uncompared.js';
+import { findFurtherStep, findUncompared } from './uncompared.js';
 
 /**
  * Reads a pasted bug report. The stages are pure:
@@ -19,6 +26,7 @@ import { possibleResults } from './uncompared.js';
  *    session, and steps in prose.
  * 5. `orderSteps` applies step numbers.
  * 6. `checkSteps` looks for steps that are missing or misplaced.
+ * 7. `attachLoneResults` finds a step for each actual result that is shown without a statement.
  *
  * A stage that finds two possible readings rejects the line, states the remedy and continues. At the end, one
  * ScheduleSyntaxError lists all those lines.
@@ -42,20 +50,32 @@ export function readPaste(paste: string): Reading {
     ...checkSteps(ordered.steps, tokens, problems, rejectInSequence),
   ];
   problems.throwIfAny();
-  const ignored = [...assigned.ignored, ...unique.ignored].toSorted((a, b) => a.line - b.line);
+  const untriedRace = findUntriedRace(ordered.steps, tokens);
+  if (untriedRace !== undefined)
+    warnings.push({ line: untriedRace, text: 'mentions concurrency, but each statement ends before the next starts' });
+  const { steps, unattached } = attachLoneResults(
+    ordered.steps,
+    [...assigned.lone, ...unique.lone].toSorted((a, b) => a.line - b.line),
+  );
+  const withoutStep = unattached.map((line) => ({ line, until: line, reason: 'output that fits no step' }));
+  const ignored = [...assigned.ignored, ...unique.ignored, ...withoutStep].toSorted((a, b) => a.line - b.line);
   const span = spanOf(unique.steps, tokens);
   const endOfSetup = unique.steps.findLast(({ line }) => line < span.line)?.until ?? span.line;
-  const unread = new Set([...assigned.unread, ...unique.unread, ...possibleResults(unique.steps, tokens, span)]);
+  const outputs = [...assigned.unread, ...unique.unread, ...unattached];
+  const uncompared = findUncompared(unique.steps, tokens, span, { outputs, remarks: assigned.remarks });
   let lines: readonly string[] | undefined;
   const textOf = (line: number): string => shortened((lines ??= paste.split('\n'))[line - 1]?.trim() ?? '');
   return {
-    steps: ordered.steps.flatMap(withExitAsEvent),
+    steps: steps.flatMap(withExitAsEvent),
     comments: tokens.flatMap((token) => (token.type === 'text' && token.kind !== 'skipped' ? token : [])),
     ignored: joinRanges(ignored),
     unused: ignored
       .filter(({ line }) => line >= endOfSetup && line <= span.until)
       .map(({ line, until, reason }) => ({ line, until, reason: `${reason}: ${textOf(line)}` })),
-    uncompared: [...unread].toSorted((a, b) => a - b).map((line) => ({ line, text: textOf(line) })),
+    uncompared: uncompared.map(({ line, isOutput, isActual }) => ({ line, isOutput, isActual, text: textOf(line) })),
+    expected: assigned.expected,
+    furtherStep: findFurtherStep(tokens, span),
+    untriedRace,
     warnings,
   };
 }

@@ -128,6 +128,10 @@ export function startsSql(text: string): boolean {
   return ['whole', 'opening'].includes(sqlShape(text));
 }
 
+export function hasEnglish(text: string): boolean {
+  return english.test(outlineOf(text).outline);
+}
+
 export function readsLikeEnglish(text: string): boolean {
   const { outline, isTerminated } = outlineOf(text);
   return !isTerminated && english.test(outline) && !/[=(,]/.test(outline);
@@ -209,6 +213,22 @@ export function isPlainRead(sql: string): boolean {
     /^(?:select|show|desc|describe|table|explain(?!\s+analyze)|admin\s+(?:check|show))\b/i.test(sql) &&
     !/\bfor\s+(?:update|share)\b|\block\s+in\b|_lock\b|\binto\b|:=/i.test(hideQuoted(sql))
   );
+}
+
+/** Whether a statement usually returns rows. */
+export function isQuery(sql: string): boolean {
+  return /^[( ]*(?:select|with|show|desc|describe|table|values|explain|trace|execute|admin\s+show)\b/i.test(sql);
+}
+
+/** Whether a statement changes nothing, also if it starts with a parenthesis or a common table expression. */
+export function changesNothing(sql: string): boolean {
+  if (!/^(?:\(|with\b|explain\b)/i.test(sql)) return isPlainRead(sql);
+  return isPlainRead(`select ${sql}`) && !/\b(?:update|delete|insert|replace)\b(?! ?\()/i.test(hideQuoted(sql));
+}
+
+/** A statement's first word, in lower case. */
+export function verbOf(sql: string): string {
+  return /[a-z]+/i.exec(sql)?.[0].toLowerCase() ?? '';
 }
 
 /** Whether a query reads only tables, and no connection state. */

@@ -22,6 +22,8 @@ export interface RunScheduleOptions {
   readonly allow?: readonly Permission[] | undefined;
   /** Called for each check that holds, also in a run that fails later. */
   readonly onCheck?: (() => void) | undefined;
+  /** Called when a line's statement ends, with the details that the schedule syntax leaves out. */
+  readonly onResult?: ((details: ResultDetails) => void) | undefined;
   /** Called for each warning, also in a run that fails later. */
   readonly onWarning?: ((warning: ScheduleWarning) => void) | undefined;
   /**
@@ -31,6 +33,16 @@ export interface RunScheduleOptions {
   readonly onUndo?: ((statement: string) => void) | undefined;
   /** Called for each clean-up step that fails. Such a failure never rejects the run. */
   readonly onCleanupFailure?: ((failure: string) => void) | undefined;
+}
+
+/** The parts of a statement's result that a recorded schedule does not hold. */
+export interface ResultDetails {
+  /** The line number, starting at 1. */
+  readonly line: number;
+  /** The names of the columns. Empty if the statement returned no result set. */
+  readonly columns: readonly string[];
+  /** The server's error, if the statement failed. Its message has the schedule's names for temporary schemas. */
+  readonly error?: { readonly code: number; readonly message: string } | undefined;
 }
 
 /** A reason to doubt that a line tests its stated expectation. */

@@ -282,6 +282,7 @@ export class ScheduleRunner {
       this.#waiting.delete(session);
       const outcome = await step.outcome();
       this.#checkBlocker(waiting, outcome);
+      this.#reportResult(line, outcome);
       this.#warnOfRecordedError(line, outcome);
       this.#outcomes.push({ session, outcome });
       const text = `${session}: => ${this.#describe(outcome)}`;
@@ -298,6 +299,7 @@ export class ScheduleRunner {
   }
 
   #compare(line: ScheduleLine | QueryLine, outcome: StepOutcome, expected: readonly Expectation[]): void {
+    this.#reportResult(line, outcome);
     // Recording a syntax error would turn a typo into a passing test.
     const isSyntaxError = !outcome.ok && outcome.error instanceof SqlError && outcome.error.errno === syntaxError;
     if (isSyntaxError && expected.some(({ type }) => type === 'anything'))
@@ -323,6 +325,15 @@ export class ScheduleRunner {
         line,
         `error ${errno} (${this.#sandbox.shown(serverMessage)}) was recorded as the expected result; check the statement and the setup`,
       );
+  }
+
+  #reportResult({ number: line }: { readonly number: number }, outcome: StepOutcome): void {
+    const { onResult } = this.#options;
+    if (outcome.ok) onResult?.({ line, columns: outcome.result.columns });
+    else if (outcome.error instanceof SqlError) {
+      const { errno: code, serverMessage } = outcome.error;
+      onResult?.({ line, columns: [], error: { code, message: this.#sandbox.shown(serverMessage) } });
+    }
   }
 
   #warn({ number }: { readonly number: number }, message: string): void {

@@ -1,13 +1,14 @@
 import { basename, extname } from 'node:path';
 import { InvalidArgumentError } from '@tikv-client/errors';
 import { describeSandbox, parseSchedule, planSandbox, ScheduleSyntaxError } from '@tikv-client/sql-schedule';
-import type { Permission } from '@tikv-client/sql-schedule';
+import type { Permission, ResultDetails } from '@tikv-client/sql-schedule';
 import {
   assertAllowed,
   compareOutput,
   describeReading,
   describeUnused,
   describeWarnings,
+  detailsByStep,
   inFile,
   parsePermissions,
   readScheduleFile,
@@ -34,7 +35,7 @@ export interface ScheduleModule extends TestModule {
   readonly warnings: readonly string[];
   /**
    * Printable lines that compare this server's results with the output shown in a pasted bug report. Empty until
-   * `--write-answers` has written the results.
+   * `--write-answers` has run it.
    */
   readonly comparison: () => readonly string[];
 }
@@ -67,8 +68,11 @@ export function loadSchedule(path: string): ScheduleModule {
   const name = basename(path, extname(path)).replaceAll(/[^\w.-]+/g, '-');
   const id = /^[a-z]/i.test(name) ? name : `schedule-${name}`;
   let comparison: readonly string[] = [];
-  const rewrite = (recorded: string, isComplete: boolean): void => {
-    if (paste !== undefined) comparison = compareOutput(paste, parseSchedule(recorded), isComplete);
+  const onRecorded = (recorded: string, isComplete: boolean, details: readonly ResultDetails[]): void => {
+    if (paste !== undefined)
+      comparison = compareOutput(paste, parseSchedule(recorded), isComplete, detailsByStep(paste, parsed, details));
+  };
+  const rewrite = (recorded: string): void => {
     rewriteFile(path, paste === undefined ? recorded : withOriginal(recorded, comparison, source));
   };
   return {
@@ -123,6 +127,7 @@ export function loadSchedule(path: string): ScheduleModule {
         suite: 'schedules',
         settings: settings[0],
         rewrite: isWritten ? rewrite : undefined,
+        onRecorded,
       });
     },
   };

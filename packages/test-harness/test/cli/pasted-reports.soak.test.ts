@@ -102,7 +102,19 @@ test('a failure names the line of the paste', async () => {
   write('broken.md', broken);
   const { code, lines } = await call('run @broken.md --write-answers', { TIDB_URL: server.url });
   expect([code, lines.join('\n')]).toEqual([1, expect.stringMatching(/line 4: expected done, got error 1146/)]);
+  expect(lines.join('\n')).toContain('Not compared: line 4 fails with an error that the report does not show');
   expect(readFileSync(join(folder, 'broken.md'), 'utf8')).toBe(broken);
+});
+
+test.each([
+  ['n', 'Reproduced: this server agrees with the report in 1 of 1 result.\n  line 4 of the report, session1: SELECT'],
+  ['total', 'Not compared: no result in the report could be checked.'],
+])("a grid without a statement is matched by the server's columns: %s", async (column, comparison) => {
+  await using server = await startImportServer();
+  const steps = '```\nCREATE TABLE t (n INT);\nINSERT INTO t VALUES (4);\nSELECT n FROM t;\n```';
+  write('lone.md', `${steps}\n### What did you see instead\n+-+\n| ${column} |\n+-+\n| 4 |\n+-+\n`);
+  const { code, lines } = await call('run @lone.md --write-answers', { TIDB_URL: server.url });
+  expect([code, lines.join('\n')]).toEqual([0, expect.stringContaining(comparison)]);
 });
 
 test('the sandbox names the line of the paste, before any server is contacted', async () => {

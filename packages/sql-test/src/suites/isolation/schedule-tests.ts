@@ -1,5 +1,5 @@
 import { parseSchedule, runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
-import type { RunScheduleOptions, Schedule, ScheduleWarning } from '@tikv-client/sql-schedule';
+import type { ResultDetails, RunScheduleOptions, Schedule, ScheduleWarning } from '@tikv-client/sql-schedule';
 import { lineAfterWriting, pinCollation, recordParsedSchedule, writeAnswers } from '@tikv-client/sql-schedule/internal';
 import { SqlError } from '@tikv-client/sql-session';
 import { defineTest } from '../../suite/test.js';
@@ -18,6 +18,8 @@ export interface ScheduleTestOptions extends ScheduleSource {
    * Receives the text with results filled in for lines that had none. `isComplete` is false if the run stopped early.
    */
   readonly rewrite?: Rewrite | undefined;
+  /** Called before `rewrite` with the same arguments, and also if the run stopped before it had a result to write. */
+  readonly onRecorded?: ((text: string, isComplete: boolean, details: readonly ResultDetails[]) => void) | undefined;
 }
 
 type Rewrite = (text: string, isComplete: boolean) => void;
@@ -29,7 +31,7 @@ type Rewrite = (text: string, isComplete: boolean) => void;
 export function scheduleTests(
   id: string,
   text: string,
-  { suite, rewrite, parsed, settings = {}, ...source }: ScheduleTestOptions,
+  { suite, rewrite, onRecorded, parsed, settings = {}, ...source }: ScheduleTestOptions,
 ): readonly Test[] {
   const schedule = parsed ?? parseSchedule(text);
   const title = schedule.title === '' ? id : schedule.title;
@@ -49,7 +51,7 @@ export function scheduleTests(
           const reporter = new ScheduleReporter(t, source);
           if (rewrite === undefined)
             await runOnce(t, reporter, schedule, { ...options, database: t.schema, onCheck: counter(t) });
-          else await rerun(t, reporter, parseSchedule(await record(t, reporter, text, schedule, rewrite)));
+          else await rerun(t, reporter, parseSchedule(await record(t, reporter, text, schedule, rewrite, onRecorded)));
         },
       }),
     );
@@ -91,10 +93,13 @@ async function record(
   source: string,
   schedule: Schedule,
   rewrite: Rewrite,
+  onRecorded: ScheduleTestOptions['onRecorded'],
 ): Promise<string> {
   const { text, parsed } = await pinCollation(t.server, source, schedule, t.signal);
   const warnings: ScheduleWarning[] = [];
+  const details: ResultDetails[] = [];
   const write = (written: string, isComplete: boolean): void => {
+    onRecorded?.(written, isComplete, details);
     rewrite(written, isComplete);
     reporter.fileWasRewritten();
   };
@@ -103,6 +108,7 @@ async function record(
       recordParsedSchedule(t.server, text, parsed, {
         ...reporter.options,
         database,
+        onResult: (one) => details.push(one),
         onWarning: (warning) => warnings.push(warning),
       }),
     );
@@ -112,6 +118,7 @@ async function record(
     if (!(error instanceof ScheduleError)) throw error;
     const { found, line, text: failed, expected, actual, explanation, sent } = error;
     if (found.length > 0) write(writeAnswers(text, found), false);
+    else onRecorded?.(text, false, details);
     throw reporter.failure({ line: lineAfterWriting(line, found), text: failed, expected, actual, explanation, sent });
   } finally {
     for (const warning of warnings) reporter.warn(warning);
