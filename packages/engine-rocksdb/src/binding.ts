@@ -60,6 +60,7 @@ interface RocksDbIterator {
 interface RocksDbOptions {
   readonly writeBufferSize: number;
   readonly maxBackgroundJobs: number;
+  readonly readOnly: boolean;
 }
 
 type RocksDbClass = new (path: string, options: RocksDbOptions) => RocksDbDatabase;

@@ -18,6 +18,11 @@ export interface RocksDbEngineOptions {
   readonly families?: readonly string[] | undefined;
   /** The size of a memtable in bytes. Up to twice as much is held in memory. @default 32 MiB */
   readonly writeBufferBytes?: number | undefined;
+  /**
+   * Opens an existing database without changing or locking its files. Writes fail. No other engine may have it open.
+   * @default false
+   */
+  readonly readOnly?: boolean | undefined;
 }
 
 /** The file system operations of `openRocksDbEngine`, which tests can replace. */
@@ -41,36 +46,44 @@ export interface RocksDbEngineDeps {
  * ```
  */
 export async function openRocksDbEngine(
-  { path, families: names = ['default'], writeBufferBytes = 32 * 1024 * 1024 }: RocksDbEngineOptions,
+  { path, families: names = ['default'], writeBufferBytes = 32 * 1024 * 1024, readOnly = false }: RocksDbEngineOptions,
   { openToSync, freeBytes = freeBytesAt }: RocksDbEngineDeps = {},
 ): Promise<RocksDbEngine> {
   const RocksDb = loadBinding();
-  const firstCreated = await mkdir(path, { recursive: true });
   // Within a process, RocksDB's lock compares only the text of paths. An absolute path also survives `chdir`.
-  const folder = await realpath(path);
-  // A power failure can lose a directory whose parent was never synced. An earlier run may have stopped before that sync.
-  const top = firstCreated === undefined ? folder : await realpath(firstCreated);
-  for (let at = folder; at.length >= top.length && at !== dirname(at); at = dirname(at)) {
-    await syncFolder(dirname(at), openToSync);
-  }
+  const folder = readOnly ? await realpath(path) : await makeFolder(path, openToSync);
   const files = await readdir(folder);
   // RocksDB would start a new database, in which the existing tables count as unused.
   if (!files.includes('CURRENT') && files.some((name) => /^\d+\.sst$/.test(name))) {
     throw new DamagedDataError(`${folder} holds tables of RocksDB, but its file CURRENT is missing`);
   }
-  const db = new RocksDb(folder, { writeBufferSize: writeBufferBytes, maxBackgroundJobs: 2 });
+  const db = new RocksDb(folder, { writeBufferSize: writeBufferBytes, maxBackgroundJobs: 2, readOnly });
   await db.ready().catch(throwEngineError);
   try {
     const read = db.read({ capacity: 1, autoDestroy: true });
     const written = read.get(FamilyKeys.listKey);
     read.tryFlush();
     const families = FamilyKeys.extended(await written.catch(throwEngineError), names);
-    const batch = db.write({ capacity: 1, autoDestroy: true });
-    batch.tryPut(FamilyKeys.listKey, families.encode());
-    await flushBatch(batch);
+    if (!readOnly) {
+      const batch = db.write({ capacity: 1, autoDestroy: true });
+      batch.tryPut(FamilyKeys.listKey, families.encode());
+      await flushBatch(batch);
+    }
     return new RocksDbEngine(db, new LogSync(db, folder, openToSync), families, () => checkRoom(folder, freeBytes));
   } catch (error) {
     await db.close();
     throw error;
   }
+}
+
+/** Creates a directory durably, and returns its real path. */
+async function makeFolder(path: string, openToSync: RocksDbEngineDeps['openToSync']): Promise<string> {
+  const firstCreated = await mkdir(path, { recursive: true });
+  const folder = await realpath(path);
+  // A power failure can lose a directory whose parent was never synced. An earlier run may have stopped before that sync.
+  const top = firstCreated === undefined ? folder : await realpath(firstCreated);
+  for (let at = folder; at.length >= top.length && at !== dirname(at); at = dirname(at)) {
+    await syncFolder(dirname(at), openToSync);
+  }
+  return folder;
 }

@@ -20,6 +20,7 @@ export type { Command } from './store/command.js';
 export { Refusal } from './store/etcd-errors.js';
 export type { StoreHash } from './store/mvcc/store-hash.js';
 export type { ServedState, ServedStore } from './store/served-store.js';
+export { appliedIndexIn } from './store/store-storage.js';
 export { TurnBudget, turnsOf } from './store/work-in-turns.js';
 export type { NextTurn } from './store/work-in-turns.js';
 export { loadableHeap } from './server/memory-budget.js';

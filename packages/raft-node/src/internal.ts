@@ -18,5 +18,5 @@ export type { Salvage } from './salvage/salvage-member.js';
 export { SalvagedLog } from './salvage/salvaged-log.js';
 export { withStoppedMember } from './salvage/stopped-member.js';
 export { ownPeerUrls, planBootstrap } from './startup/initial-cluster.js';
-export { checkDirectories } from './startup/open-raft-node.js';
+export { checkDirectories, loadRaftNode } from './startup/open-raft-node.js';
 export { restoreMember } from './startup/restore-member.js';

@@ -2,7 +2,7 @@ import { identityFile, isMemberFile, namesIn, restoreMarker } from '@tikv-client
 import type { Disk } from '@tikv-client/runtime';
 import { lstat, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, join, posix } from 'node:path';
-import { engineFolder, isEngineFile } from '../member/open-engine.js';
+import { engineFolder, isEngineFile } from '../engine/engine-files.js';
 
 const isOwnFile = { ...isMemberFile, [engineFolder]: isEngineFile };
 type MemberFolder = keyof typeof isOwnFile;

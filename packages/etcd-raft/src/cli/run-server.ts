@@ -15,10 +15,11 @@ import { ReplicationError } from '@tikv-client/replication';
 import { createSystemDisk, systemClock, systemRandom, waitWithin } from '@tikv-client/runtime';
 import { join } from 'node:path';
 import { toolkitVersion, version } from '../../package.json';
+import { engineFolder } from '../engine/engine-files.js';
+import { openEngine } from '../engine/open-engine.js';
 import { CorruptionError } from '../member/corruption-check.js';
 import { EtcdMember } from '../member/etcd-member.js';
 import type { EtcdMemberDeps } from '../member/etcd-member.js';
-import { engineFolder, openEngine } from '../member/open-engine.js';
 import { makeDataFolder } from './data-folder.js';
 import { startProblem } from './data-of-etcd.js';
 import type { DiscoverDeps } from './discovery/discover.js';
@@ -74,7 +75,12 @@ async function serve(config: ServerConfig, log: ServerLogger, io: CommandProcess
       clock: systemClock,
       logger: loggerWithFlagNames(log, peerTlsFlags),
       ...(walDir === undefined ? { disk: logDisk } : { disk: createSystemDisk(dataDir, { logger }), logDisk }),
-      engine: measuredEngine(await openEngine(engine, join(dataDir, engineFolder)), systemClock, metrics),
+      openEngine: async (check) =>
+        measuredEngine(
+          await openEngine(engine, join(dataDir, engineFolder), { check, logger: log }),
+          systemClock,
+          metrics,
+        ),
       metrics,
       random: systemRandom,
       signedTokens,

@@ -6,8 +6,8 @@ import type { RaftNodeOptions } from '@tikv-client/raft-node';
 import { resolveNodeOptions } from '@tikv-client/raft-node/internal';
 import type { Clock, Disk, Logger, Random } from '@tikv-client/runtime';
 import type { Listener, ServerTls } from '@tikv-client/transport';
-import { engineNames, isEngineName } from '../member/open-engine.js';
-import type { EngineName } from '../member/open-engine.js';
+import { engineNames, isEngineName } from '../engine/open-engine.js';
+import type { EngineName } from '../engine/open-engine.js';
 import type { ClusterTls } from './cluster-tls.js';
 
 /** The options of `createEtcdCluster`. */
@@ -80,7 +80,7 @@ export interface ClusterEnvironment {
   readonly address: (name: string, port: number) => string;
   readonly createDisk: (name: string) => Disk;
   /** Opens a member's engine. A persistent engine has the same keys after a restart. */
-  readonly openEngine: (name: string) => OrderedEngine | Promise<OrderedEngine>;
+  readonly openEngine: (name: string, check: (appliedIndex: bigint) => void) => Promise<OrderedEngine>;
   /** Frees the cluster's temporary files. It is called after all members have stopped. */
   readonly release: () => Promise<void>;
 }

@@ -10,8 +10,8 @@ import { rmSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { openEngine } from '../member/open-engine.js';
-import type { EngineName } from '../member/open-engine.js';
+import { openEngine } from '../engine/open-engine.js';
+import type { EngineName } from '../engine/open-engine.js';
 import { depNames, resolveClusterOptions } from './cluster-options.js';
 import type { ClusterEnvironment, EtcdClusterOptions } from './cluster-options.js';
 import { generateClusterTls } from './cluster-tls.js';
@@ -72,7 +72,7 @@ export async function createEtcdCluster(
     tls: await tlsOf(options),
     address: (name, port) => (transport instanceof MemoryNetwork ? `${name}:${port}` : '127.0.0.1:0'),
     createDisk: deps.createDisk ?? (() => new MemoryDisk()),
-    ...(await enginesOf(resolved.engine, deps.openEngine)),
+    ...(await enginesOf(resolved.engine, deps.openEngine, logger)),
   });
 }
 
@@ -84,17 +84,18 @@ async function tlsOf({ tls = false }: EtcdClusterOptions): Promise<ClusterTls | 
 async function enginesOf(
   engine: EngineName,
   open: EtcdClusterDeps['openEngine'],
+  logger: Logger,
 ): Promise<Pick<ClusterEnvironment, 'openEngine' | 'release'>> {
   if (open !== undefined || engine === 'memory') {
     const openInMemory = (): OrderedEngine => createMemoryEngine({ families: engineFamilies });
-    return { openEngine: open ?? openInMemory, release: () => Promise.resolve() };
+    return { openEngine: async (member) => (open ?? openInMemory)(member), release: () => Promise.resolve() };
   }
   const folder = await mkdtemp(join(tmpdir(), 'etcd-raft-'));
   // A test runner may exit after a failure without closing the cluster.
   const removeAtExit = (): void => rmSync(folder, { recursive: true, force: true });
   process.once('exit', removeAtExit);
   return {
-    openEngine: (member) => openEngine(engine, join(folder, member)),
+    openEngine: (member, check) => openEngine(engine, join(folder, member), { check, logger }),
     async release() {
       await rm(folder, { recursive: true, force: true });
       process.off('exit', removeAtExit);

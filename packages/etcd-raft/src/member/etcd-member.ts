@@ -1,6 +1,6 @@
 import type { OrderedEngine } from '@tikv-client/engine';
 import { EtcdStore } from '@tikv-client/etcd-server';
-import type { EtcdServices, StoreDeps, StoreResult } from '@tikv-client/etcd-server';
+import type { EtcdServices, StoreResult } from '@tikv-client/etcd-server';
 import {
   ClientPorts,
   MemberMetrics,
@@ -9,9 +9,8 @@ import {
   startAutoCompaction,
 } from '@tikv-client/etcd-server/internal';
 import type { ClientPortOptions, Retention, SignedTokens } from '@tikv-client/etcd-server/internal';
-import { openRaftNode } from '@tikv-client/raft-node';
 import type { InitialCluster, RaftNode, RaftNodeOptions, Replicator, StateMachine } from '@tikv-client/raft-node';
-import { ownPeerUrls, planBootstrap } from '@tikv-client/raft-node/internal';
+import { loadRaftNode, ownPeerUrls, planBootstrap } from '@tikv-client/raft-node/internal';
 import type { AddressOf } from '@tikv-client/raft-node/internal';
 import type { Clock, Disk, Logger, Random } from '@tikv-client/runtime';
 import type { Listener, Server, Transport } from '@tikv-client/transport';
@@ -54,6 +53,11 @@ export interface EtcdMemberDeps {
   readonly logDisk?: Disk | undefined;
   /** The store's engine, opened with `engineFamilies`. The member closes it. @default a memory engine */
   readonly engine?: OrderedEngine | undefined;
+  /**
+   * Opens the engine in place of `engine`, once the member has locked and verified its other files. Before it changes
+   * a file, it can pass the store's applied index to `check`, which throws if the member cannot continue from there.
+   */
+  readonly openEngine?: ((check: (appliedIndex: bigint) => void) => Promise<OrderedEngine>) | undefined;
   /** Connects to the other members, and accepts their connections. */
   readonly peers: { readonly transport: Transport; readonly listener: Listener };
   /** Accepts client connections. */
@@ -121,24 +125,29 @@ export class EtcdMember {
    * @throws ConfigError, StorageError, InitialClusterError, or the error of opening a port
    */
   static async open(options: EtcdMemberOptions, deps: EtcdMemberDeps): Promise<EtcdMember> {
-    const { addressOf, clock, discover, disk, engine, logDisk, logger, peers, random, seams } = deps;
+    const { addressOf, clock, discover, disk, logDisk, logger, peers, random, seams } = deps;
     const { initialCluster, maxHeapBytes } = options;
     const { transport } = peers;
     // Validate the options before anything is opened.
     resolveServiceOptions(options.services ?? {});
     // The comparison of compaction hashes finds a bad disk only if those hashes come from the disk.
     const rereadOnCompaction = (options.corruptionChecks?.compactionsEveryMs ?? 0) > 0;
-    const store = await openStore({ clock, engine, logger, maxHeapBytes, rereadOnCompaction });
-    const node = await openRaftNode(
-      seams?.stateMachine?.(store) ?? store,
+    let { engine } = deps;
+    let store: EtcdStore | undefined;
+    const node = await loadRaftNode(
+      async (check) => {
+        engine ??= await deps.openEngine?.(check);
+        store = await EtcdStore.open({ clock, engine, logger, maxHeapBytes, rereadOnCompaction });
+        return seams?.stateMachine?.(store) ?? store;
+      },
       async () => planBootstrap((await discover?.(initialCluster)) ?? initialCluster, { transport, clock, addressOf }),
       { peerUrls: ownPeerUrls(initialCluster), ...options.node, name: initialCluster.name },
       { disk, logDisk, transport, clock, random, logger },
     ).catch(async (error: unknown) => {
-      await store.close();
+      await (store ?? engine)?.close();
       throw error;
     });
-    const member = new EtcdMember(store, node, options, deps);
+    const member = new EtcdMember(store!, node, options, deps);
     try {
       await member.#listen();
     } catch (error) {
@@ -216,14 +225,5 @@ export class EtcdMember {
       this.#peerServers.push(await this.#deps.peers.listener.listen(forPeers, { address }));
     }
     await this.#ports.listen();
-  }
-}
-
-async function openStore(deps: StoreDeps): Promise<EtcdStore> {
-  try {
-    return await EtcdStore.open(deps);
-  } catch (error) {
-    await deps.engine?.close();
-    throw error;
   }
 }

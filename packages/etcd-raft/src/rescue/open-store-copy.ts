@@ -4,8 +4,9 @@ import type { StoreDeps } from '@tikv-client/etcd-server';
 import { StorageError } from '@tikv-client/raft-node';
 import { messageOf } from '@tikv-client/runtime/internal';
 import { basename, join } from 'node:path';
-import { engineFolder, hasDatabase, openEngine } from '../member/open-engine.js';
-import { copyEngine } from './copy-engine.js';
+import { engineFolder, hasDatabase } from '../engine/engine-files.js';
+import { copyContinuousPart, describeGap, findGaps } from '../engine/find-gaps.js';
+import { openRocksDb } from '../engine/open-engine.js';
 
 interface StoreCopyDeps extends Pick<StoreDeps, 'clock' | 'maxHeapBytes'> {
   readonly signal: AbortSignal;
@@ -25,8 +26,10 @@ export async function openStoreCopy(dataDir: string, scratch: string, deps: Stor
   if (await hasDatabase(folder)) {
     let engine;
     try {
-      await copyEngine(folder, scratch, deps);
-      engine = await openEngine('rocksdb', scratch);
+      const found = await findGaps(folder);
+      for (const gap of found.gaps) onUnreadable(describeGap(gap));
+      await copyContinuousPart(folder, scratch, found, deps.signal);
+      engine = await openRocksDb(scratch);
       // This reads every record, and so verifies the tables.
       return await EtcdStore.open({ clock, engine, maxHeapBytes });
     } catch (error) {

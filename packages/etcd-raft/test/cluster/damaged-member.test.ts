@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { needEngine } from '../../../etcd-server/test/engines.js';
 import { createEtcdCluster } from '../../src/index.js';
-import { openEngine } from '../../src/member/open-engine.js';
+import { openRocksDb } from '../../src/engine/open-engine.js';
 
 function call<Req, Res>(endpoint: string, method: Method<Req, Res>, fields: DeepPartial<Req>): Promise<Res> {
   const channel = createGrpcTransport().open(endpoint);
@@ -28,7 +28,7 @@ test('a damaged RocksDB table stops its member, and only that one', async (conte
   needEngine('rocksdb', context);
   const folder = await mkdtemp(join(tmpdir(), 'damaged-member-'));
   onTestFinished(() => rm(folder, { recursive: true }));
-  const deps = { openEngine: (member: string) => openEngine('rocksdb', join(folder, member)) };
+  const deps = { openEngine: (member: string) => openRocksDb(join(folder, member)) };
   await using cluster = await createEtcdCluster({ members: 3 }, deps);
   await cluster.transferLeader('etcd-1');
   const [healthy, damaged] = cluster.endpoints as [string, string];

@@ -1,9 +1,10 @@
+import type { OrderedEngine } from '@tikv-client/engine';
 import { downgradeKey } from './downgrade-target.js';
 import { keyToString } from './key-string.js';
 import { readRecordFields } from './mvcc/record.js';
 import { decodeRevisionKey } from './mvcc/revision.js';
 import { checkHeap } from './store-heap.js';
-import type { StoreSpace } from './store-space.js';
+import { StoreSpace } from './store-space.js';
 import type { StoreState } from './store-state.js';
 import { visitInTurns } from './visit-in-turns.js';
 
@@ -71,6 +72,12 @@ export async function loadState(
   keys.revision = status.revision;
   keys.compactRevision = status.compactRevision;
   return status.appliedIndex;
+}
+
+/** Returns the index that a store on this engine would open with. It writes nothing. */
+export async function appliedIndexIn(engine: OrderedEngine): Promise<bigint> {
+  const [status] = await (await StoreSpace.open(engine)).getMany([statusKey], 'meta');
+  return decodeStatus(status)?.appliedIndex ?? 0n;
 }
 
 export function decodeStatus(value: Uint8Array | undefined): StoreStatus | undefined {

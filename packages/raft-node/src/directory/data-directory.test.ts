@@ -1,7 +1,7 @@
 import { MemoryDisk, SeededRandom, silentLogger } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
 import { Ledger } from '../../test/ledger.js';
-import { RaftLog } from '../log/raft-log.js';
+import { openLog } from '../../test/open-log.js';
 import { bootstrapMember } from '../startup/bootstrap-member.js';
 import { openDataDirectory } from './data-directory.js';
 
@@ -52,7 +52,7 @@ test.for(['bootstrap', 'join', 'restore'] as const)('a %s recovers from power fa
       }
       step = -Infinity;
       await begin(disk, kind);
-      expect((await RaftLog.open(depsOf(disk))).recovered.hardState.commit).toBe(kind === 'join' ? 0n : 1n);
+      expect((await openLog(depsOf(disk))).recovered.hardState.commit).toBe(kind === 'join' ? 0n : 1n);
       expect(await disk.list('snapshots')).toHaveLength(kind === 'restore' ? 1 : 0);
     }
   }
@@ -61,7 +61,7 @@ test.for(['bootstrap', 'join', 'restore'] as const)('a %s recovers from power fa
 test('a log with a single vote is kept if the identity file is missing', async () => {
   const disk = new MemoryDisk();
   await begin(disk, 'bootstrap');
-  const { log } = await RaftLog.open(depsOf(disk));
+  const { log } = await openLog(depsOf(disk));
   await log.append([{ entries: [], hardState: { term: 2n, vote: 5n, commit: 1n } }]);
   await disk.remove('member.json');
   await expect(openDataDirectory(disk)).rejects.toThrow('member.json is missing, but log/ holds');

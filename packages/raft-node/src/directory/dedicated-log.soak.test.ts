@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { bootstrapMember } from '../startup/bootstrap-member.js';
 import { openDataDirectory } from './data-directory.js';
 import type { DataDirectory } from './data-directory.js';
-import { RaftLog } from '../log/raft-log.js';
+import { openLog as openRaftLog } from '../../test/open-log.js';
 
 const identity = { clusterId: 2n ** 63n, memberId: 5n, introducedBy: [] };
 const members = [{ id: 5n, name: 'one', peerUrls: ['http://a:1'], clientUrls: [], isLearner: false }];
@@ -22,7 +22,7 @@ async function begin(disks: Disks, whose = identity): Promise<void> {
 }
 
 function openLog(directory: DataDirectory, disk: MemoryDisk) {
-  return RaftLog.open({ ...depsOf(disk), disk: directory.logDisk });
+  return openRaftLog({ ...depsOf(disk), disk: directory.logDisk });
 }
 
 /** Moves the files of a log to another disk, as `mv` does. */

@@ -7,6 +7,7 @@ import { frameOverheadBytes, scanFrames, sealFrame } from './frame.js';
 import { encodeSegmentHead } from './log-record.js';
 import type { LogBatch } from './log-record.js';
 import { RaftLog } from './raft-log.js';
+import { openLog } from '../../test/open-log.js';
 import { RecoveredLog } from './recovered-log.js';
 
 const options = { segmentBytes: 2_000 };
@@ -98,7 +99,7 @@ describe('write-ahead log', () => {
         // Nothing was acknowledged before the log existed, so the member bootstraps again.
         if (confirmed < 0) return;
         const after = disk.crash(random);
-        const { log, recovered } = await RaftLog.open(depsOf(after), options);
+        const { log, recovered } = await openLog(depsOf(after), options);
         const possible = [confirmed, confirmed + 1].filter((count) => count <= batches.length);
         const states = possible.map((count) => viewOf(stateAfter(batches.slice(0, count))));
         expect(states).toContainEqual(viewOf(recovered));
@@ -106,7 +107,7 @@ describe('write-ahead log', () => {
         const next = entriesFrom((recovered.entries.at(-1)?.index ?? recovered.base!.index) + 1n, 99n, 3, 10);
         await log.append([{ entries: next }]);
         await log.close();
-        const again = await RaftLog.open(depsOf(after), options);
+        const again = await openLog(depsOf(after), options);
         expect(viewOf(again.recovered).entries).toEqual([
           ...viewOf(recovered).entries,
           ...viewOf(entriesOnly(next)).entries,
@@ -132,7 +133,7 @@ describe('write-ahead log', () => {
           // A zero at the end is the mark of a torn write.
           bytes[at] = was ^ change || (was === 1 ? 2 : 1);
         });
-        const refusal = await RaftLog.open(depsOf(disk), options).catch((error: unknown) => error);
+        const refusal = await openLog(depsOf(disk), options).catch((error: unknown) => error);
         expect(refusal).toBeInstanceOf(StorageError);
         expect(refusal).toMatchObject({ code: 'corrupt', file: path });
         expect((refusal as StorageError).offset).toBeLessThanOrEqual(at);
@@ -153,10 +154,10 @@ describe('write-ahead log', () => {
       const sector = Math.floor((bytes.length - 2_000) / 512) * 512;
       bytes.fill(0, sector, sector + 512);
     });
-    const { recovered } = await RaftLog.open(depsOf(copy));
+    const { recovered } = await openLog(depsOf(copy));
     expect(recovered.entries.at(-1)?.index).toBe(19n);
     await damage(copy, `log/${first}`, (bytes) => bytes.fill(0, 5_120, 5_632));
-    await expect(RaftLog.open(depsOf(copy))).rejects.toMatchObject({ code: 'corrupt', file: `log/${first}` });
+    await expect(openLog(depsOf(copy))).rejects.toMatchObject({ code: 'corrupt', file: `log/${first}` });
   });
 
   test('segments that a snapshot covers are removed, and later ones are still read', async () => {
@@ -167,7 +168,7 @@ describe('write-ahead log', () => {
     await log.release(25n);
     expect((await disk.list('log')).length).toBeLessThan(before);
     await log.close();
-    const { recovered } = await RaftLog.open(depsOf(disk), options);
+    const { recovered } = await openLog(depsOf(disk), options);
     expect(recovered.after({ index: 25n, term: 1n })?.map(({ index }) => index)).toEqual(
       Array.from({ length: 15 }, (_, at) => BigInt(26 + at)),
     );
@@ -184,7 +185,7 @@ describe('write-ahead log', () => {
     await log.release(40n);
     expect(await disk.list('log')).toHaveLength(1);
     await log.close();
-    expect((await RaftLog.open(depsOf(disk), options)).recovered.hardState).toEqual(hardState);
+    expect((await openLog(depsOf(disk), options)).recovered.hardState).toEqual(hardState);
   });
 
   test('a later format is rejected, and the error gives its number', async () => {
@@ -192,7 +193,7 @@ describe('write-ahead log', () => {
     await disk.makeFolder('log');
     const file = await disk.open('log/0000000000000000-0000000000000001.log');
     await file.append(encodeSegmentHead({ format: 7, sequence: 0n, salt: 1 }));
-    await expect(RaftLog.open(depsOf(disk))).rejects.toMatchObject({
+    await expect(openLog(depsOf(disk))).rejects.toMatchObject({
       code: 'newer-format',
       message: expect.stringContaining('format 7 of a later version') as string,
     });
@@ -215,9 +216,9 @@ describe('write-ahead log', () => {
       const careless = await RaftLog.create(beginning, depsOf(first), { fsync: false });
       await careless.append([{ entries: entriesFrom(1n, 1n, 3, 700) }]);
       await careless.close();
-      const { log, recovered } = await RaftLog.open(depsOf(first));
+      const { log, recovered } = await openLog(depsOf(first));
       await log.close();
-      const after = await RaftLog.open(depsOf(first.crash(new SeededRandom(seed))));
+      const after = await openLog(depsOf(first.crash(new SeededRandom(seed))));
       expect(viewOf(after.recovered), `seed ${seed}`).toEqual(viewOf(recovered));
       await after.log.close();
     }
@@ -248,7 +249,7 @@ test('recovery keeps no entries that the snapshot covers, and finds the same one
       const written = await RaftLog.create(beginning, depsOf(disk), options);
       for (const batch of batches) await written.append([batch]);
       await written.close();
-      const { log, recovered } = await RaftLog.open(depsOf(disk), options, index);
+      const { log, recovered } = await openLog(depsOf(disk), options, index);
       await log.close();
       expect(recovered.entries.filter((entry) => entry.index < index).length).toBeLessThanOrEqual(1);
       const whole = stateAfter(batches);

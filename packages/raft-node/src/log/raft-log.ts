@@ -26,6 +26,18 @@ export interface Segment {
   readonly firstIndex: bigint;
 }
 
+/** A log that has been read and verified, and not changed. */
+export interface StoredLog {
+  readonly recovered: RecoveredLog;
+  readonly segments: readonly Segment[];
+  /** A newest segment that ends within its header frame, as after a power failure. It has no other frames either. */
+  readonly headless: Segment | undefined;
+  /** The last of `segments`. `size` is where its last intact frame ends. */
+  readonly end: Pick<SegmentHead, 'format' | 'salt'> & { readonly size: number; readonly tornBytes: number };
+  /** Whether its last writes were synced, so that no power failure can have lost them. */
+  readonly isSynced: boolean;
+}
+
 /** The log's folder on its disk. */
 export const logFolder = 'log';
 const folder = logFolder;
@@ -84,51 +96,28 @@ export class RaftLog {
     return log;
   }
 
-  /**
-   * Reads the log, and truncates a torn last write, which was never acknowledged. `recovered` omits the entries before
-   * `snapshotIndex`.
-   * @throws StorageError `corrupt`, `newer-format`
-   */
-  static async open(
-    deps: RaftLogDeps,
-    options: RaftLogOptions = {},
-    snapshotIndex = 0n,
-  ): Promise<{ readonly log: RaftLog; readonly recovered: RecoveredLog }> {
-    const recovered = new RecoveredLog(snapshotIndex);
-    const segments = await findSegments(deps.disk);
-    let sequence = segments[0]?.sequence ?? 0n;
-    let end: { readonly size: number; readonly salt: number; readonly format: number } | undefined;
-    for (const segment of Array.from(segments)) {
-      if (segment.sequence !== sequence++) {
-        throw new StorageError('corrupt', `${segment.path}: the file before it is missing`, { file: segment.path });
-      }
-      const read = await readSegment(deps, segment, segment === segments.at(-1));
-      if (read === undefined) {
-        if (segments.length === 1) break;
-        // The power failed before the segment's header frame was written, so the segment has no other frames either.
-        await deps.disk.remove(segment.path);
-        await deps.disk.syncFolder(folder);
-        segments.pop();
-        break;
-      }
-      let offset = headBytes;
-      for (const payload of read.payloads) {
-        const batches = decodeBatches(payload);
-        if (batches === undefined || !batches.every((batch) => recovered.replay(batch))) {
-          throw corrupt(segment.path, offset, 'the records are malformed or out of order');
-        }
-        offset += payload.length + frameOverheadBytes;
-      }
-      end = read;
+  /** Continues a log that `readLog` has read. It truncates a torn last write, which was never acknowledged. */
+  static async resume(stored: StoredLog, deps: RaftLogDeps, options: RaftLogOptions = {}): Promise<RaftLog> {
+    const { recovered, segments, headless, end } = stored;
+    const { path, firstIndex } = segments.at(-1)!;
+    if (headless !== undefined) {
+      await deps.disk.remove(headless.path);
+      await deps.disk.syncFolder(folder);
     }
-    if (end === undefined) throw new StorageError('corrupt', `${folder}: there is no log`, { file: folder });
-    const file = await deps.disk.open(segments.at(-1)!.path, openOptions(isDurable(options), end.format));
-    const last = recovered.entries.at(-1)?.index ?? recovered.base?.index ?? segments.at(-1)!.firstIndex - 1n;
+    if (end.tornBytes > 0) {
+      const fields = { file: path, offset: end.size, bytes: end.tornBytes };
+      deps.logger.warn('truncated an incomplete write at the end of the log', fields);
+    }
+    // Everything that was read counts as durable from now on. Later appends sync only their own bytes.
+    for (const segment of segments)
+      await syncFile(deps.disk, segment.path, segment.path === path ? end.size : Infinity);
+    const file = await deps.disk.open(path, openOptions(isDurable(options), end.format));
+    const nextIndex = (recovered.last?.index ?? firstIndex - 1n) + 1n;
     const { hardState } = recovered;
-    const at = { segments, file, salt: end.salt, size: end.size, nextIndex: last + 1n, hardState };
+    const at = { segments: Array.from(segments), file, salt: end.salt, size: end.size, nextIndex, hardState };
     const log = new RaftLog(deps, options, at);
     if (!isDurable(options) && end.format === formats.padded) await log.#rotate();
-    return { log, recovered };
+    return log;
   }
 
   /**
@@ -188,6 +177,47 @@ export class RaftLog {
   }
 }
 
+/**
+ * Reads and verifies a log, and writes nothing. `recovered` omits the entries before `fromIndex`.
+ * @throws StorageError `corrupt`, `newer-format`
+ */
+export async function readLog(disk: Disk, fromIndex = 0n): Promise<StoredLog> {
+  const recovered = new RecoveredLog(fromIndex);
+  const segments = await findSegments(disk);
+  let end: StoredLog['end'] | undefined;
+  let headless: Segment | undefined;
+  for (const [at, segment] of segments.entries()) {
+    const before = segments[at - 1];
+    if (before !== undefined && segment.sequence !== before.sequence + 1n) {
+      throw new StorageError('corrupt', `${segment.path}: the file before it is missing`, { file: segment.path });
+    }
+    const read = await readSegment(disk, segment, at === segments.length - 1);
+    if (read === undefined) {
+      headless = segments.pop();
+      break;
+    }
+    const next = (recovered.last?.index ?? segment.firstIndex - 1n) + 1n;
+    if (end?.format === formats.padded && next !== segment.firstIndex) {
+      throw corrupt(before!.path, end.size, `it was cut short, and ${segment.path} does not continue it`);
+    }
+    // A member exists only once `RaftLog.create` has synced its first write.
+    if (segment.sequence === 0n && read.end.format === formats.padded && read.payloads.length === 0) {
+      throw corrupt(segment.path, headBytes, 'its first write is missing');
+    }
+    let offset = headBytes;
+    for (const payload of read.payloads) {
+      const batches = decodeBatches(payload);
+      if (batches === undefined || !batches.every((batch) => recovered.replay(batch))) {
+        throw corrupt(segment.path, offset, 'the records are malformed or out of order');
+      }
+      offset += payload.length + frameOverheadBytes;
+    }
+    end = read.end;
+  }
+  if (end === undefined) throw corrupt(headless!.path, 0, 'there is no log in it');
+  return { recovered, segments, headless, end, isSynced: end.format === formats.padded };
+}
+
 export function isSegmentName(name: string): boolean {
   return namePattern.test(name);
 }
@@ -236,12 +266,11 @@ async function createSegment(deps: RaftLogDeps, durable: boolean, sequence: bigi
 }
 
 /** Returns undefined if the file ends within its first frame. */
-async function readSegment(deps: RaftLogDeps, segment: Segment, isLast: boolean) {
+async function readSegment(disk: Disk, segment: Segment, isLast: boolean) {
   const { path } = segment;
-  const file = await deps.disk.open(path);
+  const file = await disk.open(path);
   try {
-    const length = await file.size();
-    const all = await file.read(0, length);
+    const all = await file.read(0, await file.size());
     const trimmed = withoutZeros(all);
     const first = scanFrames(trimmed.subarray(0, headBytes), 0, 0);
     const head = first.payloads[0] === undefined ? undefined : decodeSegmentHead(first.payloads[0]);
@@ -253,15 +282,17 @@ async function readSegment(deps: RaftLogDeps, segment: Segment, isLast: boolean)
     const bytes = head.format === formats.padded ? trimmed : all;
     const { payloads, end, how } = scanFrames(bytes, headBytes, head.salt);
     if (how === 'damaged' || (how === 'torn' && !isLast)) throw corrupt(path, end, 'checksum mismatch');
-    if (how === 'torn') {
-      const cut = bytes.length - end;
-      deps.logger.warn('truncated an incomplete write at the end of the log', { file: path, offset: end, bytes: cut });
-    }
-    if (isLast && end < length) await file.truncate(end);
-    // Sync the file, because everything that was read counts as durable from now on. Later appends sync only their own
-    // bytes.
+    return { payloads, end: { size: end, tornBytes: bytes.length - end, salt: head.salt, format: head.format } };
+  } finally {
+    await file.close();
+  }
+}
+
+async function syncFile(disk: Disk, path: string, maxSize: number): Promise<void> {
+  const file = await disk.open(path);
+  try {
+    if ((await file.size()) > maxSize) await file.truncate(maxSize);
     await file.sync();
-    return { payloads, size: end, salt: head.salt, format: head.format };
   } finally {
     await file.close();
   }

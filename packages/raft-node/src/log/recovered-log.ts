@@ -7,19 +7,24 @@ export class RecoveredLog {
   base: LogPosition | undefined;
   entries: Entry[] = [];
   hardState: HardState = { term: 0n, vote: 0n, commit: 0n };
-  readonly #snapshotIndex: bigint;
+  readonly #fromIndex: bigint;
 
   /**
-   * Entries before `snapshotIndex` are dropped as they are replayed, except for the log's last one. The oldest segment
+   * Entries before `fromIndex` are dropped as they are replayed, except for the log's last one. The oldest segment
    * can hold a million of them, which would not fit in a small heap.
    */
-  constructor(snapshotIndex = 0n) {
-    this.#snapshotIndex = snapshotIndex;
+  constructor(fromIndex = 0n) {
+    this.#fromIndex = fromIndex;
+  }
+
+  /** Where the log ends. Undefined if no segment has an entry or a base. */
+  get last(): LogPosition | undefined {
+    return this.entries.at(-1) ?? this.base;
   }
 
   /** Whether the log ends at this position. */
   endsAt({ index, term }: LogPosition): boolean {
-    const last = this.entries.at(-1) ?? this.base;
+    const { last } = this;
     return last?.index === index && last.term === term;
   }
 
@@ -37,7 +42,7 @@ export class RecoveredLog {
       // A batch can overwrite entries from before the oldest segment. The log then starts with that batch.
       this.entries.length = Math.max(keep, 0);
       for (const entry of entries) this.entries.push(entry);
-      const covered = Math.min(Number(this.#snapshotIndex - this.entries[0]!.index), this.entries.length - 1);
+      const covered = Math.min(Number(this.#fromIndex - this.entries[0]!.index), this.entries.length - 1);
       if (covered > 0) this.entries.splice(0, covered);
     }
     if (hardState !== undefined) this.hardState = hardState;
@@ -54,6 +59,8 @@ export class RecoveredLog {
     if (first === undefined) return base === undefined || base.index <= snapshot.index ? [] : undefined;
     if (first.index > snapshot.index + 1n) return undefined;
     const position = Number(snapshot.index - first.index);
+    // The entry at a snapshot's index is never released, so its segment was lost.
+    if (position < 0 && base === undefined) return undefined;
     const term = position >= 0 ? entries[position]?.term : base?.term;
     return term === snapshot.term ? entries.slice(position + 1) : [];
   }

@@ -1,3 +1,13 @@
+/*
+ * The Raft driver keeps these invariants. docs/internals/etcd-write-path.md follows a write through it, and
+ * docs/internals/raft-extensions.md explains what it adds to Raft.
+ *
+ * - Every change to the core goes through this class, and each `Ready` is routed once, in order.
+ * - No vote, vote request or acknowledgement leaves before the term and the entries that it relies on are durable.
+ * - Entries are applied in order, and only once they are committed and in this member's WAL.
+ * - A proposal is repeated only if its earlier attempt can no longer be committed.
+ * - After a stop or a failure, the core gets no more input, and every pending call is rejected.
+ */
 import {
   createMessage,
   localAppendThread,

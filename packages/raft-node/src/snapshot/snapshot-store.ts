@@ -31,6 +31,8 @@ export function isUnfinishedName(name: string): boolean {
 /** A snapshot that is being read. */
 export interface StoredSnapshot {
   readonly head: SnapshotHead;
+  /** The file, relative to the data directory. */
+  readonly path: string;
   /** The size of the file, in bytes. */
   readonly size: number;
   /** The state machine's bytes. Read them once; the file is closed when the loop ends. */
@@ -153,7 +155,7 @@ export class SnapshotStore {
     const reader = new FrameReader(path, await this.#disk.open(path));
     try {
       const head = headOf(path, await reader.next());
-      return { head, size: await reader.size(), chunks: chunksOf(reader), close: () => reader.close() };
+      return { head, path, size: await reader.size(), chunks: chunksOf(reader), close: () => reader.close() };
     } catch (error) {
       await reader.close();
       throw error;

@@ -7,6 +7,7 @@ import { findSegments } from '../log/raft-log.js';
 import { resolveNodeOptions } from '../model/node-options.js';
 import type { RaftNodeDeps, RaftNodeOptions } from '../model/node-options.js';
 import { RaftNode } from '../node/raft-node.js';
+import { checkApplied, checkMember } from './check-member.js';
 import { recoverMember } from './recover-member.js';
 
 /**
@@ -21,8 +22,22 @@ import { recoverMember } from './recover-member.js';
  * node.start();
  * const sum = await node.propose(Uint8Array.of(2));
  */
-export async function openRaftNode<Result>(
+export function openRaftNode<Result>(
   stateMachine: StateMachine<Result>,
+  bootstrap: () => BootstrapPlan | Promise<BootstrapPlan>,
+  options: RaftNodeOptions,
+  deps: RaftNodeDeps,
+): Promise<RaftNode<Result>> {
+  return loadRaftNode(() => Promise.resolve(stateMachine), bootstrap, options, deps);
+}
+
+/**
+ * Like `openRaftNode`, for a state machine whose files change when they are opened. `load` is called once the directories
+ * are locked and checked. Before it changes a file, it passes the index that it would open with to `check`, which
+ * throws a StorageError if the member cannot continue from there.
+ */
+export async function loadRaftNode<Result>(
+  load: (check: (appliedIndex: bigint) => void) => Promise<StateMachine<Result>>,
   bootstrap: () => BootstrapPlan | Promise<BootstrapPlan>,
   options: RaftNodeOptions,
   deps: RaftNodeDeps,
@@ -31,21 +46,29 @@ export async function openRaftNode<Result>(
   const directory = await openDataDirectory(deps.disk, deps.logDisk);
   try {
     let { identity } = directory;
+    let stateMachine: StateMachine<Result> | undefined;
     if (identity === undefined) {
       await assertNoUnfinishedRestore(deps.disk);
-      if (stateMachine.appliedIndex > 0n) throw missingIdentity("the state machine's storage");
+      stateMachine = await load(assertNothingApplied);
+      assertNothingApplied(stateMachine.appliedIndex);
       identity = await bootstrapMember(await bootstrap(), directory, deps);
     }
-    return new RaftNode(await recoverMember(stateMachine, identity, directory, resolved, deps), resolved, deps);
+    const checked = await checkMember(identity, { disk: deps.disk, logDisk: directory.logDisk }, resolved);
+    stateMachine ??= await load((appliedIndex) => checkApplied(checked, appliedIndex));
+    return new RaftNode(await recoverMember(stateMachine, checked, directory, resolved, deps), resolved, deps);
   } catch (error) {
     await directory.release();
     throw error;
   }
 }
 
+function assertNothingApplied(appliedIndex: bigint): void {
+  if (appliedIndex > 0n) throw missingIdentity("the state machine's storage");
+}
+
 /**
- * Rejects the directories that `openRaftNode` would reject before it reads the log. Call it before a state machine
- * creates its own files in them.
+ * Rejects the directories that `openRaftNode` would reject before it reads the log. Call it before creating other
+ * files in them.
  * @throws StorageError
  */
 export async function checkDirectories({ disk, logDisk }: Pick<RaftNodeDeps, 'disk' | 'logDisk'>): Promise<void> {

@@ -14,11 +14,11 @@ const types = { whole: 1, last: 4 } as const;
 /** A record of a log starts with the u64 sequence number of its first write, and the u32 number of writes. */
 const batchHeaderBytes = 12;
 /** The tags of a MANIFEST record's fields, up to the last sequence number. Each is followed by a number or a string. */
-const tags = { lastSequence: 4, numbers: [2, 3, 9, 10, 203], strings: [1, 8193] };
+const tags = { logNumber: 2, lastSequence: 4, numbers: [2, 3, 9, 10, 203], strings: [1, 8193] };
 
-/** Returns the sequence number of the last write that a MANIFEST knows. */
-export function lastSequenceIn(manifest: Buffer): number {
-  let last = 0;
+/** Returns the sequence number of the last write in a MANIFEST's tables, and the lowest number of a log in use. */
+export function flushedPart(manifest: Buffer): { readonly sequence: number; readonly firstLog: number } {
+  let [sequence, firstLog] = [0, 0];
   for (const { record } of recordsOf(manifest)) {
     let at = 0;
     const varint = (): number => {
@@ -30,12 +30,13 @@ export function lastSequenceIn(manifest: Buffer): number {
     };
     while (at < record.length) {
       const [tag, value] = [varint(), varint()];
-      if (tag === tags.lastSequence) last = Math.max(last, value);
+      if (tag === tags.lastSequence) sequence = Math.max(sequence, value);
+      if (tag === tags.logNumber) firstLog = Math.max(firstLog, value);
       if (tags.strings.includes(tag)) at += value;
       else if (!tags.numbers.includes(tag)) break;
     }
   }
-  return last;
+  return { sequence, firstLog };
 }
 
 /** Returns the length of a log up to its first gap after the write `sequence`, and the last write before that gap. */

@@ -4,15 +4,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { needEngine } from '../../../etcd-server/test/engines.js';
-import { openEngine } from '../member/open-engine.js';
-import { copyEngine } from './copy-engine.js';
+import { copyContinuousPart, findGaps } from './find-gaps.js';
+import { openRocksDb } from './open-engine.js';
 
 test('a copy has all writes, or none after those that a short MANIFEST has lost', async (context) => {
   needEngine('rocksdb', context);
   const root = await mkdtemp(join(tmpdir(), 'etcd-raft-'));
   context.onTestFinished(() => rm(root, { recursive: true }));
   const from = join(root, 'engine');
-  const engine = await openEngine('rocksdb', from);
+  const engine = await openRocksDb(from);
   // Each write spans several blocks of RocksDB's log.
   const put = (key: string) => engine.write(new WriteBatch().put(Buffer.from(key), Buffer.alloc(70_000), 'key'));
   const manifest = join(
@@ -27,12 +27,12 @@ test('a copy has all writes, or none after those that a short MANIFEST has lost'
   await engine.close();
 
   async function copy(name: string) {
-    let problems = 0;
-    await copyEngine(from, join(root, name), { signal: context.signal, onUnreadable: () => void (problems += 1) });
-    const opened = await openEngine('rocksdb', join(root, name));
+    const found = await findGaps(from);
+    await copyContinuousPart(from, join(root, name), found, context.signal);
+    const opened = await openRocksDb(join(root, name));
     const keys = await opened.countKeys(undefined, 'key');
     await opened.close();
-    return { keys, problems };
+    return { keys, problems: found.gaps.length };
   }
   expect(await copy('intact')).toEqual({ keys: 3, problems: 0 });
   await writeFile(manifest, withoutTables);

@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { needEngine } from '../../../etcd-server/test/engines.js';
-import { isEngineFile, openEngine } from './open-engine.js';
+import { isEngineFile } from './engine-files.js';
+import { openRocksDb } from './open-engine.js';
 
 /** The folder's name contains the word "lock", and RocksDB's messages contain the path. */
 async function newFolder(): Promise<string> {
@@ -15,8 +16,8 @@ async function newFolder(): Promise<string> {
 test('an open RocksDB directory is reported as in use', async (context) => {
   needEngine('rocksdb', context);
   const folder = await newFolder();
-  const engine = await openEngine('rocksdb', folder);
-  const second = await openEngine('rocksdb', folder).catch((error: unknown) => error);
+  const engine = await openRocksDb(folder);
+  const second = await openRocksDb(folder).catch((error: unknown) => error);
   await engine.close();
   expect(second).toMatchObject({ code: 'in-use' });
 });
@@ -28,7 +29,7 @@ test.for<[string, (folder: string) => Promise<void>]>([
   needEngine('rocksdb', context);
   const folder = await newFolder();
   await damage(folder);
-  await expect(openEngine('rocksdb', folder)).rejects.toThrow(/RocksDB could not be opened: .*lock-service/);
+  await expect(openRocksDb(folder)).rejects.toThrow(/RocksDB could not be opened: .*lock-service/);
 });
 
 test("an operator's copies of RocksDB's files are not the engine's", () => {
