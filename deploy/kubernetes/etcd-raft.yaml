@@ -84,6 +84,8 @@ spec:
             - { name: ETCD_DATA_DIR, value: /var/lib/etcd-raft/data }
             - { name: ETCD_ENGINE, value: rocksdb }
             - { name: ETCD_AUTO_COMPACTION_RETENTION, value: 1h }
+            # A member whose data differs from the others' exits before it serves clients.
+            - { name: ETCD_INITIAL_CORRUPT_CHECK, value: 'true' }
             - { name: ETCD_ADVERTISE_CLIENT_URLS, value: 'https://$(ETCD_NAME).$(DOMAIN):2379' }
             - { name: ETCD_INITIAL_ADVERTISE_PEER_URLS, value: 'https://$(ETCD_NAME).$(DOMAIN):2380' }
             - { name: ETCD_LISTEN_CLIENT_URLS, value: 'https://0.0.0.0:2379' }

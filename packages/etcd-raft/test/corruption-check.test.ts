@@ -12,9 +12,9 @@ import { anonymous, newEngine, StoreDriver } from '../../etcd-server/test/store-
 const never = { atStart: false, everyMs: 0, compactionsEveryMs: 0 };
 
 /** Three members with a store each. The first is the leader, and proposals are applied immediately. */
-async function threeMembers() {
+async function threeMembers(hanging?: string) {
   const clock = new SimulatedClock();
-  const network = new MemoryNetwork({ clock });
+  const network = new MemoryNetwork({ clock, link: (_from, to) => (to === hanging ? 'stall' : { delayMs: 0 }) });
   const members = [1n, 2n, 3n].map((id): Member => ({
     id,
     name: `m${id}`,
@@ -53,6 +53,13 @@ test('a member whose data differs fails its initial check, and the others pass',
   await expect(served(1)).rejects.toThrow('2 found data inconsistency with peers');
   await served(0);
   await served(2);
+});
+
+test('a member that hangs does not delay the initial check of a member that a quorum agrees with', async () => {
+  const { checkOf, clock, put } = await threeMembers('m3:2380');
+  for (const at of [0, 1, 2]) await put(at, 'right');
+  await clock.runUntil(checkOf(0).beforeServing(), { limitMs: 60_000 });
+  expect(clock.monotonic()).toBeLessThan(1_000);
 });
 
 test('the leader identifies the corrupt member, and raises an alarm for it', async () => {

@@ -63,7 +63,7 @@ export class CorruptionCheck {
     const { logger, replicator } = this.#deps;
     const { memberId } = replicator.status;
     logger.info('starting initial corruption check', { 'local-member-id': memberId.toString(16) });
-    const corrupt = await this.#compare(0n);
+    const corrupt = await this.#compare(0n, { untilQuorum: true });
     if (corrupt.includes(memberId) || corrupt.includes(everyMember)) {
       throw new CorruptionError(`${memberId.toString(16)} found data inconsistency with peers`);
     }
@@ -104,14 +104,26 @@ export class CorruptionCheck {
     this.#timers.add(timer);
   }
 
-  /** Returns the members that are corrupt at a revision. 0 is the latest revision. */
-  async #compare(revision: bigint): Promise<readonly bigint[]> {
+  /**
+   * Returns the members that are corrupt at a revision. 0 is the latest revision. With `untilQuorum`, it stops once a
+   * quorum has this member's hash, so that a member that hangs does not delay a start.
+   */
+  async #compare(revision: bigint, { untilQuorum = false } = {}): Promise<readonly bigint[]> {
     const { logger, replicator, store } = this.#deps;
     const { memberId } = replicator.status;
     const own = { member: memberId, ...(await store.hashKeys(revision)) };
     const members = replicator.members.filter(({ id }) => id !== memberId);
-    const responses = await Promise.all(members.map((member) => this.#fetchHash(member, BigInt(own.revision))));
-    const others = responses.filter((response) => response !== undefined);
+    const others: MemberHash[] = [];
+    const agreed = new AbortController();
+    const fetch = async (member: Member): Promise<void> => {
+      const other = await this.#fetchHash(member, BigInt(own.revision), agreed.signal);
+      if (other !== undefined) others.push(other);
+      const same = others.filter(
+        ({ hash, compactRevision }) => hash === own.hash && compactRevision === own.compactRevision,
+      );
+      if (untilQuorum && 2 * (same.length + 1) > members.length + 1) agreed.abort();
+    };
+    await Promise.all(members.map(fetch));
     const corrupt = corruptMembers(own, others, members.length + 1);
     const comparable = others.filter(({ compactRevision }) => compactRevision === own.compactRevision);
     logger.info('finished peer corruption check', {
@@ -125,18 +137,19 @@ export class CorruptionCheck {
     return corrupt;
   }
 
-  async #fetchHash({ id, peerUrls }: Member, revision: bigint): Promise<MemberHash | undefined> {
+  async #fetchHash({ id, peerUrls }: Member, revision: bigint, signal: AbortSignal): Promise<MemberHash | undefined> {
     const { clock, logger, transport } = this.#deps;
     const { address, isSecure } = addressOfUrl(peerUrls[0]!);
     const channel = transport.open(address, isSecure ? { tls: {} } : {});
     try {
       const deadline = clock.monotonic() + hashTimeoutMs;
-      const response = await callMethod(channel, maintenanceMethods.HashKV, { revision }, { deadline });
+      const response = await callMethod(channel, maintenanceMethods.HashKV, { revision }, { deadline, signal });
       const { compactRevision, hash, hashRevision } = response;
       return { member: id, hash, revision: Number(hashRevision), compactRevision: Number(compactRevision) };
     } catch (error) {
       // The peer is behind, has compacted the revision, is down, or has a version without this RPC.
-      logger.info('cannot fetch hash from remote peer', { 'remote-peer-id': id.toString(16), error });
+      if (!signal.aborted)
+        logger.info('cannot fetch hash from remote peer', { 'remote-peer-id': id.toString(16), error });
       return undefined;
     } finally {
       channel.close();
