@@ -3,6 +3,7 @@ import { MemoryDisk, SeededRandom, silentLogger } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
 import { headBytes, RaftLog } from '../src/log/raft-log.js';
 import { Membership } from '../src/membership/membership.js';
+import { resolveNodeOptions } from '../src/model/node-options.js';
 import { SnapshotStore } from '../src/snapshot/snapshot-store.js';
 import { checkMember } from '../src/startup/check-member.js';
 import { Ledger } from './ledger.js';
@@ -37,7 +38,7 @@ async function stored({ snapshotIndex = 0n, voters = [1n] as readonly bigint[], 
   return {
     disk,
     segments: segments as [string, string, string],
-    check: (options = { fsync: true }) => checkMember(identity, { disk, logDisk: disk }, options),
+    check: () => checkMember(identity, { disk, logDisk: disk }, resolveNodeOptions({ name: 'm' })),
     cut: async (path: string, size: number) => {
       const file = await disk.open(path);
       await file.truncate(size);

@@ -98,6 +98,7 @@ export function serverConfig({ values, given, warnings }: MemberFlags): ServerCo
         snapshotCount: integer('snapshot-count') || undefined,
         snapshotCatchUpEntries: integer('snapshot-catchup-entries') || undefined,
         snapshotCatchUpBytes: integer('snapshot-catchup-bytes') || undefined,
+        extraSnapshots: true,
         strictReconfigCheck: isTrue(values['strict-reconfig-check']),
         preVote: isTrue(values['pre-vote']),
         initialElectionTickAdvance: isTrue(values['initial-election-tick-advance']),

@@ -90,7 +90,7 @@ test.for(histories)(
       }
       outcomes[`${path} ${name}`] = outcome;
     }
-    const hasNewerFile = engine === 'rocksdb';
+    const hasNewerFile = engine === 'rocksdb' || history.end === 'stopped';
     const allowed = ['exact', 'refused', ...(hasNewerFile ? [] : ['no trace'])];
     expect(Object.entries(outcomes).filter(([, outcome]) => !allowed.includes(outcome))).toEqual([]);
     expect(Object.values(outcomes)).toContain('refused');

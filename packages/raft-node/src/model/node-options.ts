@@ -26,6 +26,13 @@ export interface RaftNodeOptions {
    * @default 256 MiB
    */
   readonly snapshotCatchUpBytes?: number | undefined;
+  /**
+   * Keeps a second copy of the log's writes, for a state machine without `persist`. `close` then spends up to two
+   * seconds on a snapshot, and a state of up to 4 MiB is also written every minute in which it has changed. A failure
+   * of these snapshots is only logged.
+   * @default false
+   */
+  readonly extraSnapshots?: boolean | undefined;
   /** Rejects membership changes that could leave the cluster without a quorum. @default true */
   readonly strictReconfigCheck?: boolean | undefined;
   /** Enables Raft's pre-vote, which keeps a partitioned member from disrupting the leader. @default true */
@@ -101,6 +108,7 @@ export function resolveNodeOptions(options: RaftNodeOptions): ResolvedNodeOption
     snapshotCount: count('snapshotCount', options.snapshotCount ?? 10_000, 1),
     snapshotCatchUpEntries: count('snapshotCatchUpEntries', options.snapshotCatchUpEntries ?? 5_000, 0),
     snapshotCatchUpBytes: count('snapshotCatchUpBytes', options.snapshotCatchUpBytes ?? 256 * 1024 * 1024, 0),
+    extraSnapshots: options.extraSnapshots ?? false,
     strictReconfigCheck: options.strictReconfigCheck ?? true,
     preVote: options.preVote ?? true,
     initialElectionTickAdvance: options.initialElectionTickAdvance ?? true,

@@ -250,7 +250,7 @@ export class RaftNode<Result> implements Replicator<Result> {
   /** Transfers leadership, then stops. Idempotent. */
   async close(): Promise<void> {
     await this.handOver();
-    await this.#stop('closed');
+    await this.#stop('closed', { isClean: true });
   }
 
   /** Stops without transferring leadership. To the other members it looks like a crash. */
@@ -300,14 +300,14 @@ export class RaftNode<Result> implements Replicator<Result> {
     }
   }
 
-  #stop(reason: StopReason): Promise<void> {
-    this.#closing ??= this.#shutDown().then(() => this.#onStopped(reason));
+  #stop(reason: StopReason, { isClean = false } = {}): Promise<void> {
+    this.#closing ??= this.#shutDown(isClean).then(() => this.#onStopped(reason));
     return this.#closing;
   }
 
-  async #shutDown(): Promise<void> {
+  async #shutDown(isClean: boolean): Promise<void> {
     this.#ticker.stop();
-    await this.#driver.stop();
+    await this.#driver.stop({ isClean });
     try {
       await this.#opened.log.close();
       await this.#opened.release();

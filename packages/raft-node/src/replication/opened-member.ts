@@ -17,6 +17,8 @@ export interface OpenedMember<Result> {
   readonly storage: MemoryStorage;
   readonly log: RaftLog;
   readonly snapshots: SnapshotStore;
+  /** The size of the snapshot that the state machine was restored from, or 0 if it persists itself. */
+  readonly snapshotBytes: number;
   /** The disk operations that `log` and `snapshots` have in progress. */
   readonly io: { readonly log: PendingIo; readonly snapshots: PendingIo };
   readonly stateMachine: StateMachine<Result>;

@@ -83,6 +83,8 @@ export class RaftDriver
   #applied: bigint;
   #isRunning = true;
   #failure: Error | undefined;
+  /** False after any failure, also one during the stop. The state may then be incomplete. */
+  #isIntact = true;
   /** A `campaign` that waits for committed entries to be applied. */
   #pendingCampaign: { readonly ifAlone: boolean } | undefined;
   #removalTimer: Timer | undefined;
@@ -312,6 +314,7 @@ export class RaftDriver
 
   /** Stops replicating for good, because the disk failed or its data is inconsistent. Pending calls are rejected. */
   fail(reason: unknown): void {
+    this.#isIntact = false;
     if (!this.#isRunning) return;
     const cause = failureOf(reason);
     this.#failure = cause;
@@ -325,13 +328,14 @@ export class RaftDriver
   }
 
   /** Rejects pending calls, and resolves when the writes, applies and snapshots in progress have finished. */
-  async stop(): Promise<void> {
+  async stop({ isClean = false } = {}): Promise<void> {
     this.calls.close('stopped', 'the member has stopped');
     this.#halt();
     await this.#wal.drain();
     await this.applier.drain();
     await this.snapshots.drain();
     this.#removalTimer?.cancel();
+    if (isClean && this.#isIntact) await this.snapshots.saveAtStop();
   }
 
   #halt(): void {

@@ -1,6 +1,6 @@
 import { createMessage } from '@tikv-client/raft';
 import type { ConfState, Message, RawNode, Snapshot } from '@tikv-client/raft';
-import type { Logger } from '@tikv-client/runtime';
+import type { Clock, Logger } from '@tikv-client/runtime';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { RaftNodeDeps, ResolvedNodeOptions } from '../model/node-options.js';
 import type { NodeStats } from '../model/node-stats.js';
@@ -32,7 +32,10 @@ export interface SnapshotDriver {
 }
 
 /** The size of the in-memory log at which it is truncated, however few entries it has. */
-const maxLogBytes = 64 * 1024 * 1024;
+export const maxLogBytes = 64 * 1024 * 1024;
+/** With `extraSnapshots`, the interval between snapshots of a small state, and the longest wait for one at a stop. */
+const extraIntervalMs = 60_000;
+const maxStopMs = 2_000;
 /** How long the log is retained for a member that installs a snapshot: ten minutes at the default heartbeat. */
 const maxInstallTicks = 6_000;
 /** For this many ticks, a member that rejected a snapshot because its state machine was busy is not offered another. */
@@ -46,6 +49,12 @@ export class SnapshotExchange {
   readonly #driver: SnapshotDriver;
   readonly #opened: OpenedMember<unknown>;
   readonly #snapshots: Snapshots;
+  readonly #clock: Clock;
+  readonly #logger: Logger;
+  readonly #takesExtra: boolean;
+  readonly #extraIntervalTicks: number;
+  #ticks = 0;
+  #isInstalling = false;
   /** The members that have received a snapshot and have not acknowledged its index yet. */
   readonly #installing = new Map<bigint, { readonly index: bigint; ticks: number }>();
   /**
@@ -58,11 +67,15 @@ export class SnapshotExchange {
     driver: SnapshotDriver,
     opened: OpenedMember<unknown>,
     options: ResolvedNodeOptions,
-    { logger }: RaftNodeDeps,
+    { clock, logger }: RaftNodeDeps,
   ) {
-    const { identity, stateMachine, snapshots: store, storage, log } = opened;
+    const { identity, stateMachine, snapshots: store, storage, log, snapshotBytes } = opened;
     this.#driver = driver;
     this.#opened = opened;
+    this.#clock = clock;
+    this.#logger = logger;
+    this.#takesExtra = options.extraSnapshots && stateMachine.persist === undefined;
+    this.#extraIntervalTicks = Math.ceil(extraIntervalMs / options.heartbeatMs);
     this.#snapshots = new Snapshots(
       {
         count: options.snapshotCount,
@@ -71,7 +84,16 @@ export class SnapshotExchange {
         retainedBytes: options.snapshotCatchUpBytes,
         entryOverheadBytes,
       },
-      { clusterId: identity.clusterId, stateMachine, store, storage, log, logger, fail: (error) => driver.fail(error) },
+      {
+        clusterId: identity.clusterId,
+        stateMachine,
+        store,
+        storage,
+        log,
+        logger,
+        savedBytes: snapshotBytes,
+        fail: (error) => driver.fail(error),
+      },
     );
   }
 
@@ -91,6 +113,25 @@ export class SnapshotExchange {
       this.#snapshots.take(applied, confState, applier.membership);
     });
     await this.#snapshots.drain();
+  }
+
+  /** Takes the extra snapshot of a clean stop. Call it once nothing is applied any more. Never rejects. */
+  async saveAtStop(): Promise<void> {
+    if (!this.#takesExtra) return;
+    const { applied, confState, applier } = this.#driver;
+    const late = new AbortController();
+    this.#snapshots.takeExtra(applied, confState, applier.membership, late.signal);
+    await new Promise<void>((resolve) => {
+      const timer = this.#clock.setTimer(maxStopMs, () => {
+        this.#logger.info('abandoned the snapshot at the stop; the WAL has every write', { 'waited-ms': maxStopMs });
+        late.abort();
+        resolve();
+      });
+      void this.#snapshots.drain().then(() => {
+        timer.cancel();
+        resolve();
+      });
+    });
   }
 
   /** Takes a `MsgSnap`, streams a snapshot to its receiver, and reports the result to Raft. Never rejects. */
@@ -154,6 +195,7 @@ export class SnapshotExchange {
     const { applier, proposals, stats } = this.#driver;
     const stored = await store.at(metadata);
     proposals.onSnapshot();
+    this.#isInstalling = true;
     stats.isInstalling = true;
     try {
       await applier.restore(metadata.index, stored.head.membership, stored.chunks);
@@ -163,15 +205,17 @@ export class SnapshotExchange {
     if (stateMachine.persist !== undefined) await store.writeHead(stored.head);
     // A member that keeps falling behind would otherwise fill its disk.
     await store.removeBefore(metadata.index);
-    this.#snapshots.onInstalled(metadata.index);
+    this.#snapshots.onInstalled(metadata.index, stateMachine.persist === undefined ? stored.size : 0);
     this.#driver.onSnapshotInstalled(metadata);
+    this.#isInstalling = false;
   }
 
   /**
    * Stops retaining the log for members that have installed their snapshot, or have taken too long. Lets Raft retry
-   * members that were too busy for a snapshot.
+   * members that were too busy for a snapshot. Takes an extra snapshot if one is due.
    */
   tick(): void {
+    if (this.#takesExtra && ++this.#ticks % this.#extraIntervalTicks === 0) void this.#saveIfSmall();
     for (const [member, ticks] of this.#busy) {
       this.#busy.set(member, ticks - 1);
       if (ticks > 1) continue;
@@ -190,6 +234,15 @@ export class SnapshotExchange {
   /** Resolves when no snapshot is being written. */
   async drain(): Promise<void> {
     await this.#snapshots.drain();
+  }
+
+  #saveIfSmall(): Promise<void> {
+    return this.#driver.applier.betweenBatches(() => {
+      const { isRunning, applied, confState, applier } = this.#driver;
+      // During an installation, the state is ahead of `applied`.
+      if (!isRunning || this.#isInstalling || this.#snapshots.isLarge) return;
+      this.#snapshots.takeExtra(applied, confState, applier.membership);
+    });
   }
 
   async #snapshotFor(member: bigint): Promise<OutgoingSnapshot> {

@@ -15,6 +15,8 @@ export interface SnapshotsDeps {
   readonly storage: MemoryStorage;
   readonly log: RaftLog;
   readonly logger: Logger;
+  /** The size of the newest snapshot on disk. @default 0 */
+  readonly savedBytes?: number | undefined;
   /** A snapshot could not be written. */
   readonly fail: (error: unknown) => void;
 }
@@ -67,7 +69,7 @@ export class Snapshots {
   #bytes = 0;
   /** The size of the entries that were applied since the last snapshot or truncation. */
   #recentBytes = 0;
-  #snapshotBytes = 0;
+  #snapshotBytes: number;
   #writing: Promise<void> | undefined;
   /** The members that are installing a snapshot, and the index after which they will need the log. */
   readonly #installing = new Map<bigint, bigint>();
@@ -75,6 +77,7 @@ export class Snapshots {
   constructor(limits: SnapshotLimits, deps: SnapshotsDeps) {
     this.#deps = deps;
     this.#savedIndex = deps.storage.snapshot().metadata.index;
+    this.#snapshotBytes = deps.savedBytes ?? 0;
     this.#count = BigInt(limits.count);
     this.#catchUp = BigInt(limits.catchUp);
     this.#maxBytes = limits.bytes;
@@ -93,9 +96,15 @@ export class Snapshots {
     return stateMachine.persist === undefined && storage.snapshot().metadata.index <= this.#savedIndex;
   }
 
-  /** A snapshot from the leader has been stored and installed. */
-  onInstalled(index: bigint): void {
+  /** Whether the last snapshot was so large that the state is written only rarely. */
+  get isLarge(): boolean {
+    return this.#snapshotBytes > smallFraction * this.#maxBytes;
+  }
+
+  /** A snapshot from the leader has been stored and installed. `bytes` is its size on disk. */
+  onInstalled(index: bigint, bytes = 0): void {
     this.#savedIndex = index;
+    this.#snapshotBytes = bytes;
   }
 
   /**
@@ -111,7 +120,7 @@ export class Snapshots {
     this.#recentBytes += bytes;
     const isLong = index - this.#savedIndex >= this.#count || this.#bytes >= this.#maxBytes;
     if (!isLong) return;
-    const isLarge = this.#snapshotBytes > smallFraction * this.#maxBytes;
+    const { isLarge } = this;
     if (this.#writing === undefined && (!isLarge || this.#bytes >= this.#snapshotBytes)) {
       this.take(index, confState, membership);
     } else if (isLarge) {
@@ -135,6 +144,31 @@ export class Snapshots {
     this.#writing = written
       .then(() => this.#truncateLog(head))
       .catch(fail)
+      .finally(() => (this.#writing = undefined));
+  }
+
+  /**
+   * Writes a snapshot that is not due, as a second copy of the entries since the last one. The WAL keeps the entries
+   * that followers may need after a restart. A failure is only logged, and `signal` abandons the file.
+   */
+  takeExtra(index: bigint, confState: ConfState, membership: Membership, signal?: AbortSignal): void {
+    if (this.#writing !== undefined || index <= this.#savedIndex) return;
+    const { logger, stateMachine, store } = this.#deps;
+    const write = async (): Promise<void> => {
+      const head = this.#headOf(index, confState, membership);
+      const covered = this.#bytes;
+      let size = 0;
+      await store.write(head, abortable(stateMachine.snapshot().chunks, signal), (bytes) => (size = bytes));
+      signal?.throwIfAborted();
+      this.#snapshotBytes = size;
+      this.#bytes -= covered;
+      this.#recentBytes = Math.min(this.#recentBytes, this.#bytes);
+      await this.#truncateLog(head, { keepsCatchUp: true });
+    };
+    this.#writing = write()
+      .catch((error: unknown) => {
+        if (signal?.aborted !== true) logger.warn('could not save an extra snapshot', { reason: String(error) });
+      })
       .finally(() => (this.#writing = undefined));
   }
 
@@ -187,13 +221,13 @@ export class Snapshots {
     return { clusterId, index, term, confState, membership: Membership.decode(membership.encode()) };
   }
 
-  async #truncateLog({ index, confState }: SnapshotHead): Promise<void> {
+  async #truncateLog({ index, confState }: SnapshotHead, { keepsCatchUp = false } = {}): Promise<void> {
     const { log, logger, storage, store } = this.#deps;
     // A snapshot from the leader may have been installed in the meantime.
     if (index <= this.#savedIndex) return store.removeBefore(this.#savedIndex);
     this.#savedIndex = index;
     this.#truncateInMemory(index, confState);
-    await log.release(index);
+    await log.release(keepsCatchUp ? storage.firstIndex() - 1n : index);
     await store.removeBefore(index);
     logger.info('saved a snapshot and truncated the log', { index, 'first-index': storage.firstIndex() });
   }
@@ -222,6 +256,17 @@ export class Snapshots {
     }
     if (cut >= storage.firstIndex()) storage.compact(cut);
   }
+}
+
+async function* abortable(
+  chunks: AsyncIterable<Uint8Array>,
+  signal: AbortSignal | undefined,
+): AsyncGenerator<Uint8Array> {
+  for await (const chunk of chunks) {
+    signal?.throwIfAborted();
+    yield chunk;
+  }
+  signal?.throwIfAborted();
 }
 
 /** Makes chunks closable without being read. A generator that never started would not run its cleanup. */

@@ -31,13 +31,16 @@ export interface CheckedMember {
 export async function checkMember(
   identity: StoredIdentity,
   { disk, logDisk }: { readonly disk: Disk; readonly logDisk: Disk },
-  options: Pick<ResolvedNodeOptions, 'fsync'>,
+  options: Pick<ResolvedNodeOptions, 'fsync' | 'extraSnapshots' | 'snapshotCatchUpEntries'>,
 ): Promise<CheckedMember> {
   const hasSnapshots = (await namesIn(disk, snapshotFolder)).length > 0;
   const snapshot = hasSnapshots ? await new SnapshotStore(disk).newest() : undefined;
   await snapshot?.close();
   const position: LogPosition = snapshot?.head ?? { index: 0n, term: 0n };
-  const log = await readLog(logDisk, position.index);
+  // An extra snapshot can be at the end of the log. Without the entries before it, a follower that lacks only the last
+  // one would need the whole snapshot.
+  const catchUp = options.extraSnapshots && snapshot?.head.isHeadAlone !== true ? options.snapshotCatchUpEntries : 0;
+  const log = await readLog(logDisk, position.index - BigInt(catchUp));
   if (snapshot !== undefined && snapshot.head.clusterId !== identity.clusterId) {
     const message = `snapshots: the snapshot of entry ${position.index} belongs to another cluster, ${snapshot.head.clusterId.toString(16)}`;
     throw new StorageError('foreign', message, { file: 'snapshots' });

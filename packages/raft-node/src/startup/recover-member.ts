@@ -1,5 +1,5 @@
 import { MemoryStorage } from '@tikv-client/raft';
-import type { ConfState } from '@tikv-client/raft';
+import type { ConfState, Entry } from '@tikv-client/raft';
 import type { StateMachine } from '@tikv-client/replication';
 import { PendingIo } from '@tikv-client/replication/internal';
 import type { DataDirectory } from '../directory/data-directory.js';
@@ -8,6 +8,7 @@ import { RaftLog } from '../log/raft-log.js';
 import { Membership } from '../membership/membership.js';
 import type { RaftNodeDeps, ResolvedNodeOptions } from '../model/node-options.js';
 import type { OpenedMember } from '../replication/opened-member.js';
+import { maxLogBytes } from '../replication/snapshot-exchange.js';
 import { SnapshotStore } from '../snapshot/snapshot-store.js';
 import { checkApplied, lastOf } from './check-member.js';
 import type { CheckedMember } from './check-member.js';
@@ -50,8 +51,11 @@ export async function recoverMember<Result>(
     }
     const storage = new MemoryStorage();
     const confState = snapshot?.head.confState ?? noMembers;
-    if (snapshot !== undefined) storage.applySnapshot({ data: new Uint8Array(), metadata: { ...position, confState } });
-    storage.append(entries);
+    const covered = isLogOld ? [] : catchUpEntries(checked);
+    const { index, term } = covered[0] ?? position;
+    if (snapshot !== undefined) storage.applySnapshot({ data: new Uint8Array(), metadata: { index, term, confState } });
+    storage.append([...covered.slice(1), ...entries]);
+    if (index < position.index) storage.createSnapshot(position.index, confState, new Uint8Array());
     storage.setHardState(hardState);
     return {
       identity,
@@ -61,6 +65,7 @@ export async function recoverMember<Result>(
       storage,
       log,
       snapshots,
+      snapshotBytes: stateMachine.persist === undefined ? (snapshot?.size ?? 0) : 0,
       io,
       stateMachine,
       release: () => directory.release(),
@@ -70,6 +75,19 @@ export async function recoverMember<Result>(
     await log.close();
     throw error;
   }
+}
+
+/** The entries up to the snapshot that stay in memory for followers. They are copies, which keep no segment alive. */
+function catchUpEntries({ log, position }: CheckedMember): Entry[] {
+  const kept: Entry[] = [];
+  let bytes = 0;
+  for (const entry of log.recovered.entries.toReversed()) {
+    if (entry.index > position.index) continue;
+    bytes += entry.data.length;
+    if (bytes > maxLogBytes) break;
+    kept.push({ ...entry, data: new Uint8Array(entry.data) });
+  }
+  return kept.toReversed();
 }
 
 async function restoreNewest(snapshots: SnapshotStore, stateMachine: StateMachine<unknown>): Promise<void> {
