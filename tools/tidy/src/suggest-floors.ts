@@ -1,6 +1,6 @@
 import type { Member, Repository } from './repository.js';
 import { isSource } from './repository.js';
-import { cyclesOf } from './rules/cycles.js';
+import { cyclesOf } from './cycles.js';
 import { rootOf } from './rules/floors.js';
 import { importsOf, parse, resolveRelative } from './source-facts.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { layers } from './layers.js';
 import { repositoryOf } from './repository.js';
-import { cyclesOf } from './rules/cycles.js';
+import { cyclesOf } from './cycles.js';
 import { normalise, resolveRelative } from './source-facts.js';
 import { suggestFloors } from './suggest-floors.js';
 import { formatProblem, tidy } from './tidy.js';
@@ -234,7 +234,11 @@ describe('layering', () => {
     for (const row of Object.values(layers)) {
       for (const name of [...row.mayImport, ...(row.testsMayImport ?? [])]) expect(names).toContain(name);
     }
-    expect(cyclesOf(new Map(Object.entries(layers).map(([name, row]) => [name, row.mayImport])))).toEqual([]);
+    expect(
+      cyclesOf(
+        new Map(Object.entries(layers).map(([name, row]) => [name, [...row.mayImport, ...(row.testsMayImport ?? [])]])),
+      ),
+    ).toEqual([]);
     for (const [name, row] of Object.entries(layers)) {
       const sides = new Set([row.layer, ...row.mayImport.map((one) => layers[one]?.layer)]);
       if (row.layer === 'testing' || row.layer === 'service') continue;
@@ -245,63 +249,13 @@ describe('layering', () => {
 
 describe('bans in sources', () => {
   const rows: [string, string, string][] = [
-    ['Date.now', 'export const encode = () => Date.now();', 'Date.now'],
-    ['Date.now by name', "export const encode = () => Date['now']();", 'Date.now'],
-    ['globalThis.Date.now', 'export const encode = () => globalThis.Date.now();', 'Date.now'],
-    ['destructured', 'const { now } = Date;\nexport const encode = now;', 'Date.now'],
     ['new Date()', 'export const encode = () => new Date();', 'new Date()'],
     ['new Date without brackets', 'export const encode = () => new Date;', 'new Date()'],
     ['Date()', 'export const encode = () => Date();', 'new Date()'],
-    ['Math.random', 'export const encode = Math.random;', 'Math.random'],
-    [
-      'crypto by import',
-      "import { randomBytes } from 'node:crypto';\nexport const encode = randomBytes;",
-      'crypto.randomBytes',
-    ],
-    [
-      'crypto by namespace',
-      "import * as c from 'node:crypto';\nexport const encode = () => c.randomUUID();",
-      'crypto.randomUUID',
-    ],
-    [
-      'crypto global',
-      'export const encode = () => crypto.getRandomValues(new Uint8Array(1));',
-      'crypto.getRandomValues',
-    ],
-    ['setTimeout', 'export const encode = () => setTimeout(() => {}, 1);', 'setTimeout'],
-    ['setTimeout as a value', 'export const encode = { timer: setTimeout };', 'setTimeout'],
-    ['setTimeout in short', 'export const encode = { setTimeout };', 'setTimeout'],
-    ['globalThis.setInterval', 'export const encode = () => globalThis.setInterval(() => {}, 1);', 'setInterval'],
-    ['setImmediate', 'export const encode = () => setImmediate(() => {});', 'setImmediate'],
-    [
-      'timers',
-      "import { setTimeout as wait } from 'node:timers/promises';\nexport const encode = wait;",
-      '"node:timers/promises"',
-    ],
-    ['performance', 'export const encode = () => performance.now();', 'performance'],
-    [
-      'perf_hooks',
-      "import { performance as p } from 'node:perf_hooks';\nexport const encode = p;",
-      '"node:perf_hooks"',
-    ],
-    ['process.hrtime', 'export const encode = () => process.hrtime.bigint();', 'process.hrtime'],
-    ['process.env', 'export const encode = process.env.HOME;', 'process.env'],
-    ['process.env by import', "import { env } from 'node:process';\nexport const encode = env;", 'process.env'],
-    ['AbortSignal.timeout', 'export const encode = () => AbortSignal.timeout(1);', 'AbortSignal.timeout'],
-    ['console', 'export const encode = () => console.log(1);', 'console'],
   ];
   caught(rows.map(([what, text, finding]): Seed => [what, codecFile, `${text}\n`, `${finding} belongs`]));
 
   caught([
-    ['any', codecFile, 'export const encode = (x: any) => x;\n', '`any` switches'],
-    ['as any', codecFile, 'export const encode = 1 as any;\n', '`any` switches'],
-    ['ts-ignore', codecFile, '// @ts-ignore\nexport const encode = 1;\n', '@ts-ignore switches'],
-    [
-      'ts-expect-error in a source',
-      codecFile,
-      '// @ts-expect-error wrong\nexport const encode = 1;\n',
-      '@ts-expect-error switches',
-    ],
     [
       'a lint rule switched off',
       codecFile,
@@ -327,25 +281,8 @@ describe('bans in sources', () => {
   ]);
 
   test.each([
-    [
-      'comments and strings',
-      '// Date.now() and setTimeout\nexport const encode = "Math.random() console process.env export * as any @ts-ignore";',
-    ],
-    [
-      'names of its own',
-      'interface Timers { setTimeout: number; console(): void }\nexport const encode = (timers: Timers) => [timers.setTimeout, timers.console()];',
-    ],
-    [
-      'a parameter',
-      'export const encode = (console: { log(): void }, performance: number) => [console.log(), performance];',
-    ],
-    ['a local name', 'export function encode(): number {\n  const setTimeout = 1;\n  return setTimeout;\n}'],
+    ['comments and strings', '// new Date()\nexport const encode = "new Date() export * oxlint-disable";'],
     ['a Date of something', 'export const encode = (ms: number) => new Date(ms);'],
-    ['a hash', "import { createHash } from 'node:crypto';\nexport const encode = createHash;"],
-    ['other parts of process', 'export const encode = () => process.platform;'],
-    ['a type', 'export const encode = (date: Date, timer: ReturnType<typeof setTimeout>) => [date, timer];'],
-    ['an own clock', 'export const encode = (clock: { now(): number }) => clock.now();'],
-    ['the word any', 'export const encode = { any: 1, some: Promise.any };'],
   ])('not reported: %s', (_what, text) => {
     expect(findings({ ...sound, [codecFile]: `${text}\n` })).toEqual([]);
   });
@@ -360,9 +297,6 @@ describe('bans in tests', () => {
       'setTimeout belongs',
     ],
     ['a sleep in a callback', codecTest, withTest('setTimeout(() => { encode(); }, 5);'), 'setTimeout belongs'],
-    ['a turn of the loop', codecTest, withTest('setImmediate(() => {});'), 'setImmediate belongs'],
-    ['a measurement', codecTest, withTest('performance.now();'), 'performance belongs'],
-    ['randomness', codecTest, withTest('Math.random();'), 'Math.random belongs'],
     [
       'a system sleep outside a loop',
       codecTest,
@@ -387,7 +321,6 @@ describe('bans in tests', () => {
     ['a guard that aborts', 'const controller = new AbortController();\nsetTimeout(() => controller.abort(), 5000);'],
     ['a guard that kills', 'setTimeout(() => { process.kill(1); }, 5000);'],
     ['a guard that throws', "setTimeout(function () { throw new Error('hangs'); }, 5000);"],
-    ['the console and the environment', 'console.log(process.env.CI);'],
     [
       'a poll',
       'const systemClock = { sleep: async (ms: number) => ms };\nwhile (encode() < 1) await systemClock.sleep(5);',
@@ -396,7 +329,6 @@ describe('bans in tests', () => {
       'a clock of its own',
       'const systemClock = { sleep: (ms: number) => ms };\nexport const own = { sleep: (ms: number) => systemClock.sleep(ms) };',
     ],
-    ['a type test', '// @ts-expect-error wrong on purpose\nencode(1);'],
     ['skip of something else', 'const list = { skip: 1, only: 2 };\nencode() + list.skip + list.only;'],
   ])('%s is not reported', (_what, body) => {
     expect(findings({ ...sound, [codecTest]: withTest(body) })).toEqual([]);
@@ -404,8 +336,7 @@ describe('bans in tests', () => {
 });
 
 describe('places where the ban does not hold', () => {
-  const text =
-    'export const x = () => [Date.now(), Math.random(), process.env.X, console.log(1), setTimeout(() => {}, 1)];\n';
+  const text = 'export const x = () => new Date();\n';
   test.each([
     'packages/runtime/src/system/other.ts',
     'packages/pd-client/src/cli/other.ts',
@@ -420,41 +351,12 @@ describe('places where the ban does not hold', () => {
   test.each(['packages/runtime/src/other.ts', 'packages/pd-client/src/client.ts', 'packages/pd-client/src/main.ts'])(
     'the ban does hold in %s',
     (file) => {
-      expect(findings({ ...sound, [file]: text })).toHaveLength(5);
+      expect(findings({ ...sound, [file]: text })).toHaveLength(1);
     },
   );
 });
 
 describe('cycles', () => {
-  test('a cycle of files is reported once, with its path', () => {
-    const found = findings({
-      ...sound,
-      'packages/codec/src/a.ts': "import './b.js';\n",
-      'packages/codec/src/b.ts': "import type { C } from './c.js';\nexport type B = C;\n",
-      'packages/codec/src/c.ts': "export { type A as C } from './a.js';\n",
-    });
-    expect(found).toEqual([
-      'packages/codec/src/a.ts: import cycle: packages/codec/src/a.ts → packages/codec/src/b.ts → packages/codec/src/c.ts → packages/codec/src/a.ts [cycles]',
-    ]);
-  });
-
-  test('a file that imports itself', () => {
-    expect(findings({ ...sound, [codecFile]: "import './encode.js';\nexport const encode = 1;\n" })).toHaveLength(1);
-  });
-
-  test('packages in a loop', () => {
-    const found = findings({
-      ...sound,
-      'packages/checkers/package.json': manifest('@tikv-client/checkers', {
-        devDependencies: { '@tikv-client/pd-client': 'workspace:^' },
-      }),
-      'packages/checkers/src/index.test.ts': "import '@tikv-client/pd-client';\n",
-    });
-    expect(found.join('\n')).toContain(
-      'packages form a cycle: @tikv-client/checkers → @tikv-client/pd-client → @tikv-client/checkers',
-    );
-  });
-
   test('cyclesOf finds no cycle in an acyclic graph, and both cycles in a graph with two', () => {
     expect(
       cyclesOf(

@@ -2,7 +2,6 @@ import { isSource } from './repository.js';
 import type { Problem, Repository } from './repository.js';
 import { checkBans } from './rules/bans.js';
 import { checkCitations } from './rules/citations.js';
-import { checkCycles } from './rules/cycles.js';
 import { checkFloors } from './rules/floors.js';
 import { checkLayering } from './rules/layering.js';
 import { checkLinks } from './rules/links.js';
@@ -20,7 +19,6 @@ export function tidy(repository: Repository): Problem[] {
   const problems = [
     ...checkLayering(repository, sources),
     ...checkRanges(repository, sources),
-    ...checkCycles(repository, sources),
     ...checkFloors(repository, sources),
     ...checkStructure(repository),
     ...checkText(repository),

@@ -5,11 +5,11 @@ import { commentsOf, lineOf, walk } from '../source-facts.js';
 import type { Source } from '../source-facts.js';
 
 /*
- * Only edge code may use real time, randomness, the environment and the console. Edge code is `runtime`'s system
- * adapters, command line entries (`src/cli/`, and a `main.ts` under `e2e/`), tools and examples.
+ * The bans that oxlint cannot express. `.oxlintrc.json` has the others on time, randomness, the environment and the
+ * console.
  *
- * Tests may use the console and the environment. They may use `setTimeout` only as a guard against hanging (its
- * callback rejects, aborts, kills, destroys or throws), and `systemClock.sleep` only in a loop that polls a condition.
+ * Tests may use `setTimeout` only as a guard against hanging (its callback rejects, aborts, kills, destroys or throws),
+ * and `systemClock.sleep` only in a loop that polls a condition.
  */
 
 const rule = 'bans';
@@ -29,199 +29,46 @@ function isTestFile(path: string): boolean {
   return /\.test\.tsx?$/.test(path);
 }
 
-const bannedModules = /^(node:)?(timers(\/promises)?|perf_hooks)$/;
-const bannedGlobals = new Set(['setTimeout', 'setInterval', 'setImmediate', 'performance', 'console']);
-const bannedMembers: Readonly<Record<string, RegExp>> = {
-  Date: /^now$/,
-  Math: /^random$/,
-  crypto: /^(random\w*|getRandomValues)$/,
-  process: /^(hrtime|env)$/,
-  AbortSignal: /^timeout$/,
-};
-/** The key of `bannedMembers` that applies to each module, for checking named and namespace imports. */
-const moduleObjects: Readonly<Record<string, string>> = {
-  crypto: 'crypto',
-  'node:crypto': 'crypto',
-  process: 'process',
-  'node:process': 'process',
-};
-const allowedInTests = /^(console|process\.env)$/;
-
 /** Checks one file for all banned constructs. */
 export function checkBans(source: Source): Problem[] {
   if (isGenerated(source.path)) return [];
   return [
-    ...checkEdges(source),
-    ...checkTypes(source),
+    ...checkTime(source),
+    ...checkDirectives(source),
     ...checkExports(source),
     ...checkBytes(source),
     ...checkTests(source),
   ];
 }
 
-function checkEdges(source: Source): Problem[] {
+function checkTime(source: Source): Problem[] {
   const place = placeOf(source.path);
   if (place === 'edge') return [];
   const problems: Problem[] = [];
-  const report = (node: ts.Node, what: string) => {
-    if (place === 'test' && allowedInTests.test(what)) return;
-    const message = `${what} belongs to runtime's system adapters, CLIs and tools: take a Clock, Random or Logger`;
-    problems.push({ rule, file: source.path, line: lineOf(source, node), message });
-  };
-  const objects = namespaces(source);
   walk(source, (node) => {
-    if (ts.isImportDeclaration(node)) checkImport(node, report);
-    else if (ts.isIdentifier(node)) checkIdentifier(node, objects, report, place);
-    else if (ts.isNewExpression(node) || ts.isCallExpression(node)) {
-      const { expression, arguments: args } = node;
-      const isDate = ts.isIdentifier(expression) && expression.text === 'Date';
-      if (isDate && (ts.isCallExpression(node) || (args?.length ?? 0) === 0)) report(node, 'new Date()');
-    } else if (ts.isVariableDeclaration(node) && node.initializer !== undefined)
-      checkDestructuring(node, objects, report);
-    if (place === 'test') {
-      const sleeping = sleepProblem(node);
-      if (sleeping !== undefined)
-        problems.push({ rule, file: source.path, line: lineOf(source, node), message: sleeping });
-    }
+    const message = dateProblem(node) ?? (place === 'test' ? (timerProblem(node) ?? sleepProblem(node)) : undefined);
+    if (message !== undefined) problems.push({ rule, file: source.path, line: lineOf(source, node), message });
   });
   return problems;
 }
 
-type Report = (node: ts.Node, what: string) => void;
-
-function checkImport(node: ts.ImportDeclaration, report: Report): void {
-  const module = (node.moduleSpecifier as ts.StringLiteral).text;
-  if (node.importClause?.phaseModifier === ts.SyntaxKind.TypeKeyword) return;
-  // A histogram reads no clock.
-  if (node.importClause?.getText() === '{ createHistogram }') return;
-  if (bannedModules.test(module)) {
-    report(node, `"${module}"`);
-    return;
-  }
-  const object = moduleObjects[module];
-  const bindings = node.importClause?.namedBindings;
-  if (object === undefined || bindings === undefined || !ts.isNamedImports(bindings)) return;
-  for (const element of bindings.elements) {
-    const name = (element.propertyName ?? element.name).text;
-    if (bannedMembers[object]?.test(name) || name === 'webcrypto') report(element, `${object}.${name}`);
-  }
+function dateProblem(node: ts.Node): string | undefined {
+  const readsClock = ts.isCallExpression(node) || (ts.isNewExpression(node) && (node.arguments?.length ?? 0) === 0);
+  if (!readsClock || !ts.isIdentifier(node.expression) || node.expression.text !== 'Date') return undefined;
+  return "new Date() belongs to runtime's system adapters, CLIs and tools: take a Clock";
 }
 
-/**
- * Maps local names to the keys of `bannedMembers`: each global's own name, and the names under which the file imports
- * its module.
- */
-function namespaces(source: Source): Map<string, string> {
-  const names = new Map(Object.keys(bannedMembers).map((name) => [name, name]));
-  for (const statement of source.tree.statements) {
-    if (!ts.isImportDeclaration(statement)) continue;
-    const object = moduleObjects[(statement.moduleSpecifier as ts.StringLiteral).text];
-    const clause = statement.importClause;
-    if (object === undefined || clause === undefined) continue;
-    if (clause.name !== undefined) names.set(clause.name.text, object);
-    if (clause.namedBindings !== undefined && ts.isNamespaceImport(clause.namedBindings)) {
-      names.set(clause.namedBindings.name.text, object);
-    }
-  }
-  return names;
-}
-
-function checkIdentifier(
-  node: ts.Identifier,
-  objects: ReadonlyMap<string, string>,
-  report: Report,
-  place: Place,
-): void {
-  const { parent } = node;
-  if (bannedGlobals.has(node.text) && isGlobalUse(node)) {
-    if (place === 'test' && node.text === 'setTimeout' && isHangGuard(node)) return;
-    report(node, node.text);
-    return;
-  }
-  const object = objects.get(node.text);
-  if (object === undefined || !(isGlobalUse(node) || isImportedName(node))) return;
-  const holder = ts.isPropertyAccessExpression(parent) && parent.name === node ? parent : node;
-  const access = holder.parent;
-  const member =
-    ts.isPropertyAccessExpression(access) && access.expression === holder
-      ? access.name.text
-      : ts.isElementAccessExpression(access) &&
-          access.expression === holder &&
-          ts.isStringLiteralLike(access.argumentExpression)
-        ? access.argumentExpression.text
-        : undefined;
-  if (member !== undefined && bannedMembers[object]?.test(member)) report(access, `${object}.${member}`);
-}
-
-function checkDestructuring(node: ts.VariableDeclaration, objects: ReadonlyMap<string, string>, report: Report): void {
-  if (!ts.isObjectBindingPattern(node.name) || node.initializer === undefined || !ts.isIdentifier(node.initializer))
-    return;
-  const { text } = node.initializer;
-  const object = objects.get(text);
-  for (const { name, propertyName } of node.name.elements) {
-    const taken = propertyName ?? name;
-    if (!ts.isIdentifier(taken)) continue;
-    if (object !== undefined && bannedMembers[object]?.test(taken.text)) report(node, `${object}.${taken.text}`);
-    if (isGlobalObject(text) && bannedGlobals.has(taken.text)) report(node, taken.text);
-  }
-}
-
-/** Whether an identifier refers to the global of that name, judging by its position in the syntax tree. */
-function isGlobalUse(node: ts.Identifier): boolean {
-  const { parent } = node;
-  if (ts.isPropertyAccessExpression(parent) && parent.name === node) {
-    return ts.isIdentifier(parent.expression) && isGlobalObject(parent.expression.text);
-  }
-  if (ts.isQualifiedName(parent) || ts.isTypeReferenceNode(parent) || ts.isTypeQueryNode(parent)) return false;
-  if (
-    ts.isImportSpecifier(parent) ||
-    ts.isExportSpecifier(parent) ||
-    ts.isImportClause(parent) ||
-    ts.isNamespaceImport(parent)
-  ) {
-    return false;
-  }
-  // The name of a declaration or member is not a reference to the global, except in a shorthand property.
-  if ('name' in parent && parent.name === node) return ts.isShorthandPropertyAssignment(parent);
-  if (ts.isBindingElement(parent) && parent.propertyName === node) return false;
-  return !isShadowed(node);
-}
-
-/** Whether the identifier is the object of a property access, as when an imported module is used. */
-function isImportedName(node: ts.Identifier): boolean {
-  return ts.isPropertyAccessExpression(node.parent) && node.parent.expression === node;
-}
-
-/** Whether a parameter or variable of the same name in an enclosing scope shadows the global. */
-function isShadowed(node: ts.Identifier): boolean {
-  for (let scope: ts.Node | undefined = node.parent; scope !== undefined; scope = scope.parent) {
-    if (ts.isFunctionLike(scope) && scope.parameters.some((parameter) => binds(parameter.name, node.text))) return true;
-    if (ts.isBlock(scope) || ts.isSourceFile(scope)) {
-      for (const statement of scope.statements) {
-        if (!ts.isVariableStatement(statement)) continue;
-        if (statement.declarationList.declarations.some((one) => binds(one.name, node.text))) return true;
-      }
-    }
-  }
-  return false;
-}
-
-function binds(name: ts.BindingName, text: string): boolean {
-  if (ts.isIdentifier(name)) return name.text === text;
-  return name.elements.some((element) => ts.isBindingElement(element) && binds(element.name, text));
-}
-
-function isGlobalObject(text: string): boolean {
-  return text === 'globalThis' || text === 'global' || text === 'window';
+function timerProblem(node: ts.Node): string | undefined {
+  if (!ts.isCallExpression(node) || lastName(node.expression) !== 'setTimeout') return undefined;
+  if (!/^(globalThis\.)?setTimeout$/.test(node.expression.getText()) || isHangGuard(node)) return undefined;
+  return 'setTimeout belongs in a test only as a guard against hanging';
 }
 
 /**
  * Whether a `setTimeout` call is like `setTimeout(() => reject(...), ms)`, which fails a hanging test and has no effect
  * otherwise.
  */
-function isHangGuard(node: ts.Identifier): boolean {
-  const call = node.parent;
-  if (!ts.isCallExpression(call) || call.expression !== node) return false;
+function isHangGuard(call: ts.CallExpression): boolean {
   const [callback] = call.arguments;
   if (callback === undefined || !(ts.isArrowFunction(callback) || ts.isFunctionExpression(callback))) return false;
   let guards = false;
@@ -257,30 +104,15 @@ function sleepProblem(node: ts.Node): string | undefined {
 }
 
 /** This file holds one public type, which needs `any` to keep released programs compiling. */
-const mayUseAny = 'packages/codec/src/owned-bytes.ts';
+const mayDisableLint = 'packages/codec/src/owned-bytes.ts';
 
-function checkTypes(source: Source): Problem[] {
-  if (source.path === mayUseAny) return [];
-  const problems: Problem[] = [];
-  walk(source, (node) => {
-    if (node.kind !== ts.SyntaxKind.AnyKeyword) return;
-    problems.push({
-      rule,
-      file: source.path,
-      line: lineOf(source, node),
-      message: '`any` switches the checks off: use `unknown` or the type',
-    });
-  });
+function checkDirectives(source: Source): Problem[] {
   // Collecting comments visits every token, so do it only if the file's text may contain a directive.
-  const comments = /@ts-|-disable/.test(source.tree.text) ? commentsOf(source) : [];
-  for (const { text, line } of comments) {
-    const found = /@ts-(ignore|nocheck)|(eslint|oxlint)-disable/.exec(text)?.[0];
-    const expected = /@ts-expect-error/.exec(text)?.[0];
-    const what = found ?? (isTest(source.path) ? undefined : expected);
-    if (what !== undefined)
-      problems.push({ rule, file: source.path, line, message: `${what} switches the checks off` });
-  }
-  return problems;
+  if (source.path === mayDisableLint || !source.tree.text.includes('lint-disable')) return [];
+  return commentsOf(source).flatMap(({ text, line }) => {
+    const found = /(eslint|oxlint)-disable/.exec(text)?.[0];
+    return found === undefined ? [] : { rule, file: source.path, line, message: `${found} switches the checks off` };
+  });
 }
 
 /**
