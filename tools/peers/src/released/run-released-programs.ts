@@ -49,6 +49,7 @@ const releases: readonly Release[] = [
   { name: '0.4', commit: '0e85b169', programs: (folder) => manualPrograms('0e85b169', folder), otherRunners },
   { name: '0.5', commit: '851244ba', programs: (folder) => manualPrograms('851244ba', folder), otherRunners },
   { name: '0.6', commit: '83b27e8b', programs: (folder) => manualPrograms('83b27e8b', folder), otherRunners },
+  { name: '0.7', commit: '88ee34cf', programs: (folder) => manualPrograms('88ee34cf', folder), otherRunners },
 ];
 
 /** Matches the examples, the release's own test of their output, and the setup code of its README programs. */

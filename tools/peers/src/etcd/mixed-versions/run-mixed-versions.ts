@@ -22,7 +22,8 @@ const releases = [
   { name: '0.3', commit: '444ff038', engines: ['memory'], hasFrontEnd: true },
   { name: '0.4', commit: '0e85b169', engines: ['rocksdb'], hasFrontEnd: true },
   { name: '0.5', commit: '851244ba', engines: ['memory'], hasFrontEnd: true },
-  { name: '0.6', commit: '83b27e8b', engines: engineNames, hasFrontEnd: true },
+  { name: '0.6', commit: '83b27e8b', engines: ['rocksdb'], hasFrontEnd: true },
+  { name: '0.7', commit: '88ee34cf', engines: engineNames, hasFrontEnd: true },
 ] as const;
 
 /**
