@@ -11,9 +11,9 @@ jobs:
   release:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262 # v4.4.0
         with: { fetch-depth: 0 }
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
         with: { node-version: 20 }
       - run: npm run test:all
       - run: npm run check all
@@ -22,7 +22,7 @@ jobs:
       - name: audit of dependencies
         run: npx --yes pnpm@12.21.0 audit --prod
       # Opens the version pull request while changesets are pending. Only a run that is started by hand publishes.
-      - uses: changesets/action@v1
+      - uses: changesets/action@a45c4d594aa4e2c509dc14a9f2b3b67ba3780d0d # v1.9.0
         with:
           version: npm run release:version
           publish: ${{ github.event_name == 'workflow_dispatch' && 'bash .github/publish.sh' || '' }}
