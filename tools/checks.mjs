@@ -5,7 +5,10 @@ const sourceFolders = ['packages', 'e2e', 'tools', 'examples'];
 
 export const checks = {
   format: { needs: 'install', commands: () => [installedProgram('oxfmt', 'oxfmt', '--check', '.')] },
-  types: { needs: 'types', commands: () => [] },
+  types: {
+    needs: 'types',
+    commands: () => [installedProgram('typescript-native', 'tsc', '-p', 'tools/tsconfig.scripts.json')],
+  },
   examples: {
     needs: 'install',
     commands: () => [

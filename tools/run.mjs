@@ -26,6 +26,7 @@ const args = rawArgs[0] === '--' ? rawArgs.slice(1) : rawArgs;
 const scratch = mkdtempSync(join(tmpdir(), 'tikv-client-'));
 const closingLineFile = join(scratch, 'closing-line');
 const firstSignFile = join(scratch, 'first-sign');
+/** @type {NodeJS.ProcessEnv} */
 const environment = {
   ...process.env,
   CLOSING_LINE_FILE: closingLineFile,
@@ -190,9 +191,10 @@ const jobs = {
     await install();
     await step('coverage map', typeScript('tools/coverage-map/src/main.ts', ...args));
   },
-  async removals() {
-    await install();
-    await step('removals', typeScript('tools/coverage-map/src/removals/main.ts'));
+  /** Runs a tier of parts for `.ci/run` or `.ci/before-release`. */
+  async ci() {
+    await bundle();
+    await step('parts', node('--import', 'tsx', 'tools/ci/src/main.ts', ...args));
   },
 };
 
@@ -241,7 +243,12 @@ async function vitest(name, tier, vitestArgs) {
     ...(process.stdout.isTTY ? [] : ['--no-color']),
   ];
   await step(name, node('node_modules/vitest/vitest.mjs', 'run', ...flags, ...vitestArgs), {
-    env: { ...environment, TEST_TIER: tier, TEST_SOAK: tier === 'quick' ? '0' : '1', TEST_BUILT_PACKAGES: '1' },
+    env: {
+      ...environment,
+      TEST_TIER: tier,
+      TEST_SOAK: tier === 'quick' ? '0' : (process.env.TEST_SOAK ?? '1'),
+      TEST_BUILT_PACKAGES: '1',
+    },
   });
 }
 
@@ -269,7 +276,8 @@ async function orUsageError(read) {
   }
 }
 
-async function step(name, [command, ...commandArgs], { failFast = true, env = environment } = {}) {
+async function step(name, commandLine, { failFast = true, env = environment } = {}) {
+  const [command, ...commandArgs] = commandLine;
   process.stdout.write(`${name} ...\n`);
   const begin = performance.now();
   // A terminal is inherited. Otherwise the output is piped through this process, to time its first line.
@@ -292,7 +300,12 @@ async function step(name, [command, ...commandArgs], { failFast = true, env = en
 function finish(status, failedPart) {
   const times = parts.map(([name, seconds]) => `${name} ${seconds.toFixed(1)} s`).join(', ') + firstSign();
   process.stdout.write(failedPart ? `${job}: "${failedPart}" failed${times && ` (${times})`}\n` : `${job}: ${times}\n`);
-  if (existsSync(closingLineFile)) process.stdout.write(readFileSync(closingLineFile));
+  if (existsSync(closingLineFile)) {
+    const line = readFileSync(closingLineFile);
+    process.stdout.write(line);
+    // The runner in `tools/ci` adds up the lines of its parts.
+    if (process.env.CLOSING_LINE_FILE !== undefined) writeFileSync(process.env.CLOSING_LINE_FILE, line);
+  }
   rmSync(scratch, { recursive: true, force: true });
   return new Promise(() => process.stdout.write('', () => process.exit(status)));
 }

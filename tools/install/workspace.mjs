@@ -13,7 +13,7 @@ export function publishedPackages(workspace = root) {
 
 /** The version of `name` in the catalog of `pnpm-workspace.yaml`. */
 export function catalogVersion(name) {
-  const [, catalog] = readFileSync(join(root, 'pnpm-workspace.yaml'), 'utf8').split(/^catalog:/m);
+  const [, catalog = ''] = readFileSync(join(root, 'pnpm-workspace.yaml'), 'utf8').split(/^catalog:/m);
   for (const [, key, version] of catalog.matchAll(/^ {2}['"]?([^'":\s]+)['"]?: ['"]?([^'"\s]+)/gm)) {
     if (key === name) return version;
   }

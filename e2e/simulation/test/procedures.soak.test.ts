@@ -1,3 +1,4 @@
+// @module-tag release
 import { tikvVersions } from '@tikv-client/embedded-tikv';
 import { describeSeed, runSeed } from '@tikv-client/simulator';
 import { describe, expect, test } from 'vitest';

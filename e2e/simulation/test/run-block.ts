@@ -4,7 +4,7 @@ import { scenarios } from '../scenarios.js';
 import type { ScenarioRow } from '../scenarios.js';
 import { Totals } from '../totals.js';
 
-/** Whether this is `npm run soak`, which runs more seeds than `npm test`. */
+/** Whether this is `npm run soak`, which runs more seeds than `npm test` and `.ci/run`. */
 export const isSoak = process.env['TEST_SOAK'] === '1';
 
 /**

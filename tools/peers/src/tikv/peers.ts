@@ -103,7 +103,7 @@ const rawV2 = { list: 'raw', apis: ['v2'] } as const;
 const txnV1 = { list: 'txn', apis: ['v1'] } as const;
 const txnV2 = { list: 'txn', apis: ['v2'] } as const;
 const commands = true;
-/** Marks a variant that runs before a release. Other jobs run its cases and its client on every change. */
+/** Marks a variant that runs only by name. The default jobs cover its cases and its client. */
 const long = true;
 
 export const peers: readonly Peer[] = [
