@@ -126,8 +126,8 @@ describe('layering', () => {
     [
       'an import in words, not in code',
       codecFile,
-      "// import 'lodash'\nexport const encode = \"import 'x'\"; console;\n",
-      'console belongs',
+      "// import 'lodash'\nexport const encode = \"import 'x'\"; new Date();\n",
+      'new Date() belongs',
     ],
     [
       'another package’s files',
