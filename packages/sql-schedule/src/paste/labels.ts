@@ -62,7 +62,7 @@ function splitListMarker(text: string): { readonly step: number | undefined; rea
 
 /** Prompts that name a program or an account: `mysql>`, `MariaDB [db]>`, `root@localhost [test]>`. */
 const clientPrompt =
-  /^(?:(?:mysql|mariadb|tidb|sql|test|obclient)(?::\d{4,5}|-\d+\.[\w.-]+)?(?:\s*(?:\[[^\]]*\]|\{[^}]*\}|\(+[^)]*\)+)|\s+[\w.-]+@[\w.:()-]+)*|\(?[\w.-]+@[\w.:-]+\)?(?:\s*\[[^\]]*\])?)\s*>\s*/i;
+  /^(?:(?:mysql|mariadb|tidb|sql|test|obclient)(?::\d{4,5}|-\d+\.[\w.-]+)?(?:\s*(?:\[[^\]]*\]|\{[^}]*\}|\(+[^)]*\)+)|\s+[\w.-]+@[\w.:()-]+)*|(?:mysql|mariadb|tidb) [a-z]+(?=>)|\(?[\w.-]+@[\w.:-]+\)?(?:\s*\[[^\]]*\])?)\s*>\s*/i;
 const labelForms = [
   new RegExp(String.raw`^/\* *(?<name>${anyName})(?<remark>[ ,:.(][^*]*)?\*/\s*`, 'i'),
   /^\/\* *(?<name>\w+)(?: *: *\w+)? *\*\/\s*/,

@@ -115,7 +115,7 @@ export function sqlShape(text: string): 'whole' | 'opening' | 'verb' | 'none' {
   const whole = wholeStatements.get(verb.toLowerCase());
   if (whole === undefined) return 'none';
   if (startsVersioned(text)) return 'whole';
-  const isEnglish = english.test(outline);
+  const isEnglish = english.test(outline) || /^set \S+ to \S+$/i.test(outline);
   if (isTerminated) return whole.test(rest) || !isEnglish ? 'whole' : 'verb';
   // Ignore the column list, because columns can have any name.
   const words = /^(?:create|alter|insert)$/i.test(verb) ? outline.replace(/\(.*/s, '') : outline;

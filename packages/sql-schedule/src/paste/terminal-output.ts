@@ -41,7 +41,7 @@ export function resultIn(line: string): ReportedResult | undefined {
     const [start, code] = form.exec(text) ?? [];
     if (start === undefined) continue;
     // Words that follow the number after only a space or a comma are the reporter's, and not the server's.
-    const message = /^(?:[:.]| -|(?=[^\s,;]))\s*(.+)/.exec(text.slice(start.length))?.[1];
+    const message = /^(?:[:.]| -|(?=[^\s,;]))\s*(.+)/.exec(text.slice(start.length).replace(/ {2,}-- .*/, ''))?.[1];
     return { type: 'error', code: Number(code), ...(message !== undefined && { message }) };
   }
   const count = rowCount.exec(text)?.[1];
@@ -65,7 +65,7 @@ export function outputAt(lines: readonly SourceLine[], at: number): Output | und
 
 /** Whether an error number is followed by the reporter's words about what should happen. */
 export function isWish(text: string): boolean {
-  return /^[^:]*\b(?:expected|should|in mysql)\b/i.test(text);
+  return /^[^:'"]*\b(?:expected|should|in mysql)\b/i.test(text);
 }
 
 function uncommented(text: string): string {

@@ -63,6 +63,7 @@ describe('an error without its statement', () => {
     `#### The client\n${fenced(`${shownDuplicate}\n  at executor.Next(...)\n\t/src/insert.go:12 +0x3f`)}`,
     `> ${shownDuplicate}`,
     `(1062, "${duplicate}")`,
+    `(1062, "${duplicate}")  -- should succeed`,
     `[23000][1062] ${duplicate}`,
     `[kv:1062]${duplicate}`,
     `Error Code: 1062. ${duplicate}`,
@@ -143,6 +144,10 @@ test('a count of changed rows belongs to the last write', () => {
   expect(verdict(report, '2 changed', '1 changed', 'n: 3')).toBe('Not reproduced');
 });
 
+test('an instruction about a setting is prose, although it ends in a semicolon', () => {
+  expect(verdict(`set \`split-regions\` to off;\n${issue([query], grid('n', 5))}`, 'n: 5')).toBe('Reproduced');
+});
+
 test('the success of the last statement can be the bug', () => {
   const report = issue([create, alter], 'Query OK, 0 rows affected (0.30 sec)', shownDuplicate);
   expect(verdict(report, '', '')).toBe('Reproduced');
@@ -185,6 +190,10 @@ describe('a transcript among the actual results', () => {
   test('can have a bare prompt, and statements that change nothing', () => {
     const actual = fenced(`> use shop;\n> ${create}\n> ${query}\n> ${alter}\n${shownDuplicate}`);
     expect(verdict(issue([create, alter], actual), '', 'error 1062')).toBe('Reproduced');
+  });
+
+  test('can have a word in its prompt', () => {
+    expect(verdict(issue([query], fenced(`TiDB dev> ${query}\n${grid('n', 5)}`)), 'n: 5')).toBe('Reproduced');
   });
 
   test('is rejected if it may be a variant of the last step', () => {
