@@ -3,7 +3,7 @@ export { importJobOf, listImportJobs, showImportJob } from './import-jobs/import
 export { watchHealth } from './resilience/watch-health.js';
 export type { Health } from './resilience/watch-health.js';
 export { SessionStep } from './session/step.js';
-export { isCapability } from './sql/capabilities.js';
+export { isCapability, versionAndStore } from './sql/capabilities.js';
 export { checkServer, checkText } from './sql/check-arguments.js';
 export { buildFacts, changedSettings, describeBuild } from './sql/describe-build.js';
 export { errorClasses } from './sql/error-class.js';
@@ -14,4 +14,5 @@ export { maskAddress, masked, maskSecrets } from './sql/secret-patterns.js';
 export { Secrets } from './sql/secrets.js';
 export { resolveServerAddress } from './sql/server-address.js';
 export type { ServerAddress } from './sql/server-address.js';
+export { isStatementTimeout, statementTimeout } from './sql/statement-timeout.js';
 export { failure, ScriptedServer } from './testing/scripted-server.js';

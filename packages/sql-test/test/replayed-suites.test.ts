@@ -6,16 +6,12 @@ import { suiteTests } from '../src/suites/index.js';
 import { recordingOf } from './recorded.js';
 
 describe.each([
-  ['MariaDB 10.11', 'mariadb-10.11', []],
-  // MySQL lacks innodb_snapshot_isolation, so it has no SI level.
-  ['MySQL 9.6', 'mysql-9.6', ['SI']],
-] as const)('on the recording of %s', (_, file, levelsWithout: readonly string[]) => {
+  ['MariaDB 10.11', 'mariadb-10.11'],
+  ['MySQL 9.6', 'mysql-9.6'],
+] as const)('on the recording of %s', (_, file) => {
   const recording = recordingOf(file);
   const server = replayServer(recording);
-  const replayed = suiteTests.filter(
-    ({ needs, tags }) =>
-      needs.every((capability) => server.has(capability)) && !tags.some((tag) => levelsWithout.includes(tag)),
-  );
+  const replayed = suiteTests.filter(({ needs }) => needs.every((capability) => server.has(capability)));
 
   for (const each of replayed) {
     const isQuick = file === 'mariadb-10.11' && /^[DT]0/.test(each.id);

@@ -30,6 +30,7 @@ class BalancedTidb {
 
   async perform(id: bigint, statement: string): Promise<ResultSet | Done> {
     if (statement === 'SELECT VERSION()') return table('VERSION()', [[version]]);
+    if (statement === 'SELECT tidb_version()') return table('build', [['Edition: Community\nStore: tikv']]);
     if (statement === 'SELECT CONNECTION_ID()') return table('id', [[id]]);
     const running = [...this.#running].map(([waiter, one]) => ({ waiter, ...one }));
     const isVisible = (other: bigint): boolean => statement.includes('cluster_') || other >> 41n === id >> 41n;
@@ -93,6 +94,11 @@ async function openBalancedTidb(): Promise<SqlServer> {
   onTestFinished(() => void socket.close());
   return openSqlServer(`tidb://root@127.0.0.1:${(socket.address() as AddressInfo).port}`);
 }
+
+test('the store is read when the server is opened', async () => {
+  await using server = await openBalancedTidb();
+  expect(server.store).toBe('tikv');
+});
 
 test('a wait across nodes is found, and KILL gets the whole 64-bit id', async () => {
   await using server = await openBalancedTidb();

@@ -5,6 +5,6 @@ import { schemaChanges } from './schema-changes.js';
 
 /**
  * Schedules, by name, of anomalies that users of MySQL, MariaDB and TiDB have reported. The expectations
- * for MariaDB 10.11 and MySQL 9.6 are measured. Those for TiDB come from reports and documentation.
+ * are measured on MariaDB 10.11, MySQL 9.6 and TiDB on unistore, except for TiDB's shared locks, which unistore lacks.
  */
 export const anomalies = { ...lostUpdates, ...oldReads, ...locks, ...schemaChanges } as const;

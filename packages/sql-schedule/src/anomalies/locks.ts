@@ -52,6 +52,11 @@ export const locks = {
     setup: CREATE TABLE book (id INT PRIMARY KEY, shelf_id INT NOT NULL, FOREIGN KEY (shelf_id) REFERENCES shelf (id))
     setup: INSERT INTO shelf VALUES (1), (2)
 
+    # TiDB rejects shared locks under fair locking, which new clusters enable.
+    A: SET SESSION tidb_pessimistic_txn_fair_locking = OFF => skipped
+       when tidb_foreign_key_check_in_shared_lock=on => done
+    B: SET SESSION tidb_pessimistic_txn_fair_locking = OFF => skipped
+       when tidb_foreign_key_check_in_shared_lock=on => done
     A: BEGIN
     B: BEGIN
     A: INSERT INTO book VALUES (10, 1) => 1 changed

@@ -7,7 +7,9 @@ export const schemaChanges = {
     A: BEGIN
     A: INSERT INTO note VALUES (1) => 1 changed
     B: SELECT id FROM note => no rows
+    # TiDB reports 8028 instead if any other schema changes at that moment.
     A: CREATE TABLE note (id INT) => error 1050
+       when tidb => error 1050 or error 8028
     B: SELECT id FROM note => 1
     A: ROLLBACK
 

@@ -56,8 +56,8 @@ function column(text: string): Record<Anomaly, AnomalyVerdict> {
 const innodb = ['mariadb', 'mysql'] as const;
 
 /**
- * The known isolation profiles. InnoDB's were measured on MariaDB 10.11 and MySQL 9.6. TiDB's are derived from its
- * source and from the results recorded by its own lock and conflict tests. TiDB takes its snapshot at BEGIN rather than
+ * The known isolation profiles. InnoDB's were measured on MariaDB 10.11 and MySQL 9.6, and TiDB's on unistore, its
+ * built-in store. TiDB takes its snapshot at BEGIN rather than
  * at the first read. Every session begins before the first move, so under REPEATABLE READ the reader of `G2 two edges`
  * sees no anomaly.
  */

@@ -1,6 +1,7 @@
 import type { Clock } from '@tikv-client/runtime';
 import { openSessions, SqlError } from '@tikv-client/sql-session';
 import type { LockWait, Session, SqlConnection, SqlServer, SqlValue, StepOutcome } from '@tikv-client/sql-session';
+import { isStatementTimeout } from '@tikv-client/sql-session/internal';
 import { describeExpectations, describeOutcome, describeWait, fits } from '../syntax/expectation.js';
 import type { Expectation } from '../syntax/expectation.js';
 import type { QueryLine, ScheduleLine } from '../syntax/parse-schedule.js';
@@ -141,6 +142,10 @@ class OrderRun {
     if (this.#options.purpose === 'observe') {
       if (this.#options.isSequential !== true) await (isSettled ? this.#readFinalState() : this.#probe());
     } else if (!this.#hasStoppedSession && !endsInWait) for (const rule of this.#order.finally) await this.#check(rule);
+    // A violation is saved with the results of its order, and the client's timeout is not a result.
+    if (this.#broken !== undefined)
+      for (const { outcome } of this.#events)
+        if (outcome?.ok === false && isStatementTimeout(outcome.error)) throw outcome.error;
     return {
       events: this.#events,
       choices: this.#choices,
@@ -273,6 +278,7 @@ class OrderRun {
     const { shown } = this.#sandbox;
     const expected = this.#expectedOf(rule);
     if (fits(outcome, expected, this.#values, shown)) return;
+    if (!outcome.ok && isStatementTimeout(outcome.error)) throw outcome.error;
     this.#broken ??= { rule, expected: describeExpectations(expected), actual: describeOutcome(outcome, shown) };
   }
 

@@ -1,7 +1,7 @@
 import { systemClock } from '@tikv-client/runtime';
 import { CapabilityMissingError } from '@tikv-client/sql-session';
 import type { SqlServer } from '@tikv-client/sql-session';
-import { checkServer } from '@tikv-client/sql-session/internal';
+import { checkServer, versionAndStore } from '@tikv-client/sql-session/internal';
 import { parseSchedule, withCollation } from '../syntax/parse-schedule.js';
 import type { QueryLine, Schedule, ScheduleLine, Variant } from '../syntax/parse-schedule.js';
 import { ScheduleRunner } from './schedule-runner.js';
@@ -39,7 +39,7 @@ export async function runSchedule(
   checkServer(server);
   const parsed = typeof schedule === 'object' ? schedule : parseSchedule(schedule);
   const missing = parsed.needs.find((capability) => !server.has(capability));
-  if (missing !== undefined) throw new CapabilityMissingError(missing, server.version);
+  if (missing !== undefined) throw new CapabilityMissingError(missing, versionAndStore(server));
   const plan = planSandbox(
     parsed,
     server.hasRecorded === undefined ? options : { database: options.database, allow: replayPermissions },

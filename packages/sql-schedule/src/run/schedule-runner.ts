@@ -13,7 +13,14 @@ import type {
 } from '@tikv-client/sql-session';
 import { BlockerCheck } from './blocker-check.js';
 import { cancelWaits } from './cancel-waits.js';
-import { describeExpectations, describeOutcome, describeWait, fits, waitFits } from '../syntax/expectation.js';
+import {
+  describeExpectations,
+  describeOutcome,
+  describeWait,
+  fits,
+  isResponse,
+  waitFits,
+} from '../syntax/expectation.js';
 import type { Expectation } from '../syntax/expectation.js';
 import type { QueryLine, Schedule, ScheduleLine, Variant } from '../syntax/parse-schedule.js';
 import type { Sandbox } from '../sandbox/sandbox.js';
@@ -282,8 +289,8 @@ export class ScheduleRunner {
       this.#waiting.delete(session);
       const outcome = await step.outcome();
       this.#checkBlocker(waiting, outcome);
+      this.#checkRecordable(line, outcome);
       this.#reportResult(line, outcome);
-      this.#warnOfRecordedError(line, outcome);
       this.#outcomes.push({ session, outcome });
       const text = `${session}: => ${this.#describe(outcome)}`;
       this.#transcript.push(text);
@@ -304,20 +311,24 @@ export class ScheduleRunner {
     const isSyntaxError = !outcome.ok && outcome.error instanceof SqlError && outcome.error.errno === syntaxError;
     if (isSyntaxError && expected.some(({ type }) => type === 'anything'))
       this.#fail(line, syntaxErrorAdvice, describeOutcome(outcome));
-    if (expected.some(({ type }) => type === 'anything')) this.#warnOfRecordedError(line, outcome);
+    if (expected.some(({ type }) => type === 'anything')) this.#checkRecordable(line, outcome);
     if (this.#fits(outcome, expected)) return;
     // Add the server's message to the error number if the line expected no error, or a certain message.
     const needsMessage = expected.some((one) => one.type === 'done' || (one.type === 'error' && 'text' in one));
-    const error = !outcome.ok && outcome.error instanceof SqlError ? outcome.error : undefined;
+    const error = !outcome.ok && isResponse(outcome) && outcome.error instanceof SqlError ? outcome.error : undefined;
     const explanation = needsMessage && error !== undefined ? ` (${this.#sandbox.shown(error.serverMessage)})` : '';
     this.#fail(line, describeExpectations(expected), this.#describe(outcome), explanation);
   }
 
   /**
-   * Warns if an error such as a missing table or privilege is recorded as the expected result. Such an error is usually
-   * a mistake in the schedule, and the test would keep passing with it.
+   * Fails if there is no response to record. Warns if an error such as a missing table or privilege is recorded as the
+   * expected result. Such an error is usually a mistake in the schedule, and the test would keep passing with it.
    */
-  #warnOfRecordedError(line: ScheduleLine | QueryLine, outcome: StepOutcome): void {
+  #checkRecordable(line: ScheduleLine | QueryLine, outcome: StepOutcome): void {
+    if (!isResponse(outcome)) {
+      this.#options.signal?.throwIfAborted();
+      this.#fail(line, 'a result to record', this.#describe(outcome));
+    }
     if (outcome.ok || !(outcome.error instanceof SqlError)) return;
     const { errno, serverMessage } = outcome.error;
     if (outcome.error.class === 'statement' || errno === noSchemaSelected)
@@ -330,7 +341,7 @@ export class ScheduleRunner {
   #reportResult({ number: line }: { readonly number: number }, outcome: StepOutcome): void {
     const { onResult } = this.#options;
     if (outcome.ok) onResult?.({ line, columns: outcome.result.columns });
-    else if (outcome.error instanceof SqlError) {
+    else if (isResponse(outcome) && outcome.error instanceof SqlError) {
       const { errno: code, serverMessage } = outcome.error;
       onResult?.({ line, columns: [], error: { code, message: this.#sandbox.shown(serverMessage) } });
     }

@@ -1,6 +1,6 @@
 import { SqlError } from '@tikv-client/sql-session';
 import type { LockWait, SqlResult, SqlValue, StepOutcome } from '@tikv-client/sql-session';
-import { errorClasses } from '@tikv-client/sql-session/internal';
+import { errorClasses, isStatementTimeout } from '@tikv-client/sql-session/internal';
 import { describeValue, parseRows, sameValue } from './literal.js';
 import type { Literal, ShowText } from './literal.js';
 import { hideQuoted, quote, unquote } from './quoted-text.js';
@@ -109,10 +109,16 @@ function valuesOf({ columns, rows }: SqlResult, place: number): SqlValue[] {
   return columns.map((name) => rows[place]?.[name] ?? null);
 }
 
-/** Formats an outcome in schedule syntax. */
+/** Whether an outcome is a result or an error of the server, as opposed to the client's timeout or cancellation. */
+export function isResponse(outcome: StepOutcome): boolean {
+  return outcome.ok || (outcome.error instanceof SqlError && !isStatementTimeout(outcome.error));
+}
+
+/** Formats an outcome in schedule syntax. The lack of a response has no syntax, and starts with `no response`. */
 export function describeOutcome(outcome: StepOutcome, shown: ShowText = (text) => text): string {
   if (!outcome.ok) {
     const { error } = outcome;
+    if (isStatementTimeout(error)) return error.serverMessage;
     return error instanceof SqlError ? `error ${error.errno}` : `no response: ${String(error)}`;
   }
   const { result } = outcome;

@@ -75,7 +75,7 @@ export function recordServer(
       } catch (error) {
         if (error instanceof SqlError) {
           answer.error = [error.errno, error.sqlState, secrets.mask(neutralize(error.serverMessage))];
-        }
+        } else answer.abandoned = true;
         throw error;
       } finally {
         session.pending = undefined;
@@ -120,6 +120,7 @@ export function recordServer(
     recording: () => ({
       product: inner.product,
       version: inner.version,
+      store: inner.store,
       run,
       sessions: sessions.map(({ session, serverId, answers }) => ({ session, serverId, answers: [...answers] })),
     }),

@@ -36,12 +36,15 @@ const responseSchema = z.strictObject({
   waits: z.enum(['row', 'table', 'metadata', 'global', 'named', 'unknown']).optional(),
   /** Whether the response arrived only after a call of the server's `kill` for this connection. */
   killed: z.boolean().optional(),
+  /** Whether the client gave up before any response, for example at the test's timeout. */
+  abandoned: z.boolean().optional(),
 });
 
 const headerSchema = z.strictObject({
   format: z.literal('tikv-harness recording 1'),
   product: z.enum(['tidb', 'mysql', 'mariadb']),
   version: z.string(),
+  store: z.string().optional(),
   run: z.strictObject({ seed: z.string(), scale: z.number() }).optional(),
 });
 
@@ -64,6 +67,8 @@ export interface Recording {
   readonly product: RecordingHeader['product'];
   /** The text of its VERSION(). */
   readonly version: string;
+  /** TiDB's storage engine, which decides with the version which tests are skipped. Absent if it was not known. */
+  readonly store?: string | undefined;
   /** The seed and scale of the test run. A replay needs the same values to send the same statements. */
   readonly run?: RecordingHeader['run'];
   /** One entry for each connection. */
@@ -76,8 +81,8 @@ export class RecordingError extends Error {
 }
 
 /** Serializes a recording as JSON Lines: a header, then one line for each session, sorted by name. */
-export function formatRecording({ sessions, product, version, run }: Recording): string {
-  const header: RecordingHeader = { format: 'tikv-harness recording 1', product, version, run };
+export function formatRecording({ sessions, product, version, store, run }: Recording): string {
+  const header: RecordingHeader = { format: 'tikv-harness recording 1', product, version, store, run };
   const sorted = sessions.toSorted((a, b) => (a.session < b.session ? -1 : 1));
   return [header, ...sorted].map((line) => `${JSON.stringify(line)}\n`).join('');
 }
@@ -88,9 +93,9 @@ export function parseRecording(text: string): Recording {
     .split('\n')
     .map((line, at) => ({ line, number: at + 1 }))
     .filter(({ line }) => line.trim() !== '');
-  const { product, version, run } = parseLine(headerSchema, first.line, first.number);
+  const { product, version, store, run } = parseLine(headerSchema, first.line, first.number);
   const sessions = others.map(({ line, number }) => parseLine(sessionSchema, line, number));
-  return { product, version, run, sessions };
+  return { product, version, store, run, sessions };
 }
 
 function parseLine<T>(schema: z.ZodType<T>, line: string, number: number): T {

@@ -66,6 +66,7 @@ interface Pending {
 class ReplayServer implements SqlServer {
   readonly product: SqlServer['product'];
   readonly version: string;
+  readonly store: string | undefined;
   readonly address: string;
   readonly #sessions: ReadonlyMap<string, RecordedSession>;
   readonly #names = new SessionNames();
@@ -79,16 +80,17 @@ class ReplayServer implements SqlServer {
   #pollsSinceAnswer = 0;
   readonly #clock: Pick<Clock, 'nextTurn'>;
 
-  constructor({ product, version, sessions }: Recording, name: string, clock: Pick<Clock, 'nextTurn'>) {
+  constructor({ product, version, store, sessions }: Recording, name: string, clock: Pick<Clock, 'nextTurn'>) {
     this.#clock = clock;
     this.product = product;
     this.version = version;
+    this.store = store;
     this.address = `replay:${name}`;
     this.#sessions = new Map(sessions.map((session) => [session.session, session]));
   }
 
   has(capability: Parameters<SqlServer['has']>[0]): boolean {
-    return capabilityOf(this.version, capability);
+    return capabilityOf(this, capability);
   }
 
   readonly hasRecorded = (statement: string, connectionName: string): boolean => {
@@ -205,6 +207,8 @@ class ReplayConnection implements SqlConnection {
     const answer = this.#match(statement, options);
     if (options.infile !== undefined) await this.#checkFile(statement, answer, options.infile);
     await this.#waitUntilDue(answer, options.signal);
+    if (answer.abandoned === true)
+      throw new NotRecordedError(this.#session.session, statement, 'the recorded run did not wait for its response');
     if (answer.error !== undefined) {
       const [errno, sqlState, message] = answer.error;
       throw new SqlError({ errno, sqlState, serverMessage: this.#schemas.toOwn(message), statement });

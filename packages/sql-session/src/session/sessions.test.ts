@@ -89,6 +89,19 @@ describe('sessions', () => {
     expect(clock.monotonic() - begin).toBe(5000);
   });
 
+  it.each([
+    ['tidb', 1205, [true, false]],
+    ['tidb', 3572, [false, false]],
+    ['mariadb', 1205, [false, false]],
+  ])('on %s, report a wait that no view listed if it ends with error %i: %j', async (product, errno, expected) => {
+    const clock = new SimulatedClock();
+    const server = new ScriptedServer(() => clock.sleep(1000).then(() => failure(errno)));
+    Object.assign(server, { product, waits: [] });
+    await using s = await openSessions(server, ['A'], { clock });
+    const step = s.A.start('update');
+    expect([await clock.runUntil(step.blocked()), await clock.runUntil(step.blocked())]).toEqual(expected);
+  });
+
   it('return errors as values, and reject a full queue and duplicate names', async () => {
     const server = new ScriptedServer(() => failure(1213));
     await using s = await openSessions(server, ['A'], { maxQueued: 1 });

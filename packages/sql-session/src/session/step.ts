@@ -2,6 +2,7 @@ import { deadlineAfter, waitWithin } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
 import type { SqlResult, SqlServer } from '../sql/connection.js';
 import type { LockWait } from '../sql/lock-wait.js';
+import { SqlError } from '../sql/sql-error.js';
 
 /** The result or error of a statement, as a value. */
 export type StepOutcome =
@@ -14,7 +15,10 @@ export interface Step {
   readonly session: string;
   /** The SQL text. */
   readonly statement: string;
-  /** Resolves to `true` as soon as the statement waits for a lock, or to `false` when it finishes. */
+  /**
+   * Resolves to `true` as soon as the statement waits for a lock, or to `false` when it finishes. If TiDB ends a wait
+   * with a lock wait timeout before its lock views have listed it, the first call still resolves to `true`.
+   */
   blocked(): Promise<boolean>;
   /**
    * Like `blocked`, but resolves to the lock wait, or to undefined when the statement finishes. A statement that is
@@ -53,6 +57,7 @@ const quietWithoutViewsMs = 250;
  * often slow than blocked.
  */
 const quietOnTidbMs = 5_000;
+const lockWaitTimeout = 1205;
 
 export class SessionStep implements Step {
   readonly session: string;
@@ -82,7 +87,7 @@ export class SessionStep implements Step {
   async waitsFor(): Promise<LockWait | undefined> {
     const inFront = await this.#parts.before?.waitsFor();
     if (inFront !== undefined) return inFront;
-    const wait = await this.#ownWait();
+    const wait = (await this.#ownWait()) ?? (await this.#missedWait());
     if (wait !== undefined && !this.#waited) this.#parts.onWait(wait);
     this.#waited ||= wait !== undefined;
     return wait;
@@ -129,6 +134,18 @@ export class SessionStep implements Step {
       }
       if (await this.#endsWithin(hasViews ? Math.min(leftMs, promptMs) : leftMs)) return undefined;
     }
+  }
+
+  /**
+   * The wait of a finished statement that no poll saw. Unistore lists a wait only after a second, which is also the
+   * shortest lock wait timeout. TiDB's error proves the wait, unlike MariaDB's, which NOWAIT returns too.
+   */
+  async #missedWait(): Promise<LockWait | undefined> {
+    const { server, serverId, statement } = this.#parts;
+    const outcome = await this.#outcome;
+    const timedOut = !outcome.ok && outcome.error instanceof SqlError && outcome.error.errno === lockWaitTimeout;
+    if (!timedOut || this.#waited || server.product !== 'tidb') return undefined;
+    return { waiter: serverId(), blockers: [], kind: 'row', statement };
   }
 
   /** Returns undefined if the lock views cannot be read by the deadline, or the statement ends first. */

@@ -26,8 +26,12 @@ const table = {
   savepoints: { tidb: '6.2.0', mysql: true, mariadb: true },
   sequences: { tidb: true, mysql: false, mariadb: '10.3.0' },
   serializable: { tidb: false, mysql: true, mariadb: true },
+  /** Several transactions can hold a shared lock on one row, as for the parent row of a foreign key. */
+  'shared-locks': { tidb: true, mysql: true, mariadb: true },
   /** SKIP LOCKED omits rows that other sessions have locked. TiDB accepts the syntax but then locks nothing. */
   'skip-locked': { tidb: false, mysql: '8.0.1', mariadb: '10.6.0' },
+  /** A mode in which a write to a row that is newer than the snapshot aborts the transaction. */
+  'snapshot-isolation': { tidb: true, mysql: false, mariadb: '10.6.18' },
   /** innodb_snapshot_isolation: a write to a row that is newer than the snapshot fails with error 1020. */
   'snapshot-isolation-switch': { tidb: false, mysql: false, mariadb: '10.6.18' },
   /** Settings whose names begin with tidb_. */
@@ -37,6 +41,15 @@ const table = {
 
 /** A feature that only some servers or versions have. */
 export type Capability = keyof typeof table;
+
+/** The features that TiDB lacks on unistore, its built-in store. It has no importer, and every row lock is exclusive. */
+const missingOnUnistore: ReadonlySet<Capability> = new Set(['concurrent-imports', 'import-into', 'shared-locks']);
+
+/** What decides a server's capabilities. */
+interface Build {
+  readonly version: string;
+  readonly store?: string | undefined;
+}
 
 export function isCapability(name: string): name is Capability {
   return Object.hasOwn(table, name);
@@ -60,7 +73,13 @@ export function productOf(version: string): SqlProduct {
   return /mariadb/i.test(version) ? 'mariadb' : 'mysql';
 }
 
-export function capabilityOf(version: string, capability: Capability): boolean {
+/** Names a server in a message about its capabilities, such as `8.0.11-TiDB-v8.5.1 on unistore`. */
+export function versionAndStore({ version, store }: Build): string {
+  return store === undefined ? version : `${version} on ${store}`;
+}
+
+export function capabilityOf({ version, store }: Build, capability: Capability): boolean {
+  if (store === 'unistore' && missingOnUnistore.has(capability)) return false;
   const product = productOf(version);
   const since: Since = table[capability][product];
   if (typeof since === 'boolean') return since;

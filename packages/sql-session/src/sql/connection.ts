@@ -79,11 +79,16 @@ export interface SqlServer extends AsyncDisposable {
   readonly product: SqlProduct;
   /** The full text of VERSION(). */
   readonly version: string;
+  /**
+   * TiDB's storage engine, as `tidb_version()` names it: `tikv`, or `unistore` for the built-in one. It is undefined for
+   * other products, and if it is not known. TiDB is then assumed to have the features that it has on TiKV.
+   */
+  readonly store?: string | undefined;
   /** The server's address, without the password. */
   readonly address: string;
   /** Opens a connection. Rejects with SqlError. */
   connect(options?: ConnectOptions): Promise<SqlConnection>;
-  /** Returns whether this server version has a feature by default. */
+  /** Returns whether this server's version and store have a feature by default. */
   has(capability: Capability): boolean;
   /** Kills a connection's current statement, or the connection itself. */
   kill(serverId: number, what: 'query' | 'connection'): Promise<void>;

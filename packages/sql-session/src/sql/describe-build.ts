@@ -43,10 +43,14 @@ async function queryRows(connection: SqlConnection, sql: string): Promise<readon
   }
 }
 
+/** Returns one value from the text of `tidb_version()`. */
+export function buildFact(text: string, name: 'Git Commit Hash' | 'Store'): string | undefined {
+  return new RegExp(`^${name}: *(\\S+)`, 'm').exec(text)?.[1];
+}
+
 /** Extracts facts from lines such as `Git Commit Hash: 945d07c5…` and `Store: tikv`. */
 export function buildFacts(text: string): readonly string[] {
-  const fact = (name: string): string | undefined => new RegExp(`^${name}: *(\\S+)`, 'm').exec(text)?.[1];
-  const [commit, store] = [fact('Git Commit Hash'), fact('Store')];
+  const [commit, store] = [buildFact(text, 'Git Commit Hash'), buildFact(text, 'Store')];
   return [
     ...(commit === undefined ? [] : [`commit ${commit.slice(0, 12)}`]),
     ...(store === undefined ? [] : [`store ${store}`]),

@@ -26,6 +26,7 @@ export function interceptServer(server: SqlServer, interceptor: ServerIntercepto
   return {
     product: server.product,
     version: server.version,
+    store: server.store,
     address: server.address,
     has: (capability) => server.has(capability),
     kill: (serverId, what) => server.kill(serverId, what),

@@ -49,7 +49,12 @@ describe('servers', () => {
     ['8.0.11-TiDB-v8.0.0', 'tidb', 'concurrent-imports', true],
   ] as const)('%s is %s; %s: %s', (version, product, capability, can) => {
     expect(productOf(version)).toBe(product);
-    expect(capabilityOf(version, capability)).toBe(can);
+    expect(capabilityOf({ version }, capability)).toBe(can);
+  });
+
+  it.each(['import-into', 'concurrent-imports', 'shared-locks'] as const)('only unistore lacks %s', (capability) => {
+    const on = (store?: string): boolean => capabilityOf({ version: '8.0.11-TiDB-v8.5.1', store }, capability);
+    expect([on('unistore'), on('tikv'), on(undefined)]).toEqual([false, true, true]);
   });
 
   it('parses an address', () => {

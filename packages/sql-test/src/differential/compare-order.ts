@@ -1,4 +1,4 @@
-import { SqlError } from '@tikv-client/sql-session';
+import { isStatementTimeout } from '@tikv-client/sql-session/internal';
 import type { Observation, ResultSet, Round } from './observe.js';
 
 /** The step at which two servers first disagree. */
@@ -76,5 +76,5 @@ function compareBy<Item>(samples: Samples<Item>, partOf: (item: Item) => unknown
 /** Whether a statement was only seen not to respond: its wait was inferred, or the client's timeout killed it. */
 export function maybeSlow({ wait, outcome }: Observation): boolean {
   if (outcome?.ok !== false) return wait?.kind === 'unknown';
-  return outcome.error instanceof SqlError && outcome.error.serverMessage.startsWith('no response within');
+  return isStatementTimeout(outcome.error);
 }

@@ -14,6 +14,7 @@ export function reuseConnections(server: SqlServer): SqlServer {
   return {
     product: server.product,
     version: server.version,
+    store: server.store,
     address: server.address,
     has: (capability) => server.has(capability),
     kill: (serverId, what) => server.kill(serverId, what),

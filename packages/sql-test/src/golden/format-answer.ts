@@ -1,5 +1,6 @@
 import { SqlError } from '@tikv-client/sql-session';
 import type { SqlResult, SqlValue } from '@tikv-client/sql-session';
+import { isStatementTimeout } from '@tikv-client/sql-session/internal';
 
 /** Formats a result for a golden file: tab-separated column names and rows, or the number of changed rows. */
 export function formatAnswer({ columns, rows, affectedRows, warnings }: SqlResult, sorted: boolean): string {
@@ -9,8 +10,12 @@ export function formatAnswer({ columns, rows, affectedRows, warnings }: SqlResul
   return [columns.join('\t'), ...(sorted ? lines.toSorted() : lines), ...notes].join('\n');
 }
 
-/** Formats an error as its number and SQLSTATE. It omits the message, which differs between server versions. */
+/**
+ * Formats an error as its number and SQLSTATE. It omits the message, which differs between server versions. It rethrows
+ * anything that is not the server's response, such as the client's timeout.
+ */
 export function formatError(error: unknown): string {
+  if (isStatementTimeout(error)) throw error;
   if (error instanceof SqlError) return `error ${error.errno} ${error.sqlState}`;
   throw error;
 }

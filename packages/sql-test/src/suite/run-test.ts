@@ -2,7 +2,7 @@ import { SeededRandom, systemClock, systemRandom, waitWithin } from '@tikv-clien
 import type { Clock, Random } from '@tikv-client/runtime';
 import { openSessions, SqlError } from '@tikv-client/sql-session';
 import type { SqlConnection, SqlServer } from '@tikv-client/sql-session';
-import { checkServer } from '@tikv-client/sql-session/internal';
+import { checkServer, versionAndStore } from '@tikv-client/sql-session/internal';
 import { runWorkflow } from '@tikv-client/workflow';
 import type { TargetFaults } from '@tikv-client/workloads';
 import { DataFolder } from './data-folder.js';
@@ -155,7 +155,7 @@ class TestRun {
     if (missing.length > 0) {
       return {
         outcome: 'skipped',
-        reason: `${this.#server.product} ${this.#server.version} does not support ${missing.join(', ')}`,
+        reason: `${this.#server.product} ${versionAndStore(this.#server)} does not support ${missing.join(', ')}`,
       };
     }
     const { skipReason } = this.#faults;

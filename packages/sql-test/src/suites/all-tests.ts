@@ -14,6 +14,7 @@ import { loadData } from './import/load-data.js';
 import { monitoredImports } from './import/monitored-imports.js';
 import { anomalyMatrix } from './isolation/anomaly-matrix.js';
 import { reportedAnomalies } from './isolation/reported-anomalies.js';
+import { namingKnownBugs } from './known-bugs.js';
 import { scaleBasic } from './scale/scale-basic.js';
 import { basicTransactions } from './txn/basic-transactions.js';
 import { deadlockDetection } from './txn/deadlock-detection.js';
@@ -54,4 +55,4 @@ export const suiteTests: readonly Test[] = [
   ...monitoredImports,
   ...anomalyMatrix,
   ...reportedAnomalies,
-];
+].map(namingKnownBugs);

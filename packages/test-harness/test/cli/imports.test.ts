@@ -74,5 +74,5 @@ test('the test of concurrent imports is skipped on a server that runs one job at
     suiteTests.find(({ id }) => id === 'M02')!,
     server,
   );
-  expect([outcome, reason]).toEqual(['skipped', expect.stringContaining('runs one import job at a time')]);
+  expect([outcome, reason]).toEqual(['skipped', expect.stringContaining('does not support concurrent-imports')]);
 });

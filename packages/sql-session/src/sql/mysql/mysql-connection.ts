@@ -5,6 +5,7 @@ import { deadlineAfter, waitWithin } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
 import type { QueryOptions, SqlConnection, SqlResult } from '../connection.js';
 import { SqlError } from '../sql-error.js';
+import { statementTimeout } from '../statement-timeout.js';
 import { toSqlError } from './errors.js';
 import { toResult } from './values.js';
 
@@ -51,10 +52,10 @@ export class MysqlConnection implements SqlConnection {
       settled = true;
     });
     try {
-      return await waitWithin(tracked, clock, { deadline, signal }, () => new Timeout(timeoutMs));
+      return await waitWithin(tracked, clock, { deadline, signal }, () => new Timeout());
     } catch (error) {
       if (settled) throw error;
-      return await this.#interrupt(response, error instanceof Timeout ? error.toSqlError(statement) : error);
+      return await this.#interrupt(response, error instanceof Timeout ? statementTimeout(timeoutMs, statement) : error);
     }
   }
 
@@ -136,8 +137,8 @@ export class MysqlConnection implements SqlConnection {
       }
     };
     const [end, kill] = await Promise.allSettled([
-      waitWithin(response, clock, limits, () => new Timeout(killGraceMs)),
-      waitWithin(killIt(), clock, limits, () => new Timeout(killGraceMs)),
+      waitWithin(response, clock, limits, () => new Timeout()),
+      waitWithin(killIt(), clock, limits, () => new Timeout()),
     ]);
     if (end.status === 'fulfilled' && end.value.columns.length === 0) return end.value;
     const stuck = (part: PromiseSettledResult<unknown>): boolean =>
@@ -147,19 +148,7 @@ export class MysqlConnection implements SqlConnection {
   }
 }
 
-class Timeout extends Error {
-  readonly #ms: number;
-
-  constructor(ms: number) {
-    super(`no response within ${ms} ms`);
-    this.#ms = ms;
-  }
-
-  toSqlError(statement: string): SqlError {
-    const serverMessage = `no response within ${this.#ms} ms, statement killed`;
-    return new SqlError({ errno: 1317, sqlState: '70100', serverMessage, statement });
-  }
-}
+class Timeout extends Error {}
 
 function noFile(): Readable {
   const missing = new Error('the server requested a file: pass its bytes in the infile option');

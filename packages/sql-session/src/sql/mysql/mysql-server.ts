@@ -3,6 +3,7 @@ import type { Clock } from '@tikv-client/runtime';
 import { capabilityOf, productOf } from '../capabilities.js';
 import type { Capability, SqlProduct } from '../capabilities.js';
 import type { ConnectOptions, SqlConnection, SqlServer, SqlValue } from '../connection.js';
+import { buildFact } from '../describe-build.js';
 import { joinHostPort } from '../host-port.js';
 import type { LockWait } from '../lock-wait.js';
 import type { ServerAddress } from '../server-address.js';
@@ -17,6 +18,7 @@ import { MysqlConnection } from './mysql-connection.js';
 export class MysqlServer implements SqlServer {
   readonly product: SqlProduct;
   readonly version: string;
+  readonly store: string | undefined;
   readonly address: string;
   readonly #address: ServerAddress;
   readonly #clock: Clock;
@@ -27,10 +29,11 @@ export class MysqlServer implements SqlServer {
   readonly #locks: LockMonitor;
   #closed = false;
 
-  constructor(address: ServerAddress, version: string, clock: Clock) {
+  constructor(address: ServerAddress, version: string, store: string | undefined, clock: Clock) {
     this.#address = address;
     this.#clock = clock;
     this.version = version;
+    this.store = store;
     this.product = productOf(version);
     this.#locks = new LockMonitor({
       product: this.product,
@@ -44,11 +47,23 @@ export class MysqlServer implements SqlServer {
 
   static async open(address: ServerAddress, clock: Clock): Promise<MysqlServer> {
     const { driver, socket } = await dial(address, {});
+    const textOf = async (sql: string): Promise<string> => {
+      try {
+        const [rows] = await driver.query({ sql, rowsAsArray: true });
+        return String((rows as unknown[][])[0]?.[0]);
+      } catch (error) {
+        throw toSqlError(error, sql, 'connecting');
+      }
+    };
+    // A proxy or a mock may reject the function, which leaves the store unknown.
+    const unlessRejected = (error: unknown): string => {
+      if (error instanceof SqlError && error.class !== 'connection') return '';
+      throw error;
+    };
     try {
-      const [rows] = await driver.query({ sql: 'SELECT VERSION()', rowsAsArray: true });
-      return new MysqlServer(address, String((rows as unknown[][])[0]?.[0]), clock);
-    } catch (error) {
-      throw toSqlError(error, 'SELECT VERSION()', 'connecting');
+      const version = await textOf('SELECT VERSION()');
+      const build = productOf(version) === 'tidb' ? await textOf('SELECT tidb_version()').catch(unlessRejected) : '';
+      return new MysqlServer(address, version, buildFact(build, 'Store'), clock);
     } finally {
       driver.destroy();
       socket.destroy();
@@ -78,7 +93,7 @@ export class MysqlServer implements SqlServer {
   }
 
   has(capability: Capability): boolean {
-    return capabilityOf(this.version, capability);
+    return capabilityOf(this, capability);
   }
 
   async kill(serverId: number, what: 'query' | 'connection'): Promise<void> {

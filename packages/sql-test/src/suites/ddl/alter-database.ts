@@ -1,4 +1,5 @@
 import { defineTest } from '../../suite/test.js';
+import { sendDdl } from './send-ddl.js';
 
 /** Each clause, with the schema's expected character set and collation afterwards. */
 const changes: readonly (readonly [clause: string, charset: string, collation: string])[] = [
@@ -37,17 +38,17 @@ export const alterDatabase = [
         WHERE table_schema = DATABASE() AND table_name = 'heir'`;
       t.expect.value(await A.query(inherited), 'utf8mb4_general_ci', 'collation of a new column');
 
-      const newer = A.query(`ALTER DATABASE ${t.schema} COLLATE utf8mb4_0900_ai_ci`);
+      const newer = sendDdl(A, `ALTER DATABASE ${t.schema} COLLATE utf8mb4_0900_ai_ci`);
       if (t.server.has('utf8mb4-0900-collations'))
         t.expect.equal((await newer).rows.length, 0, 'rows of ALTER DATABASE');
       else await t.expect.rejects(newer, 1273, 'a collation that this server does not have');
       await t.expect.rejects(
-        A.query(`ALTER DATABASE ${t.schema} CHARACTER SET klingon`),
+        sendDdl(A, `ALTER DATABASE ${t.schema} CHARACTER SET klingon`),
         1115,
         'an unknown character set',
       );
       await t.expect.rejects(
-        A.query(`ALTER DATABASE ${t.schema} CHARACTER SET latin1 COLLATE utf8mb4_bin`),
+        sendDdl(A, `ALTER DATABASE ${t.schema} CHARACTER SET latin1 COLLATE utf8mb4_bin`),
         // TiDB reports conflicting declarations here, although it returns 1253 for CREATE TABLE.
         t.perProduct({ tidb: 1302, mysql: 1253, mariadb: 1253 }),
         'a collation of another character set',

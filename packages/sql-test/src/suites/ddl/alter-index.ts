@@ -1,4 +1,5 @@
 import { defineTest } from '../../suite/test.js';
+import { sendDdl } from './send-ddl.js';
 import { indexes } from './table-facts.js';
 
 export const alterIndex = [
@@ -35,7 +36,7 @@ export const alterIndex = [
       await A.query('ALTER TABLE users RENAME INDEX by_name TO by_first_name');
       const names = ['PRIMARY*(id)', 'by_city*(city,id)', 'by_first_name(name)'];
       t.expect.equal(await indexes(A, 'users'), names, 'indexes');
-      const absent = A.query('ALTER TABLE users RENAME INDEX by_name TO by_nothing');
+      const absent = sendDdl(A, 'ALTER TABLE users RENAME INDEX by_name TO by_nothing');
       await t.expect.rejects(absent, 1176, 'renaming a missing index');
       await t.expect.rejects(A.query('ALTER INDEX by_city ON users VISIBLE'), 1064, 'ALTER INDEX by itself');
     },

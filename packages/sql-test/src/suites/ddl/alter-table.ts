@@ -1,5 +1,6 @@
 import type { SqlValue } from '@tikv-client/sql-session';
 import { defineTest } from '../../suite/test.js';
+import { sendDdl } from './send-ddl.js';
 import { columnNames, indexes } from './table-facts.js';
 
 export const alterTable = [
@@ -11,7 +12,7 @@ export const alterTable = [
     run: async (t) => {
       const { A } = await t.sessions('A');
       const alter = async (...clauses: string[]): Promise<void> => {
-        for (const clause of clauses) await A.query(`ALTER TABLE users ${clause}`);
+        for (const clause of clauses) await sendDdl(A, `ALTER TABLE users ${clause}`);
       };
       const fact = async (column: string, name: string): Promise<SqlValue> => {
         const answer = await A.query(

@@ -1,4 +1,5 @@
 import { defineTest } from '../../suite/test.js';
+import { sendDdl } from './send-ddl.js';
 import { columnNames, indexes, listedTables } from './table-facts.js';
 
 const suite = 'ddl';
@@ -60,7 +61,7 @@ export const basicOperations = [
       const shown = await A.query('SHOW INDEX FROM users');
       t.expect.equal(shown.rows.length, 1, 'rows of SHOW INDEX');
       t.expect.equal(await indexes(A, 'users'), ['PRIMARY*(id)'], 'indexes');
-      await t.expect.rejects(A.query('DROP INDEX by_name ON users'), 1091, 'dropping it again');
+      await t.expect.rejects(sendDdl(A, 'DROP INDEX by_name ON users'), 1091, 'dropping it again');
     },
   }),
   defineTest({
@@ -74,7 +75,7 @@ export const basicOperations = [
       t.afterwards(`DROP DATABASE IF EXISTS ${other}`);
       await A.query(`CREATE DATABASE ${other}`);
       t.expect.rows(await A.query(`SHOW DATABASES LIKE '${other}'`), [[other]], 'schemas with this name');
-      await t.expect.rejects(A.query(`CREATE DATABASE ${other}`), 1007, 'creating it again');
+      await t.expect.rejects(sendDdl(A, `CREATE DATABASE ${other}`), 1007, 'creating it again');
     },
   }),
   defineTest({

@@ -1,5 +1,6 @@
 import { SqlError } from '@tikv-client/sql-session';
 import { defineTest } from '../../suite/test.js';
+import { sendDdl } from './send-ddl.js';
 import { columnNames, listedTables } from './table-facts.js';
 
 const suite = 'ddl';
@@ -27,7 +28,7 @@ export const concurrentOperations = [
       for (let round = 1; round <= 5; round++) {
         const [created, dropped] = await Promise.all([
           errnoOf(A.query('CREATE TABLE contested (id INT PRIMARY KEY)')),
-          errnoOf(B.query('DROP TABLE contested')),
+          errnoOf(sendDdl(B, 'DROP TABLE contested')),
         ]);
         t.expect.equal(created, 0, `round ${round}: error of CREATE`);
         // 1051: there was nothing to drop yet.

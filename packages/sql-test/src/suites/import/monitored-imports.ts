@@ -60,9 +60,8 @@ export const monitoredImports = [
     suite,
     title: 'three concurrent imports all finish with their own rows',
     tags: [...tags, 'concurrent'],
-    needs,
+    needs: [...needs, 'concurrent-imports'],
     run: async (t) => {
-      if (!t.server.has('concurrent-imports')) t.skip(`${t.server.version} runs one import job at a time`);
       const { A, B, C, monitor } = await t.sessions('A', 'B', 'C', 'monitor');
       const rows = t.rows(10_000, 100);
       const { path } = await writePeople(t, rows);

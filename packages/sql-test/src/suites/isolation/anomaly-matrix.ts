@@ -1,6 +1,7 @@
 import { hermitage, isolationProfiles, probeIsolation } from '@tikv-client/sql-schedule';
 import type { Anomaly, AnomalyVerdict, IsolationProfile } from '@tikv-client/sql-schedule';
 import { isolationLevels } from '@tikv-client/sql-schedule/internal';
+import type { Capability } from '@tikv-client/sql-session';
 import { defineTest } from '../../suite/test.js';
 import type { Test } from '../../suite/test.js';
 
@@ -11,6 +12,13 @@ export interface AnomalyFound {
   readonly verdict: AnomalyVerdict;
   readonly expected: AnomalyVerdict;
 }
+
+/** What each level requires. A test that declares it is skipped before its schema is created. */
+const needsOfLevels: Readonly<Record<string, readonly Capability[]>> = {
+  RU: ['read-uncommitted'],
+  SI: ['snapshot-isolation'],
+  SER: ['serializable'],
+};
 
 /**
  * One test for each anomaly at each isolation level. It checks whether the server allows the anomaly, or how it
@@ -27,12 +35,11 @@ export function anomalyTests(onFound?: (found: AnomalyFound) => void): readonly 
         suite: 'isolation',
         title: `${about}: ${title}`,
         tags: [level],
+        needs: needsOfLevels[level] ?? [],
         async run(t) {
           const { product } = t.server;
           const profile = isolationProfiles.find((one) => one.level === level && one.products.includes(product));
           if (profile === undefined) return t.skip(`${product} does not support ${about}`);
-          const missing = profile.needs.find((capability) => !t.server.has(capability));
-          if (missing !== undefined) return t.skip(`${t.server.version} does not support ${missing}`);
           const { clock, signal, schema: database } = t;
           const options = { ...profile.options, database, clock, signal };
           const verdict = await probeIsolation(t.server, anomaly as Anomaly, options);

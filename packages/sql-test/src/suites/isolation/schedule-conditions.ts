@@ -22,6 +22,11 @@ const known: Readonly<Record<string, Conditions>> = {
     needs: ['snapshot-isolation-switch'],
     options: { settings: { innodb_snapshot_isolation: 'ON' } },
   },
+  'tidb_foreign_key_check_in_shared_lock=on': {
+    suffix: '.tidb_foreign_key_check_in_shared_lock-on',
+    needs: ['tidb-variables', 'shared-locks'],
+    options: { settings: { tidb_foreign_key_check_in_shared_lock: 'on' } },
+  },
 };
 
 /** Returns the server's defaults, and each combination of level and settings that a `when` clause names. */

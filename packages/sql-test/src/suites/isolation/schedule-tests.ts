@@ -162,7 +162,7 @@ async function runOnce(
     if (error instanceof SqlError && notOfSessions.has(error.errno) && error.statement.startsWith('SET SESSION '))
       t.skip(`${t.server.product} does not allow ${error.statement}: ${error.serverMessage}`);
     if (!(error instanceof ScheduleError)) throw error;
-    const advice = `${when} (if the sessions race, write: => ${error.expected} or ${error.actual})`;
-    throw reporter.failure(error, when === undefined ? '' : advice);
+    if (when === undefined || error.actual.startsWith('no response')) throw reporter.failure(error, when);
+    throw reporter.failure(error, `${when} (if the sessions race, write: => ${error.expected} or ${error.actual})`);
   }
 }
