@@ -127,6 +127,21 @@ test('on replay, a wait that timed out lasts until lockWaits has reported it', a
   expect(await work(replayServer(recording))).toMatchObject({ errno: 1205 });
 });
 
+test('a slow poll does not mark a statement that was sent after the poll was requested', async () => {
+  let respond = (): void => {};
+  const server = new ScriptedServer(() => new Promise<void>((resolve) => (respond = resolve)));
+  const recording = await recordingOf(server, async (recorded) => {
+    const connection = await recorded.connect({ name: 'A' });
+    server.waits = [{ waiter: connection.serverId, blockers: [], kind: 'metadata' }];
+    const poll = recorded.lockWaits();
+    const later = connection.query('later');
+    await poll;
+    respond();
+    await later;
+  });
+  expect(recording.sessions[0]?.answers).toEqual([{ ask: 'later' }]);
+});
+
 test('LOAD DATA with a different file does not match the recording', async () => {
   const work = (text: string) => async (server: SqlServer) =>
     (await server.connect({ name: 'A' })).query('LOAD DATA', { infile: bytes(text) });

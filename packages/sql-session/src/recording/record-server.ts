@@ -2,7 +2,6 @@ import { checkServer } from '../sql/check-arguments.js';
 import type { SqlResult, SqlServer } from '../sql/connection.js';
 import { interceptServer } from '../sql/intercept-server.js';
 import type { QueryInterceptor } from '../sql/intercept-server.js';
-import type { LockWait } from '../sql/lock-wait.js';
 import { maskSecrets } from '../sql/secret-patterns.js';
 import { Secrets } from '../sql/secrets.js';
 import { SqlError } from '../sql/sql-error.js';
@@ -112,8 +111,13 @@ export function recordServer(
         return inner.kill(serverId, what);
       },
       lockWaits: async () => {
+        // A slow poll can report a wait that has ended, which must not be attributed to the session's next statement.
+        const asked = new Set(sessions.flatMap(({ pending }) => pending ?? []));
         const waits = await inner.lockWaits();
-        for (const wait of waits ?? []) noteWait(sessions, wait);
+        for (const { waiter, kind } of waits ?? []) {
+          const pending = pendingOf(sessions, waiter);
+          if (pending !== undefined && asked.has(pending)) pending.waits = kind;
+        }
         return waits;
       },
     },
@@ -142,11 +146,6 @@ function outcome(result: SqlResult, text: (value: string) => string): Partial<Re
     ...(warnings !== 0 && { warnings }),
     ...(info !== '' && { info: text(info) }),
   };
-}
-
-function noteWait(sessions: readonly Listened[], { waiter, kind }: LockWait): void {
-  const pending = pendingOf(sessions, waiter);
-  if (pending !== undefined) pending.waits = kind;
 }
 
 function pendingOf(sessions: readonly Listened[], serverId: number): Growing | undefined {
