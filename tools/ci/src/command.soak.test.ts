@@ -119,3 +119,8 @@ test('lanes run concurrently, and a part without a lane waits for all of them', 
   ];
   expect((await run(parts)).ran).toEqual(['first', 'second', 'waits', 'alone', 'later']);
 });
+
+test('parts of different stages stay apart when the part between them is not selected', async () => {
+  const parts = [part('build', 'sleep 0.3', { lane: 'a' }), part('alone'), part('use', 'true', { lane: 'b' })];
+  expect((await run(parts, { args: ['build', 'use'] })).ran).toEqual(['build', 'use']);
+});

@@ -29,7 +29,10 @@ export async function runTier(
     for (const { name, command } of parts) surroundings.print(`${name.padEnd(24)}${command}`);
     return undefined;
   }
-  const { lines, totals } = summarize(await runParts(parts, { ...surroundings, waivers }), tier.isStrict);
+  const { lines, totals } = summarize(
+    await runParts(parts, { ...surroundings, tier: tier.parts, waivers }),
+    tier.isStrict,
+  );
   for (const line of ['', ...lines]) surroundings.print(line);
   return totals;
 }

@@ -18,6 +18,8 @@ export interface Result extends Counts {
 }
 
 interface Options {
+  /** The whole tier. Parts that it separates never run together, even if the parts between them are not selected. */
+  readonly tier: readonly Part[];
   readonly root: string;
   readonly env: NodeJS.ProcessEnv;
   /** The reasons for not running some parts, by name. */
@@ -26,7 +28,10 @@ interface Options {
 }
 
 /** Runs all parts, whatever fails, and returns their results in order. Passes are recorded in `reports/ci`. */
-export async function runParts(parts: readonly Part[], { root, env, waivers, print }: Options): Promise<Result[]> {
+export async function runParts(
+  parts: readonly Part[],
+  { tier, root, env, waivers, print }: Options,
+): Promise<Result[]> {
   const folder = join(root, 'reports/ci');
   mkdirSync(folder, { recursive: true });
   const inputs = fingerprints(root, parts, env);
@@ -44,7 +49,7 @@ export async function runParts(parts: readonly Part[], { root, env, waivers, pri
     return result;
   }
 
-  for (const stage of stagesOf(parts)) {
+  for (const stage of stagesOf(tier).map((all) => all.filter((part) => parts.includes(part)))) {
     const lanes = [...new Set(stage.map(({ lane }) => lane))];
     await Promise.all(
       lanes.map(async (lane) => {
