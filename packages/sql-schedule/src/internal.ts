@@ -2,7 +2,7 @@
 export { isolationLevels } from './isolation/isolation-profiles.js';
 export { countOrders } from './orders/enumerate-orders.js';
 export { searchOrders } from './orders/find-failing-order.js';
-export { orderOf, orderToCompare } from './orders/order-of.js';
+export { orderOf, orderToCompare, sequenceOf } from './orders/order-of.js';
 export { OrderRunner } from './orders/order-runner.js';
 export { separatePreparation } from './orders/preparation.js';
 export { recreateSchema } from './orders/run-order.js';
@@ -24,6 +24,7 @@ export { assertAllowed } from './sandbox/plan-sandbox.js';
 export { dropSchema } from './sandbox/sandbox.js';
 export { tokenize } from './sandbox/tokenize.js';
 export type { Token } from './sandbox/tokenize.js';
+export { describeHold } from './syntax/change-action.js';
 export { describeOutcome, describeWait } from './syntax/expectation.js';
 export { isIsolationLevel } from './syntax/facts.js';
 export { describeValue } from './syntax/literal.js';

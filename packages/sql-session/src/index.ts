@@ -15,6 +15,9 @@ export { RetriesExhaustedError, retry, RetryBudget } from './resilience/retry.js
 export type { RetryOptions } from './resilience/retry.js';
 export { runSqlTransaction } from './resilience/run-sql-transaction.js';
 export type { SqlTransactionOptions, SqlTransactionOutcome } from './resilience/run-sql-transaction.js';
+export { holdSchemaChange } from './schema-change/hold-schema-change.js';
+export type { HoldOptions, SchemaChange, SchemaChangeOptions } from './schema-change/hold-schema-change.js';
+export type { SchemaState } from './schema-change/schema-job.js';
 export { openSessions } from './session/open-sessions.js';
 export type { OpenSessionsOptions, Sessions } from './session/open-sessions.js';
 export { SessionPool } from './session/session-pool.js';

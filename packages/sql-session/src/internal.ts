@@ -2,6 +2,7 @@
 export { importJobOf, listImportJobs, showImportJob } from './import-jobs/import-job.js';
 export { watchHealth } from './resilience/watch-health.js';
 export type { Health } from './resilience/watch-health.js';
+export { changedTableOf, schemaStates } from './schema-change/schema-job.js';
 export { SessionStep } from './session/step.js';
 export { isCapability, versionAndStore } from './sql/capabilities.js';
 export { checkServer, checkText } from './sql/check-arguments.js';

@@ -4,7 +4,7 @@ import { runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
 import type { SqlServer } from '@tikv-client/sql-session';
 import { failure, interceptServer } from '@tikv-client/sql-session/internal';
 import { expect, test } from 'vitest';
-import { fuzzFeatures } from '../src/fuzz/one-server/features.js';
+import { changeFeatures, fuzzFeatures } from '../src/fuzz/one-server/features.js';
 import { FuzzLog } from '../src/fuzz/one-server/fuzz-log.js';
 import { generateCase } from '../src/fuzz/one-server/generate-case.js';
 import { groupFindings } from '../src/fuzz/one-server/grouping.js';
@@ -18,6 +18,8 @@ import type { Fault } from './journal-server.js';
 
 const fuzz = (server: SqlServer, options: FuzzServerOptions = {}): Promise<FuzzServerResult> =>
   fuzzServer(server, { schedules: 8, workers: 1, ...options });
+/** The fake evaluates no SQL, so it cannot follow the schema changes that begin with the eleventh schedule. */
+const exclude: FuzzFeature[] = ['schema-changes'];
 const signaturesOf = ({ groups }: FuzzServerResult): unknown[] => groups.map(({ signature }) => signature);
 const responding = (pattern: RegExp, response: ReturnType<Fault>, table = /^/) =>
   journalServer((sql, run, tables) => (pattern.test(sql) && table.test(tables) ? response : run(sql)));
@@ -38,17 +40,17 @@ async function fuzzUntil(server: SqlServer, signature: string): Promise<OrderGro
     found = groups.find((group) => group.signature === signature);
     if (found !== undefined) stop.abort(new Error('found'));
   };
-  await expect(fuzz(server, { schedules: 50, signal: stop.signal, onProgress })).rejects.toThrow(/^found$/);
+  await expect(fuzz(server, { schedules: 50, exclude, signal: stop.signal, onProgress })).rejects.toThrow(/^found$/);
   return found!;
 }
 
 test('a correct server passes, and keeps no schema', { tags: 'quick' }, async () => {
   const server = journalServer();
-  expect(await fuzz(server, { schedules: 15 })).toMatchObject({
+  expect(await fuzz(server, { schedules: 15, exclude })).toMatchObject({
     verdict: 'passed',
     summary: 'no wrong result in 15 schedules',
     warnings: [],
-    leftOut: [],
+    leftOut: ['schema-changes: excluded'],
   });
   expect(server.log.findLast((line) => line.includes('DATABASE'))).toContain('DROP');
 });
@@ -98,6 +100,28 @@ test('one bug is one group, which can be accepted or excluded without hiding a b
   expect(signaturesOf(broad)).toEqual(['index: with a plain table']);
 });
 
+test('a finding that is already saved or accepted costs one more run', async () => {
+  for (const accepted of [[], ['index: with strings']]) {
+    const runsUpTo = async (schedules: number): Promise<number> => {
+      let runs = 0;
+      await fuzz(responding(/FORCE INDEX/, noRows, /VARCHAR/), { schedules, accepted, onRun: () => void runs++ });
+      return runs;
+    };
+    expect((await runsUpTo(4)) - (await runsUpTo(1))).toBe(3 * 2);
+  }
+});
+
+test('shrinking stops 20 s after the duration, and the finding is still confirmed and saved', async () => {
+  const clock = new SimulatedClock();
+  const slow = journalServer(async (sql, run) => {
+    if (sql.startsWith('CREATE TABLE t ') && !sql.includes('id INT PRIMARY KEY)')) await clock.sleep(5000);
+    return sql.includes('FORCE INDEX') ? noRows : run(sql);
+  });
+  const { verdict, groups } = (await clock.runUntil(fuzz(slow, { clock, durationMs: 1000 })))!;
+  expect([verdict, groups[0]?.schedule]).toEqual(['wrong', expect.stringContaining('The time ran out')]);
+  expect(clock.monotonic()).toBeLessThanOrEqual(1000 + 20_000 + 5 * 5000);
+});
+
 test('a finding that only adds features is a variant, and the schedules of a crash are one group', () => {
   const signatures = [
     'index: with strings, dates',
@@ -144,6 +168,7 @@ test('features, levels and constraints that the server lacks are left out', asyn
       'SERIALIZABLE: error 4061 no',
       'foreign-keys: not enforced',
       'check-constraints: not enforced',
+      'schema-changes: the checks need a strict sql_mode',
       'savepoints: error 4061 no',
     ],
   });
@@ -176,6 +201,12 @@ test.each([
   const log = server.log.join('\n');
   for (const part of [log.slice(0, log.indexOf('SAVEPOINT')), log.slice(log.indexOf('t_copy'))])
     expect(part).toContain(`SET SESSION ${name} = ${value}`);
+});
+
+test('a setting that already has its required value is not set', async () => {
+  const server = responding(/@@tidb_txn_mode/, { rows: [{ setting: 'pessimistic' }] });
+  await fuzz(server, { schedules: 1 });
+  expect(server.log.filter((line) => line.includes('SET SESSION tidb_txn_mode'))).toEqual([]);
 });
 
 test('an engine without transactions is rejected, with the remedy', async () => {
@@ -272,7 +303,8 @@ test('an unknown feature, and a setting that would make a check wrong, are rejec
   expect(server.log).toEqual([]);
 });
 
-const syntax: Readonly<Record<FuzzFeature, RegExp>> = {
+const syntax: Readonly<Partial<Record<FuzzFeature, RegExp>>> = {
+  'descending-scans': /ORDER BY \w+ DESC|MAX\(/,
   strings: /VARCHAR/,
   collations: /COLLATE/,
   unsigned: /UNSIGNED/,
@@ -298,14 +330,19 @@ const syntax: Readonly<Record<FuzzFeature, RegExp>> = {
 };
 const cases = Array.from({ length: 20 }, (_, at) => generateCase(1, at * 10, { features: [], levels: [] }));
 
-test.each(fuzzFeatures)('schedules use %s unless the feature is excluded', (feature) => {
-  const isUsedWith = (features: readonly FuzzFeature[]): boolean =>
-    cases.some((testCase) => {
-      const { setup, lines } = scriptOf({ ...testCase, features }, 'tidb');
-      return [...setup, ...lines.map(({ sql }) => sql)].some((sql) => syntax[feature].test(sql));
-    });
-  expect([fuzzFeatures, fuzzFeatures.filter((one) => one !== feature)].map(isUsedWith)).toEqual([true, false]);
-});
+const ofChanges = new Set<FuzzFeature>([...changeFeatures, 'schema-changes']);
+
+test.each(fuzzFeatures.filter((one) => !ofChanges.has(one)))(
+  'schedules use %s unless the feature is excluded',
+  (feature) => {
+    const isUsedWith = (features: readonly FuzzFeature[]): boolean =>
+      cases.some((testCase) => {
+        const { setup, lines } = scriptOf({ ...testCase, features }, 'tidb');
+        return [...setup, ...lines.map(({ sql }) => sql)].some((sql) => syntax[feature]!.test(sql));
+      });
+    expect([fuzzFeatures, fuzzFeatures.filter((one) => one !== feature)].map(isUsedWith)).toEqual([true, false]);
+  },
+);
 
 test('a finding is known only if an earlier one has the same signature', () => {
   const log = new FuzzLog({});

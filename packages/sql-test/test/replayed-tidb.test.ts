@@ -2,6 +2,7 @@ import { formatRecording, parseRecording, recordServer, replayServer } from '@ti
 import { expect, test } from 'vitest';
 import { runTest } from '../src/index.js';
 import type { TestResult } from '../src/index.js';
+import { scheduleTests } from '../src/suites/isolation/schedule-tests.js';
 import { suiteTests } from '../src/suites/index.js';
 import { recordingOf } from './recorded.js';
 
@@ -44,4 +45,38 @@ test('a recording keeps the store, and one without a store has the capabilities 
   const again = parseRecording(formatRecording(recordServer(replayServer(recording)).recording()));
   expect(replayServer(again).has('import-into')).toBe(false);
   expect(replayServer({ ...again, store: undefined }).has('import-into')).toBe(true);
+});
+
+test('a recording of 0.7, which has no store, skips the tests that hold a schema change', async () => {
+  expect((await replay('D23', { ...recording, store: undefined })).outcome).toBe('skipped');
+});
+
+/** Recorded from a file `held.txt`. */
+const held = `setup: CREATE TABLE t (id INT PRIMARY KEY, v INT)
+D: [hold in write only, A on the previous schema] ALTER TABLE t ADD COLUMN w INT DEFAULT 7 => 'write only'
+A: INSERT INTO t VALUES (1, 10)
+A: COMMIT
+D: [hold in public]
+D: [cancel] => 'too late'
+D: [hold] => no rows
+D: [finish]
+D: [hold] ALTER TABLE t ADD INDEX (v) => 'delete only'
+D: [cancel] => 'cancelled'
+D: [finish] => error 8214
+D: [hold] ALTER TABLE t DROP COLUMN missing => no rows
+D: [finish] => error 1091
+D: [hold, A on the previous schema] ALTER TABLE t DROP COLUMN v
+finally: SELECT * FROM t => (1, 7)
+`;
+
+test.each([
+  ['holds, cancels and finishes changes', held, undefined],
+  [
+    'fails if its change ends before the state',
+    held.replace('[hold] => no rows', '[hold in delete only]'),
+    expect.stringMatching(/line 7.*its steps were: delete only, write only, write reorganization, public/s),
+  ],
+])('a schedule %s', async (_, text, reason) => {
+  const [schedule] = scheduleTests('held', text, { suite: 'schedules' });
+  expect((await runTest(schedule!, replayServer(recordingOf('tidb-held-changes')))).reason).toEqual(reason);
 });

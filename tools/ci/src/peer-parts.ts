@@ -32,7 +32,7 @@ export function peers(...names: string[]): Part[] {
         toolchains,
         ...(isNarrow ? [] : [sqlServers]),
         ...(/^real-tikv|^etcd-tikv-snapshot|tidb/.test(name) ? [programsIn('TIKV_BIN')] : []),
-        ...(name.includes('tidb') ? [programsIn('TIDB_BIN'), 'echo "$TIDB_URL"'] : []),
+        ...(name.includes('tidb') ? ['echo "$TIDB_URL"'] : []),
       ],
     };
   });

@@ -27,7 +27,7 @@ export const landing: readonly Part[] = [
   ].map((part) => ({ ...part, lane: 'main' })),
   // It has no lane, so the peers start after the build.
   { name: 'coverage-map', command: 'npm run coverage-map -- --totals' },
-  ...peers('released-programs', 'python', 'etcd3', 'sql-suites'),
+  ...peers('released-programs', 'python', 'etcd3', 'sql-suites', 'sql-changes'),
 ];
 
 /** A release must pass these too. */
@@ -53,11 +53,25 @@ export const release: readonly Part[] = [
   ...longPeers('etcd', 'etcd-3', 'etcd-mixed-versions', 'porcupine', 'mysql'),
   ...peers('etcd3-contention', 'etcd3-dependents', 'jetcd', 'etcd-client-py', 'etcd3gw'),
   ...peers('etcd-flags', 'etcd-migrate', 'etcd-migrate-tikv', 'etcd-proxies'),
-  ...peers('sql', 'mysql-suites', 'sql-two-servers', 'deploy', 'browser', 'grpc', 'h2spec', 'raft', 'raft-random'),
+  ...peers(
+    'sql',
+    'mysql-suites',
+    'mysql-changes',
+    'sql-two-servers',
+    'deploy',
+    'browser',
+    'grpc',
+    'h2spec',
+    'raft',
+    'raft-random',
+  ),
 
   // These need `TIKV_BIN`.
   ...peers('real-tikv-cases', 'real-tikv-tests', 'real-tikv-demo', 'real-tikv-differential'),
   ...peers('real-tikv-tls', 'real-tikv-disks', 'real-tikv-etcd', 'real-tikv-etcd-large'),
+
+  // These need a scratch TiDB at `TIDB_URL`.
+  ...peers('tidb-suites', 'tidb-fuzz'),
 
   ...longPeers('etcd-kill', 'etcd-restart', 'production', 'node-versions'),
   ...peers('etcd-client', 'etcd-surroundings', 'etcd-large', 'etcd-wrong-procedures', 'etcd-tikv-snapshot'),
@@ -74,6 +88,4 @@ export const release: readonly Part[] = [
 ];
 
 /** The peer jobs that are in neither tier, each with the reason. */
-export const unscheduled: Readonly<Record<string, string>> = {
-  'tidb-suites': 'It needs a running TiDB at TIDB_URL, which no script starts.',
-};
+export const unscheduled: Readonly<Record<string, string>> = {};

@@ -50,6 +50,7 @@ import { runRealEtcd, runRealEtcdLarge } from './etcd/real-tikv/run-real-etcd.js
 import { runRealFullDisks } from './real-operations/full-disks.js';
 import { runRealTls } from './real-operations/mutual-tls.js';
 import { runSoak } from './tikv/txn/soak.js';
+import { runChanges, runFuzzOnTidb } from './sql/run-changes.js';
 import { runOneServerFuzz } from './sql/run-one-server-fuzz.js';
 import { runSql } from './sql/run-sql.js';
 import { runSuites, runSuitesOnTidb } from './sql/run-suites.js';
@@ -244,6 +245,13 @@ export const jobs: readonly Job[] = [
   { name: 'sql-suites', about: 'the suites of the harness on MariaDB', lane: 'other', run: () => runSuites('mariadb') },
   { name: 'mysql-suites', about: 'the suites of the harness on MySQL', lane: 'other', run: () => runSuites('mysql') },
   {
+    name: 'sql-changes',
+    about: 'generated schema changes on MariaDB',
+    lane: 'other',
+    run: () => runChanges('mariadb'),
+  },
+  { name: 'mysql-changes', about: 'generated schema changes on MySQL', lane: 'other', run: () => runChanges('mysql') },
+  {
     name: 'sql-two-servers',
     about: 'the harness on MariaDB against MySQL',
     lane: 'other',
@@ -272,6 +280,12 @@ export const jobs: readonly Job[] = [
     about: 'the suites of the harness on the TiDB at TIDB_URL',
     lane: 'other',
     run: runSuitesOnTidb,
+  },
+  {
+    name: 'tidb-fuzz',
+    about: 'ten minutes of generated schedules on the TiDB at TIDB_URL',
+    long: true,
+    run: runFuzzOnTidb,
   },
   {
     name: 'simulated-seeds',

@@ -5,7 +5,7 @@ import type { Order, StatementLine } from './run-order.js';
 
 /** Extracts the lines to interleave. Throws ScheduleSyntaxError if the schedule has no rule or only one session. */
 export function orderOf({ setup, lines, always, finally: last }: Schedule): Order {
-  const statements = statementsIn(lines, ({ eventually }) => !eventually);
+  const statements = statementsIn(lines, ({ eventually, change }) => !eventually && change === undefined);
   if (sessionsOf(statements).length < 2) throw new ScheduleSyntaxError(1, 'interleaving needs at least two sessions');
   const rules = { always: always.filter(isRule), finally: last.filter(isRule) };
   if (rules.always.length + rules.finally.length === 0)
@@ -20,6 +20,12 @@ const isRule = ({ variants }: QueryLine): boolean => variants.length > 0;
 
 /** Extracts the lines to run on two servers. Throws ScheduleSyntaxError if a line is not a plain statement. */
 export function orderToCompare({ setup, lines, always, finally: last }: Schedule): Order {
+  const statements = statementsIn(lines, ({ eventually, loseAnswer, change }) => !eventually && !loseAnswer && !change);
+  return { setup, lines: statements, always, finally: last };
+}
+
+/** Extracts the lines for a sequential run, which can also hold schema changes. */
+export function sequenceOf({ setup, lines, always, finally: last }: Schedule): Order {
   const statements = statementsIn(lines, ({ eventually, loseAnswer }) => !eventually && !loseAnswer);
   return { setup, lines: statements, always, finally: last };
 }

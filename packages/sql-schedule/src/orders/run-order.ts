@@ -2,12 +2,14 @@ import type { Clock } from '@tikv-client/runtime';
 import { openSessions, SqlError } from '@tikv-client/sql-session';
 import type { LockWait, Session, SqlConnection, SqlServer, SqlValue, StepOutcome } from '@tikv-client/sql-session';
 import { isStatementTimeout } from '@tikv-client/sql-session/internal';
+import type { ChangeAction } from '../syntax/change-action.js';
 import { describeExpectations, describeOutcome, describeWait, fits } from '../syntax/expectation.js';
 import type { Expectation } from '../syntax/expectation.js';
 import type { QueryLine, ScheduleLine } from '../syntax/parse-schedule.js';
 import type { Sandbox } from '../sandbox/sandbox.js';
 import { cancelWaits } from '../run/cancel-waits.js';
 import type { BlockedStep } from '../run/cancel-waits.js';
+import { HeldChanges } from '../run/held-changes.js';
 import { expectedUnder, isSkipped, settingStatements } from '../run/session-settings.js';
 import type { SessionSettings } from '../run/session-settings.js';
 import type { Choice } from './enumerate-orders.js';
@@ -55,6 +57,8 @@ export interface OrderMode extends SessionSettings {
   readonly isSequential?: boolean | undefined;
   /** Whether the previous run had the same tables, so that the setup empties them instead of creating them. */
   readonly keepsTables?: boolean | undefined;
+  /** Called after each line, with the events so far. If it returns true, the remaining lines are not sent. */
+  readonly isOver?: ((events: readonly OrderEvent[]) => boolean) | undefined;
   /** Called before a line is sent, with the events so far. The list grows afterwards. */
   readonly onSend?: ((text: string, events: readonly OrderEvent[]) => void) | undefined;
 }
@@ -194,6 +198,7 @@ class OrderRun {
       signal,
       timeoutMs,
     });
+    await using changes = new HeldChanges(this.#server, sessions, { clock, signal, timeoutMs });
     this.#sessions = names.map((name) => sessions[name]!);
     while (this.#left.length > 0 || this.#blocked.length > 0) {
       const ready = this.#left.filter(({ session }) => !this.#blocked.some(({ line }) => line.session === session));
@@ -203,6 +208,7 @@ class OrderRun {
         this.#left = this.#left.filter((one) => one !== line);
         const session = sessions[line.session]!;
         if (isSkipped(this.#expectedOf(line))) this.#skip(line.text, line, line.session);
+        else if (line.change !== undefined) await this.#change(line, line.change, changes);
         else await this.#collect({ line, serverId: session.serverId, step: session.start(this.#statementOf(line)) });
       } else if (mayEndInWait) break;
       else {
@@ -210,8 +216,19 @@ class OrderRun {
         await this.#collect(undefined);
       }
       if (purpose === 'check') for (const rule of this.#order.always) await this.#check(rule);
+      if (this.#options.isOver?.(this.#events) === true) break;
     }
+    await changes.end();
     return (await cancelWaits(this.#server, this.#blocked, clock)).length === 0;
+  }
+
+  /** Runs a line of a schema change. Only a sequential run has such lines. */
+  async #change(line: StatementLine, action: ChangeAction, changes: HeldChanges): Promise<void> {
+    const { text, session, sql } = line;
+    if (sql === '') this.#options.onSend?.(text, this.#events);
+    const outcome = await changes.run(session, action, sql === '' ? '' : this.#statementOf(line));
+    this.#record({ text, line, session, isLate: false }, outcome);
+    await this.#probeAfter(outcome);
   }
 
   /** Records what a new statement and the blocked ones did, before the next line starts. */

@@ -1,6 +1,6 @@
 import { systemClock, waitWithin } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
-import { openSessions, SqlError } from '@tikv-client/sql-session';
+import { openSessions, SessionError, SqlError } from '@tikv-client/sql-session';
 import type {
   LockWait,
   Session,
@@ -21,6 +21,8 @@ import {
   isResponse,
   waitFits,
 } from '../syntax/expectation.js';
+import { HeldChanges } from './held-changes.js';
+import type { ChangeAction } from '../syntax/change-action.js';
 import type { Expectation } from '../syntax/expectation.js';
 import type { QueryLine, Schedule, ScheduleLine, Variant } from '../syntax/parse-schedule.js';
 import type { Sandbox } from '../sandbox/sandbox.js';
@@ -101,6 +103,7 @@ export class ScheduleRunner {
     const options: SessionOptions = { database, isolation, prepare, timeoutMs, signal, observe };
     {
       await using sessions = await openSessions(this.#server, names, { ...options, clock: this.#clock });
+      await using changes = new HeldChanges(this.#server, sessions, { clock: this.#clock, signal, timeoutMs });
       this.#nameOf = (serverId) => names.find((name) => sessions[name]?.serverId === serverId);
       for (const line of lines) {
         const session = sessions[line.session];
@@ -110,7 +113,10 @@ export class ScheduleRunner {
         else {
           this.#failIfUnblockedEarly(line);
           this.#noteActivity(line);
-          if (line.type === 'statement') await this.#statement(line, expected, session);
+          if (line.type === 'statement')
+            await (line.change === undefined
+              ? this.#statement(line, expected, session)
+              : this.#change(line, line.change, expected, changes));
           else {
             if (line.event === 'drop') session.drop();
             else await (line.event === 'release' ? session.reset() : session.reconnect());
@@ -121,6 +127,7 @@ export class ScheduleRunner {
         for (const rule of always) await this.#check(rule);
       }
       await this.#endInWaits();
+      await changes.end();
     }
     for (const line of [...last, ...always]) await this.#check(line);
     for (const { sessions, ...line } of exactlyOne) {
@@ -167,6 +174,24 @@ export class ScheduleRunner {
       }
       await this.#clock.sleep(10, this.#options.signal);
     }
+  }
+
+  async #change(
+    line: ScheduleLine & { readonly type: 'statement' },
+    action: ChangeAction,
+    expected: readonly Expectation[],
+    changes: HeldChanges,
+  ): Promise<void> {
+    for (const name of [line.session, ...(action.type === 'hold' ? action.previous : [])]) {
+      const pending = this.#waiting.get(name);
+      if (pending !== undefined) await this.#failStillBlocked(pending, line);
+    }
+    const statement = line.sql === '' ? '' : this.#statementOf(line, line.session);
+    const outcome = await changes.run(line.session, action, statement).catch((error: unknown) => {
+      if (!(error instanceof SessionError)) throw error;
+      return this.#fail(line, action.type === 'hold' ? (action.state ?? 'the next step') : 'done', error.message);
+    });
+    this.#checkOutcome(line, outcome, expected);
   }
 
   /**

@@ -35,7 +35,7 @@ export function analyzeLines(schedule: Schedule): AnalyzedLine[] {
   const { setup, lines, always, finally: last } = schedule;
   const statements = [
     ...setup.map((line) => ({ ...line, session: undefined, isSetup: true })),
-    ...lines.flatMap((line) => (line.type === 'statement' ? [{ ...line, isSetup: false }] : [])),
+    ...lines.flatMap((line) => (line.type === 'statement' && line.sql !== '' ? [{ ...line, isSetup: false }] : [])),
     ...[...always, ...last, ...instanceSettings(schedule)].map((line) => ({
       ...line,
       session: undefined,

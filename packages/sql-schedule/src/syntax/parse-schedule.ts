@@ -1,5 +1,7 @@
 import type { Capability } from '@tikv-client/sql-session';
 import { checkText, isCapability } from '@tikv-client/sql-session/internal';
+import { misplacedLine, parseChangeAction } from './change-action.js';
+import type { ChangeAction } from './change-action.js';
 import { parseExpectations } from './expectation.js';
 import type { Expectation } from './expectation.js';
 import { parseFacts } from './facts.js';
@@ -37,6 +39,8 @@ export type ScheduleLine = Line &
         readonly sql: string;
         readonly loseAnswer: boolean;
         readonly eventually: boolean;
+        /** Set for `[hold]`, `[cancel]` and `[finish]`. Of these lines, only the one that starts the change has `sql`. */
+        readonly change?: ChangeAction | undefined;
       }
     /** The result of this session's blocked statement. */
     | { readonly type: 'answer'; readonly session: string }
@@ -159,12 +163,10 @@ function readPart(entry: Entry, number: number, text: string): void {
   const condition = /^when (.+)$/.exec(before);
   if ((condition === null || arrow === null) && before !== '') entry.sql += entry.sql === '' ? before : ` ${before}`;
   if (arrow === null) return;
-  try {
+  atLine(number, () => {
     const when = condition?.[1] === undefined ? [] : parseFacts(condition[1]);
     entry.variants.push({ when, expected: parseExpectations(text.slice(arrow.index + arrow[0].length).trim()) });
-  } catch (error) {
-    throw new ScheduleSyntaxError(number, error instanceof Error ? error.message : String(error));
-  }
+  });
 }
 
 /** Matches the value of a `collation:` line. With any other text, the line belongs to a session called `collation`. */
@@ -201,6 +203,12 @@ function assemble(title: string, entries: readonly Entry[]): Schedule {
     if (variants.some(({ expected }) => expected.some(({ type }) => type === 'waits'))) waiters.add(label);
   }
   rejectUnknownSessions(lines, exactlyOne);
+  const holding = new Set<string>();
+  for (const line of lines) {
+    const problem = misplacedLine(line, holding);
+    if (problem !== undefined) throw new ScheduleSyntaxError(line.number, problem);
+    if (holding.size > 0 && !needs.includes('schema-states')) needs.push('schema-states');
+  }
   return { title, needs, collation, setup, lines, finally: last, always, exactlyOne };
 }
 
@@ -211,7 +219,10 @@ function rejectUnknownSessions(lines: readonly ScheduleLine[], exactlyOne: Sched
     const behind = variants.flatMap(({ expected }) =>
       expected.flatMap((one) => (one.type === 'waits' ? one.behind : [])),
     );
-    const unknown = [...('sessions' in line ? line.sessions : []), ...behind].find((name) => !known.has(name));
+    const previous = 'change' in line && line.change?.type === 'hold' ? line.change.previous : [];
+    const unknown = [...('sessions' in line ? line.sessions : []), ...behind, ...previous].find(
+      (name) => !known.has(name),
+    );
     if (unknown !== undefined)
       throw new ScheduleSyntaxError(number, `unknown session ${unknown}; the sessions are ${[...known].join(', ')}`);
   }
@@ -225,7 +236,7 @@ function actionOf(session: string, sql: string, number: number, hasWaited: boole
       throw new ScheduleSyntaxError(number, `${session} has no earlier statement that is expected to wait`);
     return { type: 'answer', session };
   }
-  const [, event, rest = ''] = /^\[([\w ]+)\]\s*(.*)$/.exec(sql) ?? [];
+  const [, event, rest = ''] = /^\[([\w ,-]+)\]\s*(.*)$/.exec(sql) ?? [];
   if (event === undefined) return { type: 'statement', session, sql, loseAnswer: false, eventually: false };
   if (event === 'lose answer' && rest !== '')
     return { type: 'statement', session, sql: rest, loseAnswer: true, eventually: false };
@@ -233,8 +244,20 @@ function actionOf(session: string, sql: string, number: number, hasWaited: boole
     return { type: 'statement', session, sql: rest, loseAnswer: false, eventually: true };
   if ((event === 'drop' || event === 'reconnect' || event === 'release') && rest === '')
     return { type: 'event', session, event };
+  const change = atLine(number, () => parseChangeAction(event, rest));
+  if (change !== undefined)
+    return { type: 'statement', session, sql: rest, loseAnswer: false, eventually: false, change };
   throw new ScheduleSyntaxError(
     number,
-    `[${event}] is not valid here; use [drop], [reconnect], [release], [lose answer] SQL or [eventually] SQL`,
+    `[${event}] is not valid here; use [drop], [reconnect], [release], [lose answer] SQL, [eventually] SQL, [hold] SQL, [cancel] or [finish]`,
   );
+}
+
+/** Adds the line number to a parser's error. */
+function atLine<Result>(number: number, parse: () => Result): Result {
+  try {
+    return parse();
+  } catch (error) {
+    throw new ScheduleSyntaxError(number, error instanceof Error ? error.message : String(error));
+  }
 }

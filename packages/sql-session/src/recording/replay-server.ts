@@ -90,6 +90,8 @@ class ReplayServer implements SqlServer {
   }
 
   has(capability: Parameters<SqlServer['has']>[0]): boolean {
+    // Recordings without a store predate the built-in tests that hold a schema change, and so lack their statements.
+    if (capability === 'schema-states' && this.store === undefined) return false;
     return capabilityOf(this, capability);
   }
 

@@ -24,6 +24,8 @@ const table = {
   'read-uncommitted': { tidb: false, mysql: true, mariadb: true },
   roles: { tidb: true, mysql: '8.0.0', mariadb: true },
   savepoints: { tidb: '6.2.0', mysql: true, mariadb: true },
+  /** A schema change passes through states, in which `holdSchemaChange` can stop it. */
+  'schema-states': { tidb: '6.5.0', mysql: false, mariadb: false },
   sequences: { tidb: true, mysql: false, mariadb: '10.3.0' },
   serializable: { tidb: false, mysql: true, mariadb: true },
   /** Several transactions can hold a shared lock on one row, as for the parent row of a foreign key. */

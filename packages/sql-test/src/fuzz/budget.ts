@@ -5,7 +5,10 @@ import { schedulesPerTable } from './generate-schedule.js';
 
 /** Options of `fuzzServers`. */
 export interface FuzzServersOptions extends Omit<ComparisonOptions, 'allow'> {
-  /** How long to start new schedules, in milliseconds. Default 60,000, or no limit if `schedules` is set. */
+  /**
+   * How long to start new schedules, in milliseconds. Default 60,000, or no limit if `schedules` is set. On one server,
+   * shrinking stops 20 s later.
+   */
   readonly durationMs?: number | undefined;
   /** The maximum number of schedules. Default: no limit. */
   readonly schedules?: number | undefined;
@@ -15,10 +18,14 @@ export interface FuzzServersOptions extends Omit<ComparisonOptions, 'allow'> {
   readonly accepted?: readonly string[] | undefined;
 }
 
+/** How long after the duration the findings on one server are still shrunk. */
+const shrinkingMarginMs = 20_000;
+
 /** Hands out the numbers of schedules to workers, until the time or the count is used up. */
 export class Budget {
   readonly workers: number;
   readonly hasTime: () => boolean;
+  readonly hasTimeToShrink: () => boolean;
   readonly #schedules: number;
   #tables = 0;
 
@@ -33,6 +40,7 @@ export class Budget {
     let end: number | undefined;
     this.workers = options.workers ?? 8;
     this.hasTime = () => clock.monotonic() < (end ??= clock.monotonic() + durationMs);
+    this.hasTimeToShrink = () => clock.monotonic() < (end ?? Infinity) + shrinkingMarginMs;
     this.#schedules = options.schedules ?? Infinity;
   }
 

@@ -1,6 +1,6 @@
 import { parseSchedule } from '@tikv-client/sql-schedule';
 import type { Schedule } from '@tikv-client/sql-schedule';
-import { dropSchema, OrderRunner, orderToCompare, settingStatements } from '@tikv-client/sql-schedule/internal';
+import { dropSchema, OrderRunner, sequenceOf, settingStatements } from '@tikv-client/sql-schedule/internal';
 import type { SqlServer, StepOutcome } from '@tikv-client/sql-session';
 import type { ComparedServer, ComparisonOptions } from '../differential/comparison.js';
 import { defaultTimeoutMs, OutageError, watchRun } from '../differential/outage.js';
@@ -12,6 +12,8 @@ export interface Sequence {
   readonly title: string;
   readonly setup: readonly string[];
   readonly lines: readonly { readonly session: string; readonly sql: string }[];
+  /** Receives the outcomes so far after each line, and ends the run by returning true. */
+  readonly isOver?: ((outcomes: readonly StepOutcome[]) => boolean) | undefined;
 }
 
 /** What a run takes over from the previous one. `tables` includes the connections. */
@@ -34,28 +36,28 @@ export class SequentialRunner implements AsyncDisposable {
   }
 
   /**
-   * Returns the outcome of each line. Rejects with OutageError after a crash or a hang, and with SqlError if the setup
+   * Returns the outcome of each line that ran. Rejects with OutageError after a crash or a hang, and with SqlError if the setup
    * fails.
    */
   async run(sequence: Sequence, reuse: Reuse = 'connections'): Promise<StepOutcome[]> {
     const lines = sequence.lines.map(({ session, sql }) => `${session}: ${sql}`);
-    const outcomes = await this.runSchedule(
-      parseSchedule([...headOf(sequence, this.#side), ...lines].join('\n')),
-      reuse,
-    );
-    return outcomes.slice(outcomes.length - lines.length);
+    const schedule = parseSchedule([...headOf(sequence, this.#side), ...lines].join('\n'));
+    const settings = schedule.lines.length - lines.length;
+    const isOver = (outcomes: readonly StepOutcome[]): boolean => sequence.isOver?.(outcomes.slice(settings)) === true;
+    return (await this.runSchedule(schedule, reuse, isOver)).slice(settings);
   }
 
   /** As `run`, for a schedule that already contains the settings. */
-  async runSchedule(schedule: Schedule, reuse: Reuse): Promise<StepOutcome[]> {
+  async runSchedule(schedule: Schedule, reuse: Reuse, isOver?: Sequence['isOver']): Promise<StepOutcome[]> {
     const { clock, timeoutMs = defaultTimeoutMs } = this.#options;
-    const order = orderToCompare(schedule);
+    const order = sequenceOf(schedule);
     const runner = new OrderRunner(reuse === 'nothing' ? this.#side.server : this.#reused, schedule, {
       ...(clock && { clock }),
       database: this.#database,
       purpose: 'observe',
       isSequential: true,
       mayEndInWait: false,
+      isOver: isOver && ((events) => isOver(events.map(({ outcome }) => outcome!))),
       // The limit of the whole run must expire first, so that it reports the hang.
       timeoutMs: 2 * timeoutMs,
     });

@@ -7,6 +7,7 @@ import { alterView } from './ddl/alter-view.js';
 import { basicOperations } from './ddl/basic-operations.js';
 import { concurrentOperations } from './ddl/concurrent-operations.js';
 import { ddlUnderLoad } from './ddl/ddl-under-load.js';
+import { heldStates } from './ddl/held-states.js';
 import { specializedObjects } from './ddl/specialized-objects.js';
 import { importInto } from './import/import-into.js';
 import { largeImports } from './import/large-imports.js';
@@ -38,6 +39,7 @@ export const suiteTests: readonly Test[] = [
   ...alterUser,
   ...alterView,
   ...ddlUnderLoad,
+  ...heldStates,
   ...scaleBasic,
   ...basicTransactions,
   ...savepoints,

@@ -23,6 +23,13 @@ export function readAcceptedDifferences(name: string): readonly string[] {
   );
 }
 
+/** Warns of each entry that looks like a pattern. Released files may contain such entries, so they are not rejected. */
+export function uselessEntryWarnings(name: string, accepted: readonly string[]): string[] {
+  return accepted
+    .filter((entry) => entry.includes('*') && entry !== 'wait: *')
+    .map((entry) => `${name}: the accepted entry "${entry}" matches nothing, because only "wait: *" is a pattern`);
+}
+
 /** The lines of a TOML file that accepts these signatures. */
 export function formatAcceptedDifferences(signatures: readonly string[]): string[] {
   return [`version = ${version}`, 'accepted = [', ...signatures.map((one) => `  ${JSON.stringify(one)},`), ']'];

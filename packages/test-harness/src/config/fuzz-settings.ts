@@ -5,7 +5,8 @@ import { duration, inGroup, integer, nameList, text } from './setting.js';
 export const fuzzSettings = inGroup('Generated schedules', {
   'fuzz.duration': {
     flag: '--duration <time>',
-    about: 'How long to start new schedules. Shrinking the last findings takes additional time',
+    about:
+      'How long to start new schedules. On one server, shrinking stops 20 s later. With --against, it has no limit',
     defaultText: '1m, or no limit with --schedules',
     schema: duration(100, 86_400_000),
   },

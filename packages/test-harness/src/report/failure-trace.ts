@@ -5,10 +5,12 @@ import { plural } from './headline.js';
 /** The number of statements shown for a failed test. */
 const maxStatements = 12;
 const maxResultLength = 120;
+/** The connections that create the schema, and that hold a schema change. */
+const internalSession = /^schema$|-(?:watcher|holder\d)$/;
 
 /** The last statements of a failed test, in schedule syntax so that they can be repeated: `A: SELECT … => 1 row`. */
 export function statementsBeforeFailure({ statements, statementsLeftOut }: TestResult): string[] {
-  const own = statements.filter(({ session }) => session !== 'schema');
+  const own = statements.filter(({ session }) => !internalSession.test(session));
   const before = own.length - maxStatements;
   const lines = own
     .slice(-maxStatements)

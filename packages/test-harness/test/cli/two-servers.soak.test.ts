@@ -177,6 +177,16 @@ test.each([
   expect([code, lines]).toEqual([2, [expect.stringContaining(`known.toml: ${why}`)]]);
 });
 
+test('fuzz warns of accepted entries that can match nothing', async () => {
+  await using mock = await startImportServer();
+  write('known.toml', 'version = 2\naccepted = ["wait: *", "error: *", "snapshot: with *"]');
+  const { lines } = await call('fuzz --accepted @known.toml --schedules 1', { TIDB_URL: mock.url });
+  expect(lines.flatMap((line) => /"(.*)" matches nothing/.exec(line)?.[1] ?? [])).toEqual([
+    'error: *',
+    'snapshot: with *',
+  ]);
+});
+
 test.each([
   ['--exclude joints', '--exclude: unknown feature joints'],
   ['--against-set a=1', '--against-set: needs --against'],

@@ -1,10 +1,9 @@
-import { ok, rejects } from 'node:assert/strict';
+import { ok } from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runSchedule } from '@tikv-client/sql-schedule';
 import { openSqlServer } from '@tikv-client/sql-session';
 import type { OrderGroup } from '@tikv-client/sql-test';
 import { summary } from '../runner/peer-result.js';
@@ -12,6 +11,7 @@ import type { PeerResult } from '../runner/peer-result.js';
 import { cacheFolder } from '../runner/toolchains.js';
 import { DatabaseServer } from './database-server.js';
 import type { DatabaseOptions } from './database-server.js';
+import { failsInLastLine } from './run-changes.js';
 import { harnessFolder } from './run-harness.js';
 import type { HarnessResult } from './run-harness.js';
 import { judge } from './sql-case.js';
@@ -84,8 +84,5 @@ async function replay(options: DatabaseOptions, groups: ReadonlyMap<string, Orde
   ok(groups.size <= maxGroups, [...groups.keys()].join('; '));
   await using database = await DatabaseServer.start(options);
   await using server = await openSqlServer(database.url);
-  for (const { verdict, schedule = '', file } of groups.values()) {
-    const lastLine = new RegExp(`line ${schedule.trimEnd().split('\n').length}\\b`);
-    if (verdict === 'wrong') await rejects(runSchedule(server, schedule), lastLine, file);
-  }
+  for (const group of groups.values()) if (group.verdict === 'wrong') await failsInLastLine(server, group);
 }

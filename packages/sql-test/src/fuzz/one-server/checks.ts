@@ -2,7 +2,6 @@ import { describeOutcome, describeValue } from '@tikv-client/sql-schedule/intern
 import { SqlError } from '@tikv-client/sql-session';
 import type { ErrorClass, SqlResult, StepOutcome } from '@tikv-client/sql-session';
 import type { Line } from './script.js';
-import type { Step } from './test-case.js';
 
 /** The rules that hold on any correct server with one writer, by the name that starts a signature. */
 export const rules = {
@@ -12,6 +11,8 @@ export const rules = {
   constraint: 'No row violates a constraint',
   replay: 'The surviving statements have the same results in autocommit on a plain copy of the table',
   'table-check': "The server's table check passes",
+  rows: 'During and after a schema change, a read returns the rows that the writes have left',
+  definition: "A schema change that fails or is cancelled leaves the table's definition as it was",
   error: 'A valid statement succeeds, or violates a constraint',
 } as const;
 
@@ -27,6 +28,8 @@ export interface Violation {
   readonly expected: string;
   /** The earlier line that had the expected result, if the check compares two. */
   readonly reference?: Executed;
+  /** Whether a correct server may return the expected rows in another order, unless the query sorts them. */
+  readonly hasOpenOrder?: boolean;
   /** The server's error, for the check `error`. */
   readonly error?: SqlError;
 }
@@ -40,7 +43,7 @@ const declining: ReadonlySet<ErrorClass> = new Set(['statement', 'busy', 'limit'
  */
 export function checkRun(lines: readonly Executed[]): Violation | SqlError | undefined {
   const versions = new Versions();
-  const replayed = new Map<Step | undefined, Executed>();
+  const replayed = new Map<Line['step'], Executed>();
   for (const line of lines) {
     const { outcome, role, session, step } = line;
     if (!outcome.ok) {
@@ -53,7 +56,7 @@ export function checkRun(lines: readonly Executed[]): Violation | SqlError | und
     } else if (role === 'constraint' && outcome.result.rows.length > 0)
       return { check: role, line, expected: 'no rows' };
     else if (role === 'table-check' && outcome.result.rows.some(reportsDamage))
-      return { check: role, line, expected: "($table, 'check', 'status', 'OK')" };
+      return checkTableReport(line, outcome.result);
 
     if (session === 'replay') {
       if (step !== undefined) replayed.set(step, line);
@@ -115,12 +118,14 @@ class Versions {
 
 function compare(check: Violation['check'], line: Executed, reference: Executed | undefined): Violation | undefined {
   if (reference === undefined || contentOf(line.outcome) === contentOf(reference.outcome)) return undefined;
-  return { check, line, reference, expected: expectationOf(reference.outcome) };
+  const hasOpenOrder = new Set(rowsOf(reference.outcome)).size > 1;
+  return { check, line, reference, expected: expectationOf(reference.outcome), hasOpenOrder };
 }
 
 /** A valid outcome in schedule syntax. A statement that violates several constraints may report any of them. */
 export function expectationOf(outcome: StepOutcome): string {
-  return outcome.ok ? describeOutcome(outcome) : 'error constraint';
+  const isViolation = !outcome.ok && outcome.error instanceof SqlError && outcome.error.class === 'constraint';
+  return isViolation ? 'error constraint' : describeOutcome(outcome);
 }
 
 function contentOf(outcome: StepOutcome): string {
@@ -128,13 +133,14 @@ function contentOf(outcome: StepOutcome): string {
   return rows.length === 0 ? expectationOf(outcome) : rows.toSorted().join('\n');
 }
 
-/** Whether a correct server may return these rows in another order, unless the query sorts them. */
-export function hasOpenOrder({ outcome }: Executed): boolean {
-  return new Set(rowsOf(outcome)).size > 1;
-}
-
 function rowsOf(outcome: StepOutcome): string[] {
   return outcome.ok ? outcome.result.rows.map((row) => Object.values(row).map(describeValue).join()) : [];
+}
+
+/** Checks the result of CHECK TABLE. */
+export function checkTableReport(line: Executed, { rows }: SqlResult): Violation | undefined {
+  const expected = "($table, 'check', 'status', 'OK')";
+  return rows.some(reportsDamage) ? { check: 'table-check', line, expected } : undefined;
 }
 
 function reportsDamage({ Msg_type: type, Msg_text: text }: SqlResult['rows'][number]): boolean {

@@ -1,5 +1,5 @@
-/** The features of tables. Those that a finding needs are part of its signature, in this order. */
-export const tableFeatures = [
+/** The features of tables. */
+const tableFeatures = [
   'strings',
   'collations',
   'unsigned',
@@ -17,9 +17,33 @@ export const tableFeatures = [
   'check-constraints',
 ] as const;
 
+/** The features that only the schedules with schema changes use. */
+export const changeFeatures = [
+  'not-null',
+  'global-indexes',
+  'expression-indexes',
+  'partial-indexes',
+  'added-columns',
+  'dropped-columns',
+  'modified-columns',
+  'added-indexes',
+  'dropped-indexes',
+  'changed-constraints',
+  'repartitioning',
+  'reorganized-partitions',
+  'dropped-partitions',
+  'schema-states',
+  'cancelled-changes',
+] as const;
+
+/** Those of these features that a finding needs are part of its signature, in this order. */
+export const signatureFeatures = [...tableFeatures, ...changeFeatures] as const;
+
 /** Every feature. Those of statements are not part of a signature, because many statements can trigger one bug. */
 export const fuzzFeatures = [
-  ...tableFeatures,
+  ...signatureFeatures,
+  'schema-changes',
+  'descending-scans',
   'nulls',
   'savepoints',
   'replace',

@@ -5,16 +5,18 @@ import type { Outage } from '../../differential/outage.js';
 import type { OrderGroup, OrdersResult } from '../../suite/result.js';
 import type { FuzzServersOptions } from '../budget.js';
 import { describeError } from '../probe-levels.js';
+import type { Finding } from './case-kind.js';
+import type { Case } from './case.js';
 import type { Executed } from './checks.js';
-import type { Finding } from './finding.js';
-import { groupFindings } from './grouping.js';
+import { groupFindings, parseSignature } from './grouping.js';
 import type { TestCase } from './test-case.js';
 
 /** The result of checking one server with generated schedules. */
 export interface FuzzServerResult extends OrdersResult {
   /**
    * `passed`: no wrong result repeated that is not accepted. `inconclusive`: the server declined at least half of the
-   * schedules, or did not return a schedule's initial rows. `crash` and `hang` end the run early.
+   * schedules, or did not return a schedule's initial rows. `crash` and `hang` end the run early, unless only a
+   * schema change hangs.
    */
   readonly verdict: 'passed' | 'wrong' | 'inconclusive' | 'crash' | 'hang';
   /** The findings: a crash or a hang, and then the wrong results, starting with those that need the fewest features. */
@@ -33,14 +35,16 @@ export class FuzzLog {
   #findings: OrderGroup[] = [];
   readonly #warnings = new Map<string, string>();
   readonly #counts = { accepted: 0, declined: 0, unconfirmed: 0, unread: 0, saved: 0 };
+  /** The known signatures that a finding of this run was shrunk to. */
+  readonly #seen = new Set<string>();
   #outage: Outage | undefined;
 
   constructor(options: Pick<FuzzServersOptions, 'accepted' | 'save'>) {
     this.#options = options;
   }
 
-  get hasOutage(): boolean {
-    return this.#outage !== undefined;
+  get hasCrash(): boolean {
+    return this.#outage?.verdict === 'crash';
   }
 
   get headline(): string {
@@ -74,8 +78,23 @@ export class FuzzLog {
     };
   }
 
+  /** The accepted and saved signatures that have the same check as this one, and only features that it has too. */
+  knownWithin(signature: string): string[] {
+    const { symptom, features } = parseSignature(signature);
+    const known = [...(this.#options.accepted ?? []), ...this.#findings.flatMap((group) => group.signature ?? [])];
+    return known.filter((one) => {
+      const other = parseSignature(one);
+      return other.symptom === symptom && other.features.every((feature) => features.includes(feature));
+    });
+  }
+
+  hasSeen(signature: string): boolean {
+    return this.#seen.has(signature);
+  }
+
   /** Counts a finding if its signature is accepted or was found before, and returns whether it did. */
   countIfKnown(signature: string): boolean {
+    this.#seen.add(signature);
     if (this.#options.accepted?.includes(signature) === true) {
       this.#counts.accepted++;
       return true;
@@ -92,10 +111,10 @@ export class FuzzLog {
   }
 
   addOutage(outage: Outage): void {
-    if (this.hasOutage && outage.step === undefined) return;
+    if (this.#outage !== undefined && outage.step === undefined) return;
     // An outage without a schedule is listed only until there is one with a schedule.
     this.#findings = this.#findings.filter(({ schedule }) => schedule !== undefined);
-    this.#outage ??= outage;
+    if (this.#outage === undefined || (outage.verdict === 'crash' && !this.hasCrash)) this.#outage = outage;
     this.add(describeOutage(outage));
   }
 
@@ -113,7 +132,7 @@ export class FuzzLog {
     );
   }
 
-  addDeclined({ title }: TestCase, error: SqlError): void {
+  addDeclined({ title }: Case, error: SqlError): void {
     this.#counts.declined++;
     this.warn(`${title} was not checked to its end: ${describeError(error)}`, String(error.errno));
   }

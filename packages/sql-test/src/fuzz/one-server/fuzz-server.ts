@@ -7,22 +7,31 @@ import type { Outage, WatchedSide } from '../../differential/outage.js';
 import { databaseOf, nameOf, sideOf } from '../../differential/server-pair.js';
 import { Budget } from '../budget.js';
 import type { FuzzServersOptions } from '../budget.js';
+import { schedulesPerTable } from '../generate-schedule.js';
+import { runProbe } from '../probe-levels.js';
 import { describeProgress } from '../progress.js';
 import { SequentialRunner } from '../sequential-runner.js';
 import type { Reuse } from '../sequential-runner.js';
+import type { CaseKind, Finding } from './case-kind.js';
+import type { Case } from './case.js';
+import type { ChangeCase } from './changes/change-case.js';
+import { changes } from './changes/changes.js';
+import { featureOf } from './changes/definition.js';
+import { generateChange } from './changes/generate-change.js';
 import type { Executed } from './checks.js';
 import { fuzzFeatures } from './features.js';
 import type { FuzzFeature } from './features.js';
 import { describeFinding, runCase } from './finding.js';
-import type { Finding } from './finding.js';
 import { FuzzLog } from './fuzz-log.js';
 import type { FuzzServerResult } from './fuzz-log.js';
 import { generateCase } from './generate-case.js';
-import { signatureOf } from './grouping.js';
+import { parseSignature, signatureOf } from './grouping.js';
 import { probeDialect, probeSettings, requiredSettings } from './probe-dialect.js';
 import type { Dialect } from './probe-dialect.js';
-import { scriptOf } from './script.js';
 import { Shrinker } from './shrinker.js';
+import type { ShrinkerParts } from './shrinker.js';
+import type { TestCase } from './test-case.js';
+import { transactions } from './transactions.js';
 
 /** Options of {@link fuzzServer}. */
 export interface FuzzServerOptions extends Omit<FuzzServersOptions, 'onProgress'> {
@@ -33,7 +42,7 @@ export interface FuzzServerOptions extends Omit<FuzzServersOptions, 'onProgress'
 }
 
 /**
- * Generates tables and transactions from a seed, and checks one server's results against each other. Returns the groups
+ * Generates tables, transactions and schema changes from a seed, and checks one server's results against each other. Returns the groups
  * of wrong results, each with a shrunk schedule. A crash or a hang is a result too. The target's `isolation` applies to
  * the writer. Rejects with InvalidArgumentError, or with SqlError if no table can be created or a setting fails.
  *
@@ -71,8 +80,18 @@ class Fuzzer {
   readonly #log: FuzzLog;
   /** The errors that have stopped workers. The other workers stop after their current schedule. */
   readonly #errors: unknown[] = [];
-  /** The queue of findings with new signatures. No schedule starts meanwhile, so that load cannot shape a saved finding. */
-  #shrinking: Promise<unknown> = Promise.resolve();
+  /**
+   * The queues of findings with new signatures. No schedule starts while the queue `alone` works, so that load, which
+   * delays InnoDB's purge, cannot shape a saved finding. Schema changes, and all runs on TiDB, are too slow for such a
+   * pause, so each of their signatures has its own queue.
+   */
+  readonly #shrinking = new Map<string, Promise<unknown>>();
+  /** The features of the schema changes that have hung. Later schedules leave them out. */
+  readonly #hanging = new Set<FuzzFeature>();
+  /** The clauses of each schema change that has timed out, by the title of its schedule. */
+  readonly #timedOut = new Map<string, readonly FuzzFeature[]>();
+  /** A hung job blocks its schema, so the number of restarts after timeouts is part of the schemas' names. */
+  #round = 0;
   #pending = 0;
   #side: ComparedServer & WatchedSide;
 
@@ -118,7 +137,7 @@ class Fuzzer {
         if (next.done === true) return;
         hasTables = await this.#check(runner, dialect, next.value.number, hasTables && next.value.sharesTable);
         this.#report();
-        await this.#shrinking;
+        await this.#shrinking.get('alone');
       }
     } catch (error) {
       this.#errors.push(error);
@@ -126,33 +145,56 @@ class Fuzzer {
     }
   }
 
-  /** Checks one schedule, and returns whether it left its tables for the next. */
+  /** Checks one schedule, and returns whether it left its tables for the next. Every second table has its schema changed. */
   async #check(runner: SequentialRunner, dialect: Dialect, number: number, hasTables: boolean): Promise<boolean> {
-    const testCase = generateCase(this.#options.seed ?? 1, number, dialect);
-    const script = scriptOf(testCase, this.#side.server.product);
+    const { seed = 1 } = this.#options;
+    if (dialect.features.includes('schema-changes') && Math.floor(number / schedulesPerTable) % 2 === 1) {
+      const features = dialect.features.filter((feature) => !this.#hanging.has(feature));
+      await this.#checkChange(runner, generateChange(seed, number, features));
+      return false;
+    }
+    const testCase = generateCase(seed, number, dialect);
+    const parts = this.#partsFor(transactions, runner);
     let lastRun: readonly Executed[] = [];
-    const run = (reuse: Reuse): ReturnType<typeof runCase> =>
-      runCase(runner, testCase, script, reuse, (lines) => void (lastRun = lines));
+    const run = (reuse: Reuse): Promise<Finding<TestCase> | SqlError | undefined> =>
+      runCase(parts, testCase, reuse, (lines) => void (lastRun = lines));
     const first = await run(hasTables ? 'tables' : 'connections');
     // Used tables carry state that a saved schedule would lack, such as deleted rows that are not yet purged.
     const found = first !== undefined && hasTables ? await run('connections') : first;
     this.#log.checkReadBack(testCase, lastRun);
-    this.#log.tried++;
-    if (found instanceof SqlError) this.#log.addDeclined(testCase, found);
-    else if (found !== undefined) await this.#confirm(runner, found);
-    else if (first !== undefined && !(first instanceof SqlError)) this.#log.addUnconfirmed(first);
+    await this.#note(parts, testCase, found);
+    if (found === undefined && first !== undefined && !(first instanceof SqlError)) this.#log.addUnconfirmed(first);
     return found === undefined;
   }
 
-  async #confirm(runner: SequentialRunner, finding: Finding): Promise<void> {
+  async #checkChange(runner: SequentialRunner, testCase: ChangeCase): Promise<void> {
+    const parts = this.#partsFor(changes, runner);
+    try {
+      await this.#note(parts, testCase, await runCase(parts, testCase, 'connections'));
+    } catch (error) {
+      this.#timedOut.set(testCase.title, testCase.alterations.map(featureOf));
+      throw error;
+    }
+  }
+
+  #partsFor<Kind extends Case>(kind: CaseKind<Kind>, runner: SequentialRunner): ShrinkerParts<Kind> {
+    return { kind, runner, product: this.#side.server.product, hasTime: this.#budget.hasTimeToShrink };
+  }
+
+  async #note<Kind extends Case>(
+    parts: ShrinkerParts<Kind>,
+    testCase: Kind,
+    found: Finding<Kind> | SqlError | undefined,
+  ): Promise<void> {
+    this.#log.tried++;
+    if (found instanceof SqlError) this.#log.addDeclined(testCase, found);
+    if (found === undefined || found instanceof SqlError) return;
     this.#pending++;
     try {
       this.#report();
-      await this.#group(runner, finding);
+      await this.#group(parts, found);
     } catch (error) {
-      this.#log.warn(
-        `${finding.testCase.title} failed the check "${finding.check}", but its shrinking was interrupted`,
-      );
+      this.#log.warn(`${testCase.title} failed the check "${found.check}", but its shrinking was interrupted`);
       this.#report();
       throw error;
     } finally {
@@ -160,46 +202,92 @@ class Fuzzer {
     }
   }
 
-  async #group(runner: SequentialRunner, finding: Finding): Promise<void> {
-    const shrinker = new Shrinker(runner, this.#side.server.product, finding);
+  async #group<Kind extends Case>(parts: ShrinkerParts<Kind>, finding: Finding<Kind>): Promise<void> {
+    const log = this.#log;
+    const shrinker = new Shrinker(parts, finding);
+    for (const known of log.knownWithin(signatureOf(finding))) {
+      if (!(await shrinker.needsOnly(parseSignature(known).features))) continue;
+      // The first such finding is shrunk further, in case it shows a broader bug than the accepted one.
+      if (log.hasSeen(known) && log.countIfKnown(known)) return;
+      break;
+    }
     const signature = signatureOf(await shrinker.shrinkFeatures());
-    if (this.#log.countIfKnown(signature)) return;
-    const shrunk = this.#shrinking.then(async () => {
-      if (this.#log.countIfKnown(signature)) return;
-      const smallest = await shrinker.shrinkFully();
-      if (smallest === undefined) this.#log.addUnconfirmed(finding);
-      else if (!this.#log.countIfKnown(signatureOf(smallest))) this.#log.add(describeFinding(smallest, this.#side));
+    if (log.countIfKnown(signature)) return;
+    const queue = parts.kind.isPaced || parts.product === 'tidb' ? signature : 'alone';
+    const shrunk = (this.#shrinking.get(queue) ?? Promise.resolve()).then(async () => {
+      if (!log.countIfKnown(signature)) await this.#save(parts.kind, shrinker, finding);
     });
-    this.#shrinking = shrunk.catch(() => undefined);
+    this.#shrinking.set(
+      queue,
+      shrunk.catch(() => undefined),
+    );
     await shrunk;
   }
 
-  /** Returns whether the workers stopped only for timeouts that load caused. Rejects if a hang repeats alone. */
+  async #save<Kind extends Case>(kind: CaseKind<Kind>, shrinker: Shrinker<Kind>, finding: Finding): Promise<void> {
+    const smallest = await shrinker.shrinkFully();
+    if (smallest === undefined) return this.#log.addUnconfirmed(finding);
+    const signature = signatureOf(smallest);
+    if (this.#log.countIfKnown(signature)) return;
+    const remarks = shrinker.isCutShort
+      ? ['The time ran out before this schedule and its signature were fully shrunk.']
+      : [];
+    const lines = kind.present?.(smallest.lines) ?? smallest.lines;
+    this.#log.add(describeFinding({ ...smallest, lines }, this.#side, remarks));
+  }
+
+  /** Returns whether the workers stopped only for timeouts that load caused, or for a schema change that hangs alone. */
   async #mayResume(): Promise<boolean> {
     const errors = this.#errors.splice(0);
-    if (this.#log.hasOutage) return false;
+    if (this.#log.hasCrash) return false;
+    this.#round++;
     for (const error of errors) {
       if (!(error instanceof OutageError)) throw error;
-      await this.#repeatAlone(error.outage);
+      const hang = await this.#repeatAlone(error.outage);
+      if (hang !== undefined) return await this.#avoid(hang);
     }
     return errors.length > 0;
   }
 
-  async #repeatAlone(outage: Outage): Promise<void> {
+  /** Returns the outage if it repeats. */
+  async #repeatAlone(outage: Outage): Promise<Outage | undefined> {
     await using runner = this.#runnerFor('alone');
     try {
       await runner.runSchedule(outage.schedule, 'nothing');
     } catch (error) {
+      if (!(error instanceof OutageError)) throw error;
       // A server that is still stuck stops the repetition early, so the first run is the better evidence.
-      throw error instanceof OutageError && error.outage.step === undefined ? new OutageError(outage) : error;
+      return error.outage.step === undefined ? outage : error.outage;
     }
     this.#log.warn(
       `${outage.schedule.title} timed out, but finished when it ran alone; raise the timeout, or use fewer workers`,
     );
+    return undefined;
+  }
+
+  /** Records a hang. Returns whether the run can continue without the kinds of schema change that it involved. */
+  async #avoid(hang: Outage): Promise<boolean> {
+    this.#log.addOutage(hang);
+    const features = this.#timedOut.get(hang.schedule.title);
+    if (features === undefined || hang.verdict === 'crash' || !this.#budget.hasTime()) return false;
+    await using runner = this.#runnerFor('probe');
+    // A stuck job can occupy the server's only worker for such changes.
+    const outcomes = await runProbe(runner, ['ALTER TABLE t ADD KEY (id)']).catch((error: unknown) => {
+      if (!(error instanceof OutageError)) throw error;
+    });
+    if (outcomes === undefined) return false;
+    const fresh = [...new Set(features)].filter((feature) => !this.#hanging.has(feature));
+    for (const feature of fresh) this.#hanging.add(feature);
+    this.#log.leftOut = [...this.#log.leftOut, ...fresh.map((feature) => `${feature}: hung in ${hang.schedule.title}`)];
+    return true;
   }
 
   #runnerFor(suffix: string): SequentialRunner {
-    return new SequentialRunner(this.#side, `${this.#database}_${suffix}`, this.#runOptions);
+    return new SequentialRunner(
+      this.#side,
+      `${this.#database}_${suffix}${this.#round === 0 ? '' : `r${this.#round}`}`,
+      this.#runOptions,
+    );
   }
 
   #report(): FuzzServerResult {

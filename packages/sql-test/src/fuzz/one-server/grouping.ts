@@ -1,14 +1,19 @@
 import type { OrderGroup } from '../../suite/result.js';
-import type { Violation } from './checks.js';
-import { tableFeatures } from './features.js';
-import type { TestCase } from './test-case.js';
+import type { Finding } from './case-kind.js';
+import { signatureFeatures } from './features.js';
 
 const noFeatures = 'a plain table';
 
-/** Names the check and the table features of a shrunk finding. Users' files of accepted findings contain these texts. */
-export function signatureOf({ check, error, testCase }: Violation & { readonly testCase: TestCase }): string {
-  const features = tableFeatures.filter((feature) => testCase.features.includes(feature));
+/** Names the check and the features of a shrunk finding. Users' files of accepted findings contain these texts. */
+export function signatureOf({ check, error, testCase }: Pick<Finding, 'check' | 'error' | 'testCase'>): string {
+  const features = signatureFeatures.filter((feature) => testCase.features.includes(feature));
   return `${check}: ${error === undefined ? '' : `${error.errno} `}with ${features.join(', ') || noFeatures}`;
+}
+
+/** Splits a signature into its check, with the error number if there is one, and its features. */
+export function parseSignature(signature: string | undefined): { symptom: string; features: string[] } {
+  const [symptom = '', list = noFeatures] = signature?.split(' with ') ?? [];
+  return { symptom, features: list === noFeatures ? [] : list.split(', ') };
 }
 
 /**
@@ -18,10 +23,7 @@ export function signatureOf({ check, error, testCase }: Violation & { readonly t
  */
 export function groupFindings(findings: readonly OrderGroup[]): OrderGroup[] {
   const all = findings
-    .map((finding) => {
-      const [symptom = '', list = noFeatures] = finding.signature?.split(' with ') ?? [];
-      return { finding, symptom, features: list === noFeatures ? [] : list.split(', ') };
-    })
+    .map((finding) => ({ finding, ...parseSignature(finding.signature) }))
     .toSorted((a, b) => a.features.length - b.features.length || a.symptom.length - b.symptom.length);
   const simplest = all.map(({ symptom, features }) =>
     all.find((other) => other.symptom === symptom && other.features.every((one) => features.includes(one))),

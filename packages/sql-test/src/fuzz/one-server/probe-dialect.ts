@@ -1,9 +1,10 @@
 import { InvalidArgumentError } from '@tikv-client/errors';
-import type { IsolationLevel, SqlProduct } from '@tikv-client/sql-session';
+import { SessionError } from '@tikv-client/sql-session';
+import type { IsolationLevel, SqlProduct, SqlServer } from '@tikv-client/sql-session';
 import type { ComparedServer } from '../../differential/comparison.js';
 import { allLevels, firstFailure, probeLevels, runProbe } from '../probe-levels.js';
 import type { SequentialRunner } from '../sequential-runner.js';
-import { fuzzFeatures } from './features.js';
+import { changeFeatures, fuzzFeatures } from './features.js';
 import type { FuzzFeature } from './features.js';
 import { tableCheckOf } from './script.js';
 
@@ -33,8 +34,25 @@ export const requiredSettings: Readonly<Record<string, string>> = {
 
 const table = (definition: string, options = ''): string[] => [`CREATE TABLE p (${definition}) ${options}`];
 
-/** For each feature, statements that succeed on a server that has it. */
-const probesOf = (product: SqlProduct): Readonly<Record<FuzzFeature, readonly string[]>> => ({
+const tidbFeatures: ReadonlySet<FuzzFeature> = new Set([
+  'clustered-keys',
+  'nonclustered-keys',
+  'global-indexes',
+  'partial-indexes',
+  'schema-states',
+  'cancelled-changes',
+]);
+
+/** For the features that constrain rows, a row of the probe's table that must be rejected, and what it means otherwise. */
+const forbiddenRows: Readonly<Partial<Record<FuzzFeature, readonly [value: number, reason: string]>>> = {
+  // Some servers parse these constraints and ignore them.
+  'foreign-keys': [1, 'not enforced'],
+  'check-constraints': [1, 'not enforced'],
+  'schema-changes': [1000, 'the checks need a strict sql_mode'],
+};
+
+/** Statements that succeed on a server that has a feature. Every server has those that are not listed. */
+const probesOf = (product: SqlProduct): Readonly<Partial<Record<FuzzFeature, readonly string[]>>> => ({
   strings: table('x VARCHAR(20), KEY (x)'),
   collations: table('x VARCHAR(20) COLLATE utf8mb4_general_ci, y VARCHAR(20) COLLATE utf8mb4_unicode_ci, KEY (x, y)'),
   unsigned: table('x BIGINT UNSIGNED, KEY (x)'),
@@ -50,6 +68,12 @@ const probesOf = (product: SqlProduct): Readonly<Record<FuzzFeature, readonly st
   partitions: table('x INT', 'PARTITION BY HASH (x) PARTITIONS 2'),
   'foreign-keys': table('x INT, FOREIGN KEY (x) REFERENCES t (id) ON DELETE CASCADE'),
   'check-constraints': table('x INT, CHECK (x <> 1)'),
+  'global-indexes': table('x INT, y INT, KEY (y) GLOBAL, UNIQUE KEY (y) GLOBAL', 'PARTITION BY HASH (x) PARTITIONS 2'),
+  'expression-indexes': table('x INT, KEY ((x + 1))'),
+  'partial-indexes': table('x INT, KEY (x) WHERE x > 1'),
+  'schema-changes': [...table('x TINYINT'), 'ALTER TABLE t ADD COLUMN x INT'],
+  'schema-states': ['[hold] ALTER TABLE t ADD COLUMN x INT', '[finish]'],
+  'cancelled-changes': ['[hold] ALTER TABLE t ADD COLUMN x INT', '[cancel]'],
   nulls: [...table('x INT, KEY (x)'), 'INSERT INTO p VALUES (NULL)'],
   savepoints: [
     'BEGIN',
@@ -81,9 +105,14 @@ export async function probeDialect(
     if (level === 'REPEATABLE READ' || level === isolation)
       throw InvalidArgumentError.of('target', `a server that runs transactions at ${level}`, reason);
   await assertRollsBack(runner);
-  const candidates = fuzzFeatures.filter((feature) => product === 'tidb' || !feature.endsWith('clustered-keys'));
+  const isOfChanges = (feature: FuzzFeature): boolean => changeFeatures.some((one) => one === feature);
+  const candidates = fuzzFeatures.filter(
+    (feature) =>
+      (product === 'tidb' || !tidbFeatures.has(feature)) &&
+      !(excluded.includes('schema-changes') && isOfChanges(feature)),
+  );
   for (const feature of candidates) {
-    const reason = excluded.includes(feature) ? 'excluded' : await probeFeature(runner, product, feature);
+    const reason = excluded.includes(feature) ? 'excluded' : await probeFeature(runner, server, feature);
     if (reason !== undefined) missing.set(feature, reason);
   }
   return {
@@ -111,15 +140,21 @@ async function assertRollsBack(runner: SequentialRunner): Promise<void> {
 /** Returns why the server lacks a feature, if it does. */
 async function probeFeature(
   runner: SequentialRunner,
-  product: SqlProduct,
+  server: SqlServer,
   feature: FuzzFeature,
 ): Promise<string | undefined> {
-  const statements = probesOf(product)[feature];
-  if (feature !== 'foreign-keys' && feature !== 'check-constraints')
-    return firstFailure(await runProbe(runner, statements));
-  // Some servers parse these constraints and ignore them.
-  const outcomes = await runProbe(runner, [...statements, 'INSERT INTO p VALUES (1)']);
-  return outcomes.pop()!.ok ? 'not enforced' : firstFailure(outcomes);
+  const statements = probesOf(server.product)[feature];
+  if (statements === undefined) return undefined;
+  if (statements[0]!.startsWith('[hold]') && !server.has('schema-states')) return 'not supported';
+  const [value, reason] = forbiddenRows[feature] ?? [];
+  try {
+    const outcomes = await runProbe(runner, [...statements, ...(value ? [`INSERT INTO p VALUES (${value})`] : [])]);
+    return value && outcomes.pop()!.ok ? reason : firstFailure(outcomes);
+  } catch (error) {
+    // Metadata locks are off.
+    if (error instanceof SessionError) return error.message;
+    throw error;
+  }
 }
 
 /** Returns the required settings that the server has, except for those that already have their value. */
@@ -135,7 +170,7 @@ export async function probeSettings(runner: SequentialRunner): Promise<Record<st
       const outcome = outcomes[at]!;
       if (!outcome.ok) return false;
       const current = String(outcome.result.rows[0]?.['setting']);
-      return value !== (current === '1' ? 'ON' : current === '0' ? 'OFF' : current);
+      return value.replaceAll("'", '') !== (current === '1' ? 'ON' : current === '0' ? 'OFF' : current);
     }),
   );
 }

@@ -6,10 +6,20 @@ import type { Control, Read, SessionName, Step, TestCase, Write } from './test-c
 
 /** A statement, and what the checks need to know about it. */
 export interface Line {
-  readonly session: SessionName | 'replay';
+  readonly session: string;
   readonly sql: string;
-  readonly role: 'setting' | 'control' | 'read' | 'write' | 'constraint' | 'table-check';
-  readonly step?: Step | undefined;
+  readonly role:
+    | 'setting'
+    | 'control'
+    | 'read'
+    | 'write'
+    | 'constraint'
+    | 'table-check'
+    | 'hold'
+    | 'change'
+    | 'definition';
+  /** The step of the case that it belongs to. */
+  readonly step?: { readonly kind: string } | undefined;
   /** For a read, the same query as a table scan. */
   readonly scan?: string | undefined;
 }

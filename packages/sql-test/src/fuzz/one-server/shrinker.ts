@@ -2,120 +2,112 @@ import { smallestPart } from '@tikv-client/simulator';
 import { SqlError } from '@tikv-client/sql-session';
 import type { SqlProduct } from '@tikv-client/sql-session';
 import type { Reuse, SequentialRunner } from '../sequential-runner.js';
-import { hasOpenOrder } from './checks.js';
+import type { CaseKind, Finding, ListOf, Shrinking } from './case-kind.js';
+import type { Case } from './case.js';
+import { signatureFeatures } from './features.js';
 import { runCase } from './finding.js';
-import type { Finding } from './finding.js';
-import { scriptOf } from './script.js';
-import type { Step, TestCase } from './test-case.js';
 
 /** Shrinking stops after this many candidates that do not show the finding. */
 const maxMisses = 300;
 /** A shrunk finding must repeat this often in a row, on new tables and new connections. */
 const confirmingRuns = 3;
 
-/**
- * Shrinks a finding, on new tables for every candidate. A candidate may fail another check than the original did, so
- * that the symptoms of one bug converge on the simplest. It never trades wrong rows for an error, or the reverse.
- */
-export class Shrinker {
-  readonly #runner: SequentialRunner;
-  readonly #product: SqlProduct;
-  readonly #misses = new Set<string>();
-  #smallest: Finding;
+export interface ShrinkerParts<Kind extends Case> {
+  readonly kind: CaseKind<Kind>;
+  readonly runner: SequentialRunner;
+  readonly product: SqlProduct;
+  /** Whether there is time for another candidate. */
+  readonly hasTime: () => boolean;
+}
 
-  constructor(runner: SequentialRunner, product: SqlProduct, finding: Finding) {
-    this.#runner = runner;
-    this.#product = product;
-    this.#smallest = finding;
+/**
+ * Shrinks a finding, on new tables for every candidate. A candidate of an unpaced kind may fail another check than the
+ * original did, so that the symptoms of one bug converge on the simplest. It never trades wrong rows for an error, or the
+ * reverse.
+ */
+export class Shrinker<Kind extends Case> implements Shrinking<Kind> {
+  smallest: Finding<Kind>;
+  /** Whether a candidate was left out for lack of time. */
+  isCutShort = false;
+  readonly #parts: ShrinkerParts<Kind>;
+  readonly #misses = new Set<string>();
+
+  constructor(parts: ShrinkerParts<Kind>, finding: Finding<Kind>) {
+    this.#parts = parts;
+    this.smallest = finding;
+  }
+
+  get case(): Kind {
+    return this.smallest.testCase;
+  }
+
+  /**
+   * Returns whether the case uses these features of a signature, and fails at the same step without the others. It takes
+   * at most one run, even if the time is up. A bug that needs fewer features is found in the cases that lack one.
+   */
+  async needsOnly(wanted: readonly string[]): Promise<boolean> {
+    const without = (testCase: Kind, isDropped: (feature: string) => boolean): Kind => ({
+      ...testCase,
+      features: testCase.features.filter((feature) => !isDropped(feature)),
+    });
+    const candidate = without(this.case, (one) => signatureFeatures.some((f) => f === one) && !wanted.includes(one));
+    const sql = this.#sqlOf(candidate);
+    if (wanted.some((feature) => this.#sqlOf(without(candidate, (one) => one === feature)) === sql)) return false;
+    const { check, line } = this.smallest;
+    return await this.#run(candidate, 'connections', (found) => found.check === check && found.line.step === line.step);
   }
 
   /** Removes unnecessary features. That takes few runs, and usually settles the signature. */
-  async shrinkFeatures(): Promise<Finding> {
-    const { steps } = this.#case;
-    const { step } = this.#smallest.line;
-    const upToViolation = steps.slice(0, steps.findIndex((one) => one === step) + 1);
-    const withoutReads = upToViolation.filter((one) => one.kind !== 'read' || one === step);
-    const hasReplay = this.#smallest.check === 'replay';
-    if (!(await this.#try({ steps: withoutReads, hasReplay }))) await this.#try({ steps: upToViolation, hasReplay });
-    await this.#shrinkList('features');
-    return this.#smallest;
+  async shrinkFeatures(): Promise<Finding<Kind>> {
+    await this.#parts.kind.trim(this);
+    await this.shrinkList('features' as ListOf<Kind>);
+    return this.smallest;
   }
 
-  /** Shrinks every part of the case. Returns undefined if the result does not repeat. */
-  async shrinkFully(): Promise<Finding | undefined> {
-    if (!(await this.#run(this.#case, 'connections'))) return undefined;
-    for (let before: TestCase | undefined; before !== this.#case;) {
-      before = this.#case;
-      for (const list of ['steps', 'indexes', 'rows'] as const) await this.#shrinkList(list);
-      for (const at of this.#case.steps.keys()) await this.#simplifyStep(at);
-      for (const list of ['columns', 'features'] as const) await this.#shrinkList(list);
-    }
-    await this.#try({ hasReplay: false });
-    await this.#try({ level: undefined });
-    const { reference } = this.#smallest;
-    if (reference !== undefined && hasOpenOrder(reference)) await this.#try({ isSorted: true });
-    for (let run = 0; run < confirmingRuns; run++) if (!(await this.#run(this.#case, 'nothing'))) return undefined;
-    return this.#smallest;
+  /** Shrinks every part of the case, as far as the time allows. Returns undefined if the result does not repeat. */
+  async shrinkFully(): Promise<Finding<Kind> | undefined> {
+    if (this.#parts.hasTime() && !(await this.#run(this.case, 'connections'))) return undefined;
+    await this.#parts.kind.shrink(this);
+    if (this.smallest.hasOpenOrder === true) await this.#run({ ...this.case, isSorted: true }, 'connections');
+    for (let run = 0; run < confirmingRuns; run++) if (!(await this.#run(this.case, 'nothing'))) return undefined;
+    return this.smallest;
   }
 
-  get #case(): TestCase {
-    return this.#smallest.testCase;
+  async shrinkList(list: ListOf<Kind>): Promise<void> {
+    const items = this.case[list] as readonly unknown[];
+    await smallestPart(items, (kept) => this.try({ [list]: kept } as Partial<Kind>), Infinity);
   }
 
-  async #shrinkList(list: 'features' | 'columns' | 'indexes' | 'rows' | 'steps'): Promise<void> {
-    await smallestPart<unknown>(this.#case[list], (kept) => this.#try({ [list]: kept }), Infinity);
-  }
-
-  async #simplifyStep(at: number): Promise<void> {
-    const { steps } = this.#case;
-    for (const simpler of simplerForms(steps[at]!))
-      if (await this.#try({ steps: steps.with(at, simpler) })) return this.#simplifyStep(at);
-  }
-
-  /** Keeps a change if the case still shows the finding. The same SQL is never run twice. */
-  async #try(change: Partial<TestCase>): Promise<boolean> {
-    const testCase = { ...this.#case, ...change };
+  /** The same SQL is never run twice. */
+  async try(change: Partial<Kind>): Promise<boolean> {
+    const testCase = { ...this.case, ...change };
     const sql = this.#sqlOf(testCase);
-    if (sql === this.#sqlOf(this.#case)) {
-      this.#smallest = { ...this.#smallest, testCase };
+    if (sql === this.#sqlOf(this.case)) {
+      this.smallest = { ...this.smallest, testCase };
       return true;
     }
     if (this.#misses.has(sql) || this.#misses.size >= maxMisses) return false;
+    this.isCutShort ||= !this.#parts.hasTime();
+    if (this.isCutShort) return false;
     const isShown = await this.#run(testCase, 'connections');
     if (!isShown) this.#misses.add(sql);
     return isShown;
   }
 
-  async #run(testCase: TestCase, reuse: Reuse): Promise<boolean> {
-    const found = await runCase(this.#runner, testCase, scriptOf(testCase, this.#product), reuse);
-    if (found === undefined || found instanceof SqlError || found.error?.errno !== this.#smallest.error?.errno)
-      return false;
-    this.#smallest = found;
+  async #run(
+    testCase: Kind,
+    reuse: Reuse,
+    isSame = ({ check }: Finding): boolean => !this.#parts.kind.isPaced || check === this.smallest.check,
+  ): Promise<boolean> {
+    const found = await runCase(this.#parts, testCase, reuse);
+    if (found === undefined || found instanceof SqlError) return false;
+    if (found.error?.errno !== this.smallest.error?.errno || !isSame(found)) return false;
+    this.smallest = found;
     return true;
   }
 
-  #sqlOf(testCase: TestCase): string {
-    const { setup, lines } = scriptOf(testCase, this.#product);
+  #sqlOf(testCase: Kind): string {
+    const { setup, lines } = this.#parts.kind.programOf(testCase, this.#parts.product);
     return [...setup, ...lines.map(({ session, sql }) => `${session}: ${sql}`)].join('\n');
   }
-}
-
-/** Yields steps that are strictly simpler than this one. */
-function* simplerForms(step: Step): Generator<Step> {
-  if (step.kind === 'insert' || step.kind === 'update')
-    yield { kind: 'delete', table: step.table, where: [], joins: false };
-  if ('where' in step) for (const where of withoutOne(step.where)) yield { ...step, where };
-  if (step.kind === 'update' && step.change !== undefined) yield { ...step, change: undefined };
-  if (step.kind === 'insert') {
-    if (step.onDuplicate !== 'fail') yield { ...step, onDuplicate: 'fail' };
-    if (step.rows.length > 1) for (const rows of withoutOne(step.rows)) yield { ...step, rows };
-  }
-  if (step.kind === 'read') {
-    if (step.shape !== 'rows') yield { ...step, shape: 'rows' };
-    if (step.session === 'reader') yield { ...step, session: 'writer' };
-  }
-}
-
-function withoutOne<Item>(items: readonly Item[]): Item[][] {
-  return items.map((_, at) => items.toSpliced(at, 1));
 }

@@ -6,7 +6,9 @@ const tagColumns = { t: 'v', c: 'w' } as const;
 
 /** Returns the queries of a read, which must have the same rows. The table scan is the first. */
 export function queriesOf(tables: Tables, read: Read, isSorted: boolean): string[] {
-  const { table, path, shape } = read;
+  const { table, path } = read;
+  // A server reads MAX with a descending scan.
+  const shape = tables.has('descending-scans') ? read.shape : 'rows';
   const columns = read.columns.filter((column) => tables.hasColumn(column));
   const [key] = columns;
   if (key === undefined) return [];

@@ -1,14 +1,12 @@
 import type { IsolationLevel } from '@tikv-client/sql-session';
+import type { Case } from './case.js';
 import type { TypeName } from './column-types.js';
-import type { FuzzFeature } from './features.js';
 
 /**
  * Tables and the steps that run on them. A case stays valid whatever is removed from its lists: a part that lacks its
  * feature, column or index is written in a simpler form, or not at all. Shrinking and exclusion both rely on that.
  */
-export interface TestCase {
-  readonly title: string;
-  readonly features: readonly FuzzFeature[];
+export interface TestCase extends Case {
   readonly design: Design;
   /** The columns that exist beside `requiredColumns`. The child table exists if `pid` does. */
   readonly columns: readonly Column[];
@@ -19,8 +17,6 @@ export interface TestCase {
   readonly level: IsolationLevel | undefined;
   /** Whether the writer's surviving statements also run in autocommit, on copies of the tables. */
   readonly hasReplay: boolean;
-  /** Whether queries sort their rows completely, so that a saved schedule can expect one order. */
-  readonly isSorted: boolean;
 }
 
 /**

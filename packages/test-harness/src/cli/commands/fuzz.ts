@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { messageOf } from '@tikv-client/runtime/internal';
 import type { FuzzFeature } from '@tikv-client/sql-test';
 import { fuzzFeatures, fuzzTest, oneServerFuzzTest, reservedSettingIn } from '@tikv-client/sql-test/internal';
-import { readAcceptedDifferences } from '../../config/accepted-differences.js';
+import { readAcceptedDifferences, uselessEntryWarnings } from '../../config/accepted-differences.js';
 import { fuzzSettings } from '../../config/fuzz-settings.js';
 import { settingsOfSides } from '../../config/session-settings.js';
 import { inGroup, pickSettings } from '../../config/setting.js';
@@ -36,7 +36,7 @@ export const fuzzCommand: CommandDefinition<typeof settings> = {
   name: 'fuzz',
   summary: 'Find wrong results on a SQL server, or differences between two',
   description:
-    'Generate tables and transactions, and check that the snapshots, indexes, rollbacks and constraints of a SQL server are consistent. With --against, run concurrent transactions on two servers instead, and compare rows, errors and lock waits. Each kind of finding is confirmed, shrunk and saved as a schedule.',
+    'Generate tables, transactions and schema changes, and check that the rows, snapshots, indexes and constraints of a SQL server are consistent. With --against, run concurrent transactions on two servers instead, and compare rows, errors and lock waits. Each kind of finding is confirmed, shrunk and saved as a schedule.',
   examples: [
     'fuzz --target tidb://root@127.0.0.1:4000 --duration 10m --exclude partitions',
     'fuzz --target mysql://root@127.0.0.1:3306 --against tidb://root@127.0.0.1:4000 --duration 5m',
@@ -65,6 +65,7 @@ export const fuzzCommand: CommandDefinition<typeof settings> = {
       );
     const exclude = values['fuzz.exclude']?.map(featureNamed);
     const accepted = file === undefined ? [] : readAcceptedDifferences(file);
+    for (const warning of uselessEntryWarnings(file ?? '', accepted)) io.printStatus(`warning: ${warning}`);
     const saved = savedIn(values['fuzz.saveTo'], isAlone ? 'finding' : 'difference');
     const options = {
       seed,
