@@ -80,7 +80,7 @@ export interface ClusterEnvironment {
   readonly address: (name: string, port: number) => string;
   readonly createDisk: (name: string) => Disk;
   /** Opens a member's engine. A persistent engine has the same keys after a restart. */
-  readonly openEngine: (name: string, check: (appliedIndex: bigint) => void) => Promise<OrderedEngine>;
+  readonly openEngine: (name: string, check: (appliedIndex: bigint) => void) => OrderedEngine | Promise<OrderedEngine>;
   /** Frees the cluster's temporary files. It is called after all members have stopped. */
   readonly release: () => Promise<void>;
 }

@@ -294,7 +294,7 @@ export class EtcdCluster {
       },
       {
         disk,
-        openEngine: (check) => this.#environment.openEngine(name, check),
+        openEngine: async (check) => this.#environment.openEngine(name, check),
         peers: { transport: network.from(name), listener: network as Listener },
         clients: addresses,
         clock,
