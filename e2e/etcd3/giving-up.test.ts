@@ -80,3 +80,15 @@ describe('a campaign leaves nothing behind if the client is closed right after',
     expect(await keys()).toEqual([]);
   });
 });
+
+test('a campaign reports its error if the client closes during the revocation', async () => {
+  let transactions = 0;
+  const client = connect('client', {
+    defaultCallOptions: ({ method }) => {
+      if (method === 'txn' && ++transactions === 2) throw new Error('no options');
+      if (method === 'leaseRevoke') queueMicrotask(() => client.close());
+      return {};
+    },
+  });
+  await expect(run(client.election('e').campaign('a').wait())).rejects.toThrow('no options');
+});

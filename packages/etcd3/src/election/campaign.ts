@@ -137,9 +137,11 @@ export class Campaign extends Emitter<CampaignEvents> {
 
   #fail(error: Error): void {
     if (this.#over.signal.aborted) return;
+    // A client that closes during the revocation did not cause the error, which `wait()` still needs.
+    const wasClosed = this.#candidates.pool.isClosed;
     const report = (): void => {
       this.#failure = error;
-      if (!this.#candidates.pool.isClosed) this.notify('error', error);
+      if (!wasClosed) this.notify('error', error);
     };
     // A lost lease is reported at once, because a leader must stop before the next one is elected.
     const isLost = this.#lease.revoked();
