@@ -21,12 +21,15 @@ export const landing: readonly Part[] = [
     check('format'),
     { name: 'types', command: 'npm run check types api reference' },
     ...['lint', 'tidy', 'examples', 'unused', 'generated'].map(check),
-    { name: 'quick-tests', command: 'npm test' },
-    { name: 'slow-tests', command: 'TEST_SOAK=0 npm run soak' },
+    { name: 'quick-tests', command: 'npm test && cp reports/tests.json reports/ci' },
+    { name: 'slow-tests', command: 'TEST_SOAK=0 npm run soak && cp reports/soak.json reports/ci' },
     installation('pnpm'),
   ].map((part) => ({ ...part, lane: 'main' })),
-  // It has no lane, so the peers start after the build.
-  { name: 'coverage-map', command: 'npm run coverage-map -- --totals' },
+  // It has no lane, so the peers start after the build. It reads copies, which a later run of one test leaves alone.
+  {
+    name: 'coverage-map',
+    command: 'npm run coverage-map -- --totals --results=reports/ci/tests.json --results=reports/ci/soak.json',
+  },
   ...peers('released-programs', 'python', 'etcd3', 'sql-suites', 'sql-changes'),
 ];
 
