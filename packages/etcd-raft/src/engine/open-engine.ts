@@ -83,7 +83,7 @@ export async function openRocksDb(folder: string, { readOnly = false } = {}): Pr
   try {
     return await rocksdb.openRocksDbEngine({ path: folder, families: engineFamilies, writeBufferBytes, readOnly });
   } catch (cause) {
-    const reason = messageOf(cause);
+    const reason = messageOf(cause).replace(/\.$/, '');
     if (heldLock.test(reason)) {
       throw new StorageError('in-use', 'another process uses the data directory', { cause });
     }

@@ -100,7 +100,7 @@ async function assertNoData(disk: Disk): Promise<void> {
 
 /** The error for a directory that has no identity, although `holder` has data. */
 export function missingIdentity(holder: string): StorageError {
-  const remedy = 'put the file back, restore a snapshot with --replace, or use an empty data directory';
+  const remedy = 'put the file back, rescue the data, or restore a snapshot with --replace';
   const message = `${identityFile} is missing, but ${holder} holds a member's data: ${remedy}`;
   return new StorageError('corrupt', message, { file: identityFile });
 }
