@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { baseColumns } from '../src/fuzz/one-server/changes/change-case.js';
 import type { Alteration, ChangeCase, ChangeStep, Part } from '../src/fuzz/one-server/changes/change-case.js';
 import { changes } from '../src/fuzz/one-server/changes/changes.js';
+import { featuresOfLastChange } from '../src/fuzz/one-server/changes/definition.js';
 import { generateChange } from '../src/fuzz/one-server/changes/generate-change.js';
 import { changeFeatures, fuzzFeatures } from '../src/fuzz/one-server/features.js';
 import { fuzzServer } from '../src/index.js';
@@ -182,4 +183,15 @@ test.each([
   expect(result).toMatchObject({ verdict: 'hang', groups: [{ step: expect.stringContaining('MODIFY') as string }] });
   expect(result?.leftOut?.some((line) => line.startsWith('modified-columns: hung in'))).toBe(tried !== undefined);
   expect(result?.tried === 20).toBe(tried !== undefined);
+});
+
+test('only the change that hangs is blamed, and not the one before it', () => {
+  const testCase: ChangeCase = {
+    ...cases[0]!,
+    partitioning: 'range',
+    parts: [],
+    alterations: [truncate, { ...addUnique, change: 1 }],
+  };
+  expect(featuresOfLastChange(testCase, textOf(testCase))).toEqual(['added-indexes']);
+  expect(featuresOfLastChange(testCase, 'TRUNCATE')).toEqual(['dropped-partitions', 'added-indexes']);
 });

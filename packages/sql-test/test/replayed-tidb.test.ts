@@ -47,9 +47,12 @@ test('a recording keeps the store, and one without a store has the capabilities 
   expect(replayServer({ ...again, store: undefined }).has('import-into')).toBe(true);
 });
 
-test('a recording of 0.7, which has no store, skips the tests that hold a schema change', async () => {
-  expect((await replay('D23', { ...recording, store: undefined })).outcome).toBe('skipped');
-});
+test.each(['D23', 'children-of-two-parents-crosswise.tidb_foreign_key_check_in_shared_lock-on'])(
+  'a recording of 0.7, which has no store, skips %s',
+  async (id) => {
+    expect((await replay(id, { ...recording, store: undefined })).outcome).toBe('skipped');
+  },
+);
 
 /** Recorded from a file `held.txt`. */
 const held = `setup: CREATE TABLE t (id INT PRIMARY KEY, v INT)

@@ -189,7 +189,11 @@ export class ScheduleRunner {
     const statement = line.sql === '' ? '' : this.#statementOf(line, line.session);
     const outcome = await changes.run(line.session, action, statement).catch((error: unknown) => {
       if (!(error instanceof SessionError)) throw error;
-      return this.#fail(line, action.type === 'hold' ? (action.state ?? 'the next step') : 'done', error.message);
+      return this.#fail(
+        line,
+        action.type === 'hold' ? (action.state ?? 'the next step') : 'done',
+        error.message.slice(`${error.session}: `.length),
+      );
     });
     this.#checkOutcome(line, outcome, expected);
   }

@@ -25,6 +25,8 @@ test('a schedule that holds a change needs a server with states', () => {
 test.each([
   ['D: [hold in write] ALTER TABLE t ADD x INT', 'line 1: unknown state "write"'],
   ['D: [hold at write only] ALTER TABLE t ADD x INT', 'is not valid; write [hold]'],
+  ['D: [hold in write-only] ALTER TABLE t ADD x INT', 'the states are none, delete only'],
+  [`${start}\nD: [hold, A on the previous schema]\nA: DO 1\nD: [finish]`, 'add "A: COMMIT" above this line'],
   ['D: [hold] DROP TABLE t', 'only ALTER TABLE, CREATE INDEX and DROP INDEX'],
   ['D: [hold]', 'D holds no schema change'],
   [`${start}\nA: [finish]`, 'line 2: A holds no schema change'],

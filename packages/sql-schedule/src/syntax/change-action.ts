@@ -21,7 +21,7 @@ export function parseChangeAction(text: string, sql: string): ChangeAction | und
     return { type: text };
   }
   if (!/^hold\b/.test(text)) return undefined;
-  const match = /^hold(?: in ([a-z ]+))?(?:, *(\w+(?: and \w+)*) on the previous schema)?$/.exec(text);
+  const match = /^hold(?: in ([a-z -]+))?(?:, *(\w+(?: and \w+)*) on the previous schema)?$/.exec(text);
   if (match === null) throw new SyntaxError(`[${text}] is not valid; write ${holdForm}`);
   const [, name, sessions] = match;
   const state = schemaStates.find((one) => one === name);
@@ -56,4 +56,18 @@ export function misplacedLine({ session, sql = '', change }: SessionLine, holdin
   else holding.add(session);
   const busy = change.type === 'hold' ? change.previous.find((name) => holding.has(name)) : undefined;
   return busy && `${busy} is running a schema change, so it cannot use the previous schema`;
+}
+
+/** Tracks the sessions on the previous schema, line by line. Describes one whose transaction would block this line. */
+export function blockingSession({ session, sql, change }: SessionLine, open: Set<string>): string | undefined {
+  // A line without SQL is a connection event, or the result of a blocked statement.
+  if (change === undefined && (sql === undefined || /\b(?:COMMIT|ROLLBACK|BEGIN|START)\b/i.test(sql)))
+    open.delete(session);
+  if (change === undefined || change.type === 'cancel') return undefined;
+  const previous = change.type === 'hold' ? change.previous : [];
+  const blocker = [...open].find((name) => !previous.includes(name));
+  if (blocker !== undefined && sql === '')
+    return `${blocker}'s transaction on the previous schema would block the change; add "${blocker}: COMMIT" above this line`;
+  for (const name of previous) open.add(name);
+  return undefined;
 }

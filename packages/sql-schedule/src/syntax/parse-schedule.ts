@@ -1,6 +1,6 @@
 import type { Capability } from '@tikv-client/sql-session';
 import { checkText, isCapability } from '@tikv-client/sql-session/internal';
-import { misplacedLine, parseChangeAction } from './change-action.js';
+import { blockingSession, misplacedLine, parseChangeAction } from './change-action.js';
 import type { ChangeAction } from './change-action.js';
 import { parseExpectations } from './expectation.js';
 import type { Expectation } from './expectation.js';
@@ -203,9 +203,9 @@ function assemble(title: string, entries: readonly Entry[]): Schedule {
     if (variants.some(({ expected }) => expected.some(({ type }) => type === 'waits'))) waiters.add(label);
   }
   rejectUnknownSessions(lines, exactlyOne);
-  const holding = new Set<string>();
+  const [holding, onPrevious] = [new Set<string>(), new Set<string>()];
   for (const line of lines) {
-    const problem = misplacedLine(line, holding);
+    const problem = misplacedLine(line, holding) ?? blockingSession(line, onPrevious);
     if (problem !== undefined) throw new ScheduleSyntaxError(line.number, problem);
     if (holding.size > 0 && !needs.includes('schema-states')) needs.push('schema-states');
   }

@@ -90,8 +90,9 @@ class ReplayServer implements SqlServer {
   }
 
   has(capability: Parameters<SqlServer['has']>[0]): boolean {
-    // Recordings without a store predate the built-in tests that hold a schema change, and so lack their statements.
-    if (capability === 'schema-states' && this.store === undefined) return false;
+    // A recording of TiDB without a store is from 0.7 or earlier. It lacks statements of the tests that need these.
+    const isOld = this.product === 'tidb' && this.store === undefined;
+    if (isOld && (capability === 'schema-states' || capability === 'shared-locks')) return false;
     return capabilityOf(this, capability);
   }
 

@@ -147,7 +147,7 @@ class HeldChange implements SchemaChange {
     if (state === undefined || this.state === state) return this.state;
     await this.#step?.result();
     throw this.#error(
-      `the schema change ended before it reached "${state}"; its steps were: ${this.#passed.join(', ') || 'none'}`,
+      `the schema change ended without a further step in "${state}"; its steps were: ${this.#passed.join(', ') || 'none'}`,
     );
   }
 

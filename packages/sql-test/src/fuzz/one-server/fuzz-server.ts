@@ -16,7 +16,7 @@ import type { CaseKind, Finding } from './case-kind.js';
 import type { Case } from './case.js';
 import type { ChangeCase } from './changes/change-case.js';
 import { changes } from './changes/changes.js';
-import { featureOf } from './changes/definition.js';
+import { featuresOfLastChange } from './changes/definition.js';
 import { generateChange } from './changes/generate-change.js';
 import type { Executed } from './checks.js';
 import { fuzzFeatures } from './features.js';
@@ -88,8 +88,8 @@ class Fuzzer {
   readonly #shrinking = new Map<string, Promise<unknown>>();
   /** The features of the schema changes that have hung. Later schedules leave them out. */
   readonly #hanging = new Set<FuzzFeature>();
-  /** The clauses of each schema change that has timed out, by the title of its schedule. */
-  readonly #timedOut = new Map<string, readonly FuzzFeature[]>();
+  /** The cases with schema changes that have timed out, by title. */
+  readonly #timedOut = new Map<string, ChangeCase>();
   /** A hung job blocks its schema, so the number of restarts after timeouts is part of the schemas' names. */
   #round = 0;
   #pending = 0;
@@ -172,7 +172,7 @@ class Fuzzer {
     try {
       await this.#note(parts, testCase, await runCase(parts, testCase, 'connections'));
     } catch (error) {
-      this.#timedOut.set(testCase.title, testCase.alterations.map(featureOf));
+      this.#timedOut.set(testCase.title, testCase);
       throw error;
     }
   }
@@ -268,15 +268,16 @@ class Fuzzer {
   /** Records a hang. Returns whether the run can continue without the kinds of schema change that it involved. */
   async #avoid(hang: Outage): Promise<boolean> {
     this.#log.addOutage(hang);
-    const features = this.#timedOut.get(hang.schedule.title);
-    if (features === undefined || hang.verdict === 'crash' || !this.#budget.hasTime()) return false;
+    const testCase = this.#timedOut.get(hang.schedule.title);
+    if (testCase === undefined || hang.verdict === 'crash' || !this.#budget.hasTime()) return false;
     await using runner = this.#runnerFor('probe');
     // A stuck job can occupy the server's only worker for such changes.
     const outcomes = await runProbe(runner, ['ALTER TABLE t ADD KEY (id)']).catch((error: unknown) => {
       if (!(error instanceof OutageError)) throw error;
     });
     if (outcomes === undefined) return false;
-    const fresh = [...new Set(features)].filter((feature) => !this.#hanging.has(feature));
+    const sent = [...hang.events.map(({ text }) => text), hang.step].join('\n');
+    const fresh = featuresOfLastChange(testCase, sent).filter((feature) => !this.#hanging.has(feature));
     for (const feature of fresh) this.#hanging.add(feature);
     this.#log.leftOut = [...this.#log.leftOut, ...fresh.map((feature) => `${feature}: hung in ${hang.schedule.title}`)];
     return true;

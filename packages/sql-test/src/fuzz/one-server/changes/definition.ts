@@ -25,6 +25,12 @@ export function featureOf(alteration: Alteration): FuzzFeature {
   return 'changed-constraints';
 }
 
+/** The features of the last change that occurs in the lines that were sent. If none does, those of all changes. */
+export function featuresOfLastChange(testCase: ChangeCase, sent: string): FuzzFeature[] {
+  const last = new Definition(testCase).changes.findLastIndex((one) => one !== undefined && sent.includes(one.sql));
+  return [...new Set(testCase.alterations.filter(({ change }) => last < 0 || change === last).map(featureOf))];
+}
+
 export function partsAfter(parts: readonly Part[], { removed, added }: Pick<Change, 'removed' | 'added'>): Part[] {
   return [...parts.filter(({ name }) => !removed.includes(name)), ...added];
 }
