@@ -180,8 +180,8 @@ test.each([
 test('fuzz warns of accepted entries that can match nothing', async () => {
   await using mock = await startImportServer();
   write('known.toml', 'version = 2\naccepted = ["wait: *", "error: *", "snapshot: with *"]');
-  const { lines } = await call('fuzz --accepted @known.toml --schedules 1', { TIDB_URL: mock.url });
-  expect(lines.flatMap((line) => /"(.*)" matches nothing/.exec(line)?.[1] ?? [])).toEqual([
+  await call('fuzz --accepted @known.toml --schedules 1', { TIDB_URL: mock.url });
+  expect(statusLines.flatMap((line) => /"(.*)" matches nothing/.exec(line)?.[1] ?? [])).toEqual([
     'error: *',
     'snapshot: with *',
   ]);
